@@ -30,7 +30,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
     if (auto refusal = parts_.execution.dry_run(*envelope, wall_now_ms()).refusal) {
       if (auto unavailable = unavailable_if_stale()) return refused(*std::move(unavailable));
       parts_.metrics.envelope_refused(reason_name(refusal->reason));
-      refusal = told(*envelope, *std::move(refusal));
+      refusal = redact_refusal(*envelope, *std::move(refusal));
       submissions_.cache_refusal(id, *refusal, now);
       submissions_.resolve(id, {Outcome::kRefused, {}, *refusal},
                            now);  // Clients may still be waiting from an earlier submission of the same envelope.
@@ -132,7 +132,7 @@ std::uint64_t ClientIntake::revalidate(const EnvelopePtr& envelope) {
   return dry_run.work_bytes;
 }
 
-ledger::Refusal ClientIntake::told(const OpenedEnvelope& envelope, ledger::Refusal refusal) const {
+ledger::Refusal ClientIntake::redact_refusal(const OpenedEnvelope& envelope, ledger::Refusal refusal) const {
   const storage::Snapshot& state = parts_.execution.final_state();
   return access::told_refusal(state, state.tip().block_time_ms, envelope, std::move(refusal));
 }
@@ -150,7 +150,7 @@ void ClientIntake::refuse(const EnvelopePtr& envelope, ledger::Refusal refusal) 
     submitted_.erase(envelope->id());
     return submissions_.notify(envelope->id(), {Outcome::kRefused, {}, *std::move(unavailable)});
   }
-  refusal = told(*envelope, std::move(refusal));
+  refusal = redact_refusal(*envelope, std::move(refusal));
   parts_.metrics.envelope_refused(reason_name(refusal.reason));
   const Height now = parts_.execution.final_state().tip().height;
   if (submitted_.erase(envelope->id()) > 0) submissions_.cache_refusal(envelope->id(), refusal, now);

@@ -68,7 +68,7 @@ class ClientIntake {
   void send_gossip();
   void revalidate_batch();
   /// Removes the details from a rejection that the envelope's signer is not allowed to read.
-  [[nodiscard]] ledger::Refusal told(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
+  [[nodiscard]] ledger::Refusal redact_refusal(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
   /// Returns UNAVAILABLE if the final state may be stale.
   [[nodiscard]] std::optional<ledger::Refusal> unavailable_if_stale() const;
   void refuse(const EnvelopePtr& envelope, ledger::Refusal refusal);

@@ -42,20 +42,20 @@ Core::Core(Parts parts)
                .more_work =
                    [this] {
                      update_work();
-                     told_more_work();
+                     signal_more_work();
                    }}),
-      right_({.genesis = parts_.genesis,
-              .key = parts_.key,
-              .execution = execution_,
-              .membership = membership_,
-              .intake = intake_,
-              .writer = store_writer_,
-              .context = parts_.context,
-              .withheld = parts_.follower_reason,
-              .catching_up = [this] { return catch_up_->active(); },
-              .storing = [this] { return commits_.queued_height() > execution_.final_state().tip().height; },
-              .granted = [this] { begin_to_vote(); },
-              .taken_away = [this] { announce_voting_status(); }}),
+      eligibility_({.genesis = parts_.genesis,
+                    .key = parts_.key,
+                    .execution = execution_,
+                    .membership = membership_,
+                    .intake = intake_,
+                    .writer = store_writer_,
+                    .context = parts_.context,
+                    .ineligible_reason = parts_.follower_reason,
+                    .catching_up = [this] { return catch_up_->active(); },
+                    .storing = [this] { return commits_.queued_height() > execution_.final_state().tip().height; },
+                    .granted = [this] { start_voting(); },
+                    .revoked = [this] { announce_voting_status(); }}),
       bodies_({.chain_id = parts_.genesis.chain_id,
                .store = parts_.store,
                .writer = store_writer_,
@@ -79,7 +79,7 @@ Core::Core(Parts parts)
                    .punish = [this](std::size_t peer, const Error& why) { punish(peer, why); }},
                   parts_.context),
       proposals_({.membership = membership_,
-                  .right = right_,
+                  .eligibility = eligibility_,
                   .connections = connections_,
                   .execution = execution_,
                   .bodies = bodies_,
@@ -115,43 +115,42 @@ Core::Core(Parts parts)
            .delta_ms = parts_.delta_ms,
            .start_consensus = [this] { start_epoch_consensus(); },
            .final_view = [this] { return replica_->status().final_view; },
-           .replay_frame = parts_.receive_again,
+           .replay_frame = parts_.replay_frame,
            .send_certificate = [this](std::size_t peer,
                                       const auto& certificate) { send_certificate(peer, certificate); },
            .check_for_fork = [this](std::size_t peer, const auto& frame) { examine_past_certificate(peer, frame); }}),
       wake_timer_(parts_.context),
       heartbeat_timer_(parts_.context),
-      quiet_timer_(parts_.context),
+      idle_checkpoint_timer_(parts_.context),
       last_progress_(NodeClock::now()),
       started_(last_progress_) {
-  CatchUp::Parts outside;
-  outside.request_block = [this](const consensus::QuorumCertificate& finalization, std::size_t attempt) {
+  CatchUp::Parts callbacks;
+  callbacks.request_block = [this](const consensus::QuorumCertificate& finalization, std::size_t attempt) {
     body_fetch_.request_finalized_block(finalization, attempt);
   };
-  outside.request_range = [this](std::size_t peer, LogIndex first, std::uint64_t count, LogSize target) {
+  callbacks.request_range = [this](std::size_t peer, LogIndex first, std::uint64_t count, LogSize target) {
     request_range(peer, first, count, target);
   };
-  outside.punish = [this](std::size_t peer, const Error& why) { punish(peer, why); };
-  outside.commit = [this](std::vector<ExecutedPtr> blocks,
-                          const std::optional<consensus::QuorumCertificate>& finalization, std::function<void()> done) {
-    commits_.commit(std::move(blocks), finalization, std::move(done));
-  };
-  outside.caught_up = [this](const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
+  callbacks.punish = [this](std::size_t peer, const Error& why) { punish(peer, why); };
+  callbacks.commit =
+      [this](std::vector<ExecutedPtr> blocks, const std::optional<consensus::QuorumCertificate>& finalization,
+             std::function<void()> done) { commits_.commit(std::move(blocks), finalization, std::move(done)); };
+  callbacks.caught_up = [this](const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
     // Notify the replica only within its own epoch: the next one may have begun meanwhile, and views restart there.
     // Never pass it a recovery certificate, whose root key signatures it would mistake for votes.
     if (finalization.epoch == membership_.epoch() && finalization.recovery_proof.empty())
       step(consensus::CaughtUp{block, finalization});
     begin_next_epoch();
-    right_.consider();
+    eligibility_.reevaluate();
     // Checkpoint signatures are not sent during a catch-up. Send the newest now, because its quorum may still need it.
     if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, std::nullopt);
   };
-  outside.diverged = [this](const auto& recovery) { conflicts_.record_divergence(recovery); };
-  outside.connected_peers = [this] {
+  callbacks.diverged = [this](const auto& recovery) { conflicts_.record_divergence(recovery); };
+  callbacks.connected_peers = [this] {
     return std::vector<std::size_t>(connections_.peers().begin(), connections_.peers().end());
   };
   catch_up_ = std::make_unique<CatchUp>(parts_.genesis.chain_id, execution_, parts_.context, parts_.workers,
-                                        parts_.verify_threads, std::move(outside));
+                                        parts_.verify_threads, std::move(callbacks));
   scan_for_recoveries();
   // Restore conflicts during construction, so that a halted node never serves a query.
   conflicts_.restore(parts_.recovery_conflicts);
@@ -170,7 +169,7 @@ void Core::start(net::PeerNetwork& network) {
       KIMBERLITE_ASSERT(decoded, "a journal record with a valid checksum decodes");
       journal.push_back(*std::move(decoded));
     }
-    right_.recover(journal);
+    eligibility_.recover(journal);
     journal_.emplace(std::move(parts_.journal), parts_.journal_thread, parts_.context);
   }
   const auto& tip = execution_.final_state().tip();
@@ -181,13 +180,14 @@ void Core::start(net::PeerNetwork& network) {
              {"role", self() ? "validator" : "follower"}});
   announce_voting_status();
   if (!self() && !is_halted())
-    log_event(right_.is_held() ? Level::kInfo : Level::kError, "follower", {{"why", right_.why_not()}});
+    log_event(eligibility_.awaits_first_vote() ? Level::kInfo : Level::kError, "follower",
+              {{"why", eligibility_.not_voting_reason()}});
   start_replica(std::move(journal));
   // Sign even an empty log, because log readers expect a checkpoint.
   parts_.checkpoints.sign(tip.log_size, tip.log_root, parts_.key);
   arm_heartbeat();
   update_work();
-  right_.consider();
+  eligibility_.reevaluate();
 }
 
 // Creates and starts the replica from the stored state: the final block, the undecided bodies and the certificates.
@@ -208,16 +208,16 @@ void Core::start_replica(std::vector<consensus::JournalRecord> journal) {
   }
   replica_.emplace(consensus_config(), std::move(recovered));
   if (is_halted()) return;
-  begin(replica_->start(steady_now_ms()));
-  if (told_work_) step(consensus::WorkChanged{true});
+  perform_initial_actions(replica_->start(steady_now_ms()));
+  if (work_signalled_) step(consensus::WorkChanged{true});
 }
 
-void Core::begin_to_vote() {
+void Core::start_voting() {
   announce_voting_status();
   proposals_.clear();
   body_fetch_.clear();
   start_replica({});
-  for (const std::size_t peer : connections_.peers()) greet(peer);
+  for (const std::size_t peer : connections_.peers()) send_initial_state(peer);
 }
 
 void Core::drain() {
@@ -246,20 +246,20 @@ void Core::stop() {
   intake_.stop();
   body_fetch_.stop();
   epochs_.stop();
-  quiet_timer_.cancel();
+  idle_checkpoint_timer_.cancel();
   proposals_.stop();
-  right_.stop();
+  eligibility_.stop();
   catch_up_->stop();
 }
 
 void Core::step(consensus::Input input) {
   inputs_.emplace_back(membership_.epoch(), std::move(input));
-  take_inputs();
+  process_inputs();
 }
 
 // Feeds queued inputs to the replica. An input raised during a step waits until that step ends, so the core's
 // containers never change while a caller iterates over them.
-void Core::take_inputs() {
+void Core::process_inputs() {
   if (std::exchange(stepping_, true)) return;
   while (!inputs_.empty() && !stopping_) {
     const auto [epoch, input] = std::move(inputs_.front());
@@ -270,11 +270,11 @@ void Core::take_inputs() {
   stepping_ = false;
 }
 
-void Core::begin(consensus::Actions actions) {
+void Core::perform_initial_actions(consensus::Actions actions) {
   const bool within_a_step = std::exchange(stepping_, true);
   perform(std::move(actions));
   stepping_ = within_a_step;
-  take_inputs();
+  process_inputs();
 }
 
 void Core::perform(consensus::Actions actions) {
@@ -282,9 +282,9 @@ void Core::perform(consensus::Actions actions) {
   if (!actions.persist.empty() || !actions.send_after_persist.empty())
     persist(std::move(actions.persist), std::move(actions.send_after_persist));
   for (const auto& outgoing : actions.send) send(outgoing);
-  evidence_.keep(actions.evidence, membership_.validators());
+  evidence_.record(actions.evidence, membership_.validators());
   for (const auto& refusal : actions.refused) parts_.metrics.peer_message_refused(reason_name(refusal.reason));
-  if (actions.rolled_back) right_.take_away();
+  if (actions.rolled_back) eligibility_.revoke();
   if (actions.forward_pool_to) forward_pool(*actions.forward_pool_to);
   for (const auto& request : actions.fetch) fetch(request);
   if (actions.catch_up) catch_up_->start(*actions.catch_up);
@@ -307,7 +307,7 @@ void Core::persist(std::vector<consensus::JournalRecord> records, std::vector<co
   parts_.metrics.signatures_made(records.size());
   std::vector<storage::JournalEntry> entries;
   for (const auto& record : records) {
-    right_.note(record);
+    eligibility_.record_vote(record);
     entries.push_back({record.sequence, encode_record(record)});
     if (record.vote.kind != consensus::VoteKind::kNotarize) continue;
     // The body's write began when the block was executed. The block may have been evicted from memory since.
@@ -358,15 +358,15 @@ void Core::update_work() {
     work_bytes += dry_run_envelope(*unvalidated);
   }
   const bool work = pool_.has_work() || heartbeat_due_;
-  if (work && !told_work_) last_progress_ = NodeClock::now();
-  if (work == told_work_) return;
-  told_work_ = work;
+  if (work && !work_signalled_) last_progress_ = NodeClock::now();
+  if (work == work_signalled_) return;
+  work_signalled_ = work;
   step(consensus::WorkChanged{work});
 }
 
 // Signals work again even if it was already signalled, so that a leader that found nothing to build tries again.
-void Core::told_more_work() {
-  if (told_work_) step(consensus::WorkChanged{true});
+void Core::signal_more_work() {
+  if (work_signalled_) step(consensus::WorkChanged{true});
 }
 
 void Core::arm_heartbeat() {

@@ -23,11 +23,11 @@
 #include "node/runtime/core/client_intake.h"
 #include "node/runtime/core/commit_pipeline.h"
 #include "node/runtime/core/epoch_manager.h"
-#include "node/runtime/core/kept_evidence.h"
-#include "node/runtime/core/peer_note.h"
+#include "node/runtime/core/evidence_recorder.h"
+#include "node/runtime/core/peer_info.h"
 #include "node/runtime/core/proposals.h"
 #include "node/runtime/core/recovery_conflicts.h"
-#include "node/runtime/core/voting_right.h"
+#include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/machine/disk_writer.h"
 #include "node/runtime/machine/metrics.h"
 #include "node/runtime/machine/timer.h"
@@ -50,7 +50,7 @@ class Proposal;
 namespace kimberlite::runtime {
 
 /// The node signs a checkpoint of the newest block once no further block has become final for this long.
-inline constexpr std::int64_t kQuietMs = 20;
+inline constexpr std::int64_t kIdleCheckpointDelayMs = 20;
 /// While blocks keep coming, the node signs a checkpoint at every height that is a multiple of this.
 inline constexpr std::uint64_t kCheckpointEveryBlocks = 8;
 /// Maximum number of possible fork certificates that a node verifies or sends per connection. Each costs the
@@ -126,7 +126,7 @@ struct NodeParts {
   std::function<void(const std::vector<ExecutedPtr>&)> blocks_final;
   /// Called once, on the core thread, when the network activates a rules version that this release does not support.
   /// The owner should then stop the node.
-  std::function<void(const Error& why)> ended;
+  std::function<void(const Error& why)> on_unsupported_rules;
   std::vector<StoredConflict> recovery_conflicts = {};  ///< the conflicts stored by earlier runs
   /// Stores a new serialised v1::RecoveryConflict durably. Called on the core thread; may be empty.
   std::function<void(const std::string&)> keep_conflict = {};
@@ -144,7 +144,7 @@ class Core {
     /// Called on the core thread when an epoch begins, before consensus sends any message in it.
     std::function<void(Epoch, const ValidatorSet&)> epoch_begun;
     /// Passes a frame back to the inbox, once the frame's epoch has begun.
-    std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> receive_again;
+    std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> replay_frame;
   };
   explicit Core(Parts parts);
   ~Core();
@@ -159,7 +159,7 @@ class Core {
   /// Stores the published checkpoint, so that it survives a restart.
   void store_checkpoint(const std::string& note);
   /// Stores and logs a validator's two contradicting checkpoint signatures.
-  void record_evidence(const CheckpointContradiction& pair) { evidence_.keep(pair); }
+  void record_evidence(const CheckpointContradiction& pair) { evidence_.record(pair); }
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback);
   void find(const Digest& id, const SubmitCallback& callback);
   /// The next three functions handle the network's events. REQUIRES: start() has been called.
@@ -167,7 +167,7 @@ class Core {
   void peer_disconnected(std::size_t peer, const Error& why);
   void deliver(std::size_t peer, PeerInput input);
   /// Updates the peer's known log size and clock offset from a verified checkpoint signature.
-  void hear_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature);
+  void on_checkpoint_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature);
   /// Penalizes a peer for a message that no honest node would send: counts the reason, logs it, and closes the
   /// connection.
   void punish(std::size_t peer, const Error& why);
@@ -179,7 +179,7 @@ class Core {
   [[nodiscard]] std::vector<std::string> unreachable_addresses() const;
   /// Handles an epoch chain from ValidatorDiscovery: checks its recoveries against the log, and accepts its newest
   /// validators as peers.
-  void know_validators(const EpochSets& epochs);
+  void on_validators_discovered(const EpochSets& epochs);
   /// Returns the current validators and peers. May also be called from another thread before start().
   [[nodiscard]] const Membership& membership() const { return membership_; }
   /// Sends a checkpoint signature to one peer, or to all if `peer` is nullopt.
@@ -198,23 +198,23 @@ class Core {
   // Finalized blocks and checkpoints (core_commits.cc).
   void finalize(const consensus::Actions& actions);
   void on_committed(const std::vector<ExecutedPtr>& blocks, const std::shared_ptr<const storage::Snapshot>& snapshot);
-  void consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch);
+  void schedule_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch);
   void sign_checkpoint(LogSize size, const Digest& root);
 
   // The consensus loop and vote persistence (core.cc).
-  void begin_to_vote();
+  void start_voting();
   void start_replica(std::vector<consensus::JournalRecord> journal);
   void step(consensus::Input input);
-  void take_inputs();
+  void process_inputs();
   /// Performs the actions that the replica returns when it starts or enters an epoch.
-  void begin(consensus::Actions actions);
+  void perform_initial_actions(consensus::Actions actions);
   void perform(consensus::Actions actions);
   void persist(std::vector<consensus::JournalRecord> records, std::vector<consensus::Outgoing> send);
   void release_persisted();
   void wake_at(std::optional<TimeMs> time);
   void update_work();
   void update_work_later();
-  void told_more_work();
+  void signal_more_work();
   void arm_heartbeat();
   void keep_certificates(const std::vector<consensus::QuorumCertificate>& certificates);
 
@@ -227,7 +227,7 @@ class Core {
   void begin_next_epoch();
   void start_epoch_consensus();
   void send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
-  void tell_followers(const consensus::QuorumCertificate& finalization);
+  void notify_followers(const consensus::QuorumCertificate& finalization);
 
   // Following a disaster recovery, or halting if it contradicts the log (core_recovery.cc).
   void on_recovery_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
@@ -243,23 +243,23 @@ class Core {
   // Status reporting (core_status.cc).
   [[nodiscard]] std::optional<std::string> offline_reason(consensus::ValidatorIndex validator,
                                                           std::int64_t ahead_ms) const;
-  [[nodiscard]] const PeerNote* note_of(consensus::ValidatorIndex validator) const;
-  [[nodiscard]] std::int64_t middle_of_clocks() const;
+  [[nodiscard]] const PeerInfo* peer_info_of(consensus::ValidatorIndex validator) const;
+  [[nodiscard]] std::int64_t median_clock_offset() const;
   [[nodiscard]] Height height_of(LogSize size) const;
   [[nodiscard]] bool is_behind() const;
   [[nodiscard]] bool should_connect_to_us(consensus::ValidatorIndex validator) const;
   [[nodiscard]] std::string inbound_connection_warning() const;
-  [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t middle_ms) const;
+  [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t median_ms) const;
 
   // Rules versions (core_rules.cc).
   [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> rules_of_validators() const;
   [[nodiscard]] std::optional<ledger::Refusal> refuse_early_rules(const OpenedEnvelope& envelope) const;
-  [[nodiscard]] bool is_too_early(const OpenedEnvelope& envelope) const;
-  void end_if_too_old(const storage::Snapshot& state);
+  [[nodiscard]] bool needs_future_rules(const OpenedEnvelope& envelope) const;
+  void stop_if_rules_unsupported(const storage::Snapshot& state);
 
   // Building, storing and fetching blocks (core_blocks.cc).
   void build(const consensus::BuildRequest& request);
-  void take_proposal(std::size_t peer, ProposalFrame frame);
+  void on_proposal(std::size_t peer, ProposalFrame frame);
   void retry_waiting();
   void fetch(const consensus::FetchBlock& request);
   void request_range(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target);
@@ -268,12 +268,12 @@ class Core {
   void forget_decided();
 
   // Peer messages (core_peers.cc).
-  void greet(std::size_t peer);
-  void receive(std::size_t peer, const consensus::Message& message, Epoch spoken);
+  void send_initial_state(std::size_t peer);
+  void receive(std::size_t peer, const consensus::Message& message, Epoch message_epoch);
   void send(const consensus::Outgoing& outgoing);
   bool encode_proposal(const consensus::Proposal& proposal, v1::Proposal& out) const;
-  std::optional<std::uint64_t> take_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run);
-  void take_envelopes(std::size_t peer, const EnvelopesFrame& frame);
+  std::optional<std::uint64_t> admit_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run);
+  void on_envelopes(std::size_t peer, const EnvelopesFrame& frame);
   std::uint64_t dry_run_envelope(const Pool::Unvalidated& unvalidated);
   void forward_pool(consensus::ValidatorIndex leader);
 
@@ -284,7 +284,7 @@ class Core {
   Pool pool_;
   std::optional<JournalWriter> journal_;
   StoreWriter store_writer_;
-  KeptEvidence evidence_;
+  EvidenceRecorder evidence_;
   RecoveryConflicts conflicts_;
   std::optional<consensus::QuorumCertificate> pending_recovery_;  // the recovery that `catch_up_` is fetching
   std::optional<consensus::QuorumCertificate> newest_recovery_;   // the newest recovery in the final log
@@ -295,23 +295,23 @@ class Core {
   bool stepping_{};
   PeerConnections connections_;
   ClientIntake intake_;
-  VotingRight right_;
+  VotingEligibility eligibility_;
   UndecidedBodies bodies_;
   PeerRequestHandler request_handler_;
   BodyFetch body_fetch_;
   Proposals proposals_;
   CommitPipeline commits_;
   EpochManager epochs_;
-  std::map<std::size_t, PeerNote> notes_;  // every peer that has connected or failed to connect
+  std::map<std::size_t, PeerInfo> peer_info_;  // every peer that has connected or failed to connect
 
   Timer wake_timer_;
   Timer heartbeat_timer_;
-  Timer quiet_timer_;
+  Timer idle_checkpoint_timer_;
   std::optional<TimeMs> wake_time_;
   bool announced_voting_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
   bool had_inbound_connection_{};  // true once an expected inbound connection has arrived
-  bool told_work_{};
+  bool work_signalled_{};
   bool work_update_posted_{};
   bool stopping_{};
 

@@ -17,10 +17,10 @@ void Core::finalize(const consensus::Actions& actions) {
   for (const auto& block : chain)
     for (const auto& envelope : block->envelopes) pool_.mark_decided(envelope->id());
   KIMBERLITE_ASSERT(actions.finalization, "finalized blocks come with the finalization of the last");
-  tell_followers(*actions.finalization);
+  notify_followers(*actions.finalization);
   commits_.commit(chain, actions.finalization, [this] {
     begin_next_epoch();
-    right_.consider();
+    eligibility_.reevaluate();
   });
   update_work();
 }
@@ -30,9 +30,10 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   last_progress_ = NodeClock::now();
   const Height height = snapshot->tip().height;
   if (height > execution_.final_state().tip().height) execution_.advance(snapshot);
-  if (std::ranges::any_of(blocks, [this](const auto& block) { return right_.is_of_another_life(block->header); }))
+  if (std::ranges::any_of(blocks,
+                          [this](const auto& block) { return eligibility_.is_unjournaled_proposal(block->header); }))
     step(consensus::RolledBack{});
-  end_if_too_old(*snapshot);
+  stop_if_rules_unsupported(*snapshot);
   if (blocks.back()->ref().closes_epoch) scan_for_recoveries();
   recheck_pending_recovery();
   // Publish the state first, so that a client that is notified of finality can read its event.
@@ -40,7 +41,7 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   if (parts_.blocks_final) parts_.blocks_final(blocks);
   for (const auto& block : blocks) {
     intake_.on_final(*block);
-    consider_checkpoint(block->header, block->range.root(), block->ref().closes_epoch);
+    schedule_checkpoint(block->header, block->range.root(), block->ref().closes_epoch);
   }
   log_event(Level::kDebug, "blocks_final", {{"height", height.value}, {"log_size", snapshot->tip().log_size.value}});
   intake_.revalidate_pool(height);
@@ -53,18 +54,18 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
 
 // Signs a checkpoint now or after an idle delay. All nodes pick the same prefixes, so that their signatures add up:
 // those at regular heights, those that close an epoch, and the newest one when no block follows.
-void Core::consider_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
+void Core::schedule_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
   parts_.checkpoints.know(header.log_size(), root);
   const bool due = header.height.value % kCheckpointEveryBlocks == 0 && !catch_up_->active();
-  quiet_timer_.cancel();
+  idle_checkpoint_timer_.cancel();
   if (due || closes_epoch) return sign_checkpoint(header.log_size(), root);
-  quiet_timer_.expires_after(std::chrono::milliseconds(kQuietMs));
-  quiet_timer_.async_wait([this, size = header.log_size(), root](const boost::system::error_code& error) {
+  idle_checkpoint_timer_.expires_after(std::chrono::milliseconds(kIdleCheckpointDelayMs));
+  idle_checkpoint_timer_.async_wait([this, size = header.log_size(), root](const boost::system::error_code& error) {
     if (!error) sign_checkpoint(size, root);
   });
 }
 
-// Must not cancel `quiet_timer_`: this may run in its handler after the timer was rearmed for a later block.
+// Must not cancel `idle_checkpoint_timer_`: this may run in its handler after the timer was rearmed for a later block.
 void Core::sign_checkpoint(LogSize size, const Digest& root) {
   const auto vote = parts_.checkpoints.sign(size, root, parts_.key);
   parts_.metrics.signatures_made(2);  // the log signature and the witness cosignature

@@ -22,11 +22,11 @@ v1::PeerMessage liveness_probe() {
 void Core::check_peer_liveness() {
   // A node without any block ignores the probe. Until the first block, expect frames only while there is work to vote
   // on.
-  const bool must_respond = execution_.final_state().tip().height.value > 0 || told_work_;
+  const bool must_respond = execution_.final_state().tip().height.value > 0 || work_signalled_;
   const auto states = connections_.network().states();
   for (const std::size_t peer : connections_.peers()) {
     if (!membership_.validator_of(peer)) continue;
-    PeerLiveness& liveness = notes_.at(peer).liveness;
+    PeerLiveness& liveness = peer_info_.at(peer).liveness;
     const bool was_hung = liveness.is_hung();
     if (liveness.check(states.at(peer).frames_received, must_respond))
       connections_.send(peer, net::Priority::kVote, liveness_probe());

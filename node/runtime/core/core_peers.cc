@@ -33,25 +33,25 @@ struct Overloaded : Visitors... {
 void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   connections_.connected(peer);
   epochs_.reset_peer(peer);
-  notes_[peer] = {.rules = hello.rules,
-                  .software = hello.software,
-                  .told_height = Height{hello.final_height},
-                  .signed_size = notes_[peer].signed_size,
-                  .clock_ms = wall_now_ms().value + hello.clock_offset_ms - steady_now_ms().value,
-                  .connected_at = NodeClock::now()};
+  peer_info_[peer] = {.rules = hello.rules,
+                      .software = hello.software,
+                      .reported_height = Height{hello.final_height},
+                      .signed_size = peer_info_[peer].signed_size,
+                      .clock_ms = wall_now_ms().value + hello.clock_offset_ms - steady_now_ms().value,
+                      .connected_at = NodeClock::now()};
   const std::string name = membership_.name_of(peer);
   const auto validator = membership_.validator_of(peer);
   had_inbound_connection_ = had_inbound_connection_ || (validator && should_connect_to_us(*validator));
   log_event(Level::kInfo, "peer_connected", {{"participant", name}, {"final_height", hello.final_height}});
   if (std::abs(hello.clock_offset_ms) > net::kClockOffsetMaxMs)
     log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_offset_ms)}});
-  right_.hear_height(peer, hello.final_height);
+  eligibility_.on_peer_height(peer, hello.final_height);
   if (!announced_voting_) send_voting_status(peer);
-  greet(peer);
-  right_.consider();
+  send_initial_state(peer);
+  eligibility_.reevaluate();
 }
 
-void Core::greet(std::size_t peer) {
+void Core::send_initial_state(std::size_t peer) {
   if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
   // A new epoch may have no traffic yet from which the peer could learn that the previous one has ended.
   epochs_.announce_epoch(peer);
@@ -69,10 +69,10 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   connections_.disconnected(peer);
   request_handler_.disconnected(peer);
   epochs_.reset_peer(peer);
-  PeerNote& note = notes_[peer];
+  PeerInfo& note = peer_info_[peer];
   note = note.without_connection();
-  if (why.reason == Reason::UNKNOWN_KEY) note.key_trouble = why.message;
-  note.lost = why.message;
+  if (why.reason == Reason::UNKNOWN_KEY) note.key_error = why.message;
+  note.disconnect_reason = why.message;
   log_event(Level::kInfo, "peer_disconnected", {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
   // Report only validators that were connected, so that consensus keeps the full timeout for the others. If the journal
   // was lost or rolled back, peers need that time to show this key's earlier votes, which a quick new vote could
@@ -99,7 +99,7 @@ std::vector<std::string> Core::unreachable_addresses() const {
   return enough ? std::vector<std::string>() : addresses;
 }
 
-void Core::know_validators(const EpochSets& epochs) {
+void Core::on_validators_discovered(const EpochSets& epochs) {
   if (stopping_) return;
   // If a recovery retired this node's key, no peer may accept its connections, so discovery is its only way to learn of
   // the recovery.
@@ -112,7 +112,7 @@ void Core::know_validators(const EpochSets& epochs) {
 void Core::punish(std::size_t peer, const Error& why) {
   parts_.metrics.peer_message_refused(reason_name(why.reason));
   // More frames from the peer may already be queued. Log and disconnect only once.
-  if (std::exchange(notes_[peer].at_fault, true)) return;
+  if (std::exchange(peer_info_[peer].punished, true)) return;
   log_event(Level::kWarn, "peer_message_refused",
             {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
   connections_.network().punish(peer, why);
@@ -120,22 +120,23 @@ void Core::punish(std::size_t peer, const Error& why) {
 
 // A signature that arrives right after connecting may be old, so its timestamp is ignored. The Hello message has
 // already supplied the peer's clock.
-void Core::hear_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature) {
-  constexpr std::chrono::seconds kGreeting{5};
-  PeerNote& note = notes_[peer];
+void Core::on_checkpoint_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature) {
+  constexpr std::chrono::seconds kInitialStatePeriod{5};
+  PeerInfo& note = peer_info_[peer];
   if (size <= note.signed_size) return;
   note.signed_size = size;
-  if (cosignature && NodeClock::now() - note.connected_at > kGreeting)
+  if (cosignature && NodeClock::now() - note.connected_at > kInitialStatePeriod)
     note.clock_ms = static_cast<std::int64_t>(cosignature->time_s) * 1'000 - steady_now_ms().value;
 }
 
 // Passes a verified message to consensus. Drops it if the epoch has changed since it was verified.
-void Core::receive(std::size_t peer, const consensus::Message& message, Epoch spoken) {
-  if (spoken != membership_.epoch()) return;
-  epochs_.record_peer_epoch(peer, spoken);
-  const auto* shown = std::get_if<consensus::VoteMessage>(&message);
-  if (right_.is_held() && shown != nullptr && shown->vote.validator == membership_.place())
-    return right_.hear_own_vote();
+void Core::receive(std::size_t peer, const consensus::Message& message, Epoch message_epoch) {
+  if (message_epoch != membership_.epoch()) return;
+  epochs_.record_peer_epoch(peer, message_epoch);
+  const auto* vote_message = std::get_if<consensus::VoteMessage>(&message);
+  if (eligibility_.awaits_first_vote() && vote_message != nullptr &&
+      vote_message->vote.validator == membership_.place())
+    return eligibility_.on_own_vote_seen();
   step(consensus::Received{membership_.validator_of(peer), message});
 }
 
@@ -151,11 +152,11 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                  },
                  [&](const consensus::QuorumCertificateRequest& request) { receive(peer, request, request.epoch); },
                  [&](OtherEpochFrame& frame) { epochs_.on_other_epoch_frame(peer, std::move(frame)); },
-                 [&](ProposalFrame& frame) { take_proposal(peer, std::move(frame)); },
-                 [&](const EnvelopesFrame& frame) { take_envelopes(peer, frame); },
+                 [&](ProposalFrame& frame) { on_proposal(peer, std::move(frame)); },
+                 [&](const EnvelopesFrame& frame) { on_envelopes(peer, frame); },
                  [&](BlockFrame& frame) { on_body(peer, std::move(frame)); },
                  [&](LogRangeFrame& frame) { catch_up_->on_range(peer, std::move(frame)); },
-                 [&](const VotingStatusFrame& frame) { notes_[peer].votes = frame.votes; },
+                 [&](const VotingStatusFrame& frame) { peer_info_[peer].votes = frame.votes; },
                  [&](const auto& request) { request_handler_.handle(peer, request); },
              },
              input);
@@ -163,15 +164,15 @@ void Core::deliver(std::size_t peer, PeerInput input) {
 
 // Accepts a proposal only directly from its leader. The signature does not cover the envelope ids, so a relaying peer
 // could have altered them.
-void Core::take_proposal(std::size_t peer, ProposalFrame frame) {
+void Core::on_proposal(std::size_t peer, ProposalFrame frame) {
   const consensus::Vote& vote = frame.proposal.vote;
   if (vote.epoch != membership_.epoch()) return;
   if (membership_.validator_of(peer) != vote.validator) {
     parts_.metrics.peer_message_refused(reason_name(Reason::WRONG_PARTY));
     return;
   }
-  proposals_.hear(frame.proposal.block.digest, vote.validator, std::move(frame.record_leaf),
-                  std::move(frame.envelope_ids));
+  proposals_.add(frame.proposal.block.digest, vote.validator, std::move(frame.record_leaf),
+                 std::move(frame.envelope_ids));
   receive(peer, frame.proposal, vote.epoch);
 }
 
@@ -242,20 +243,20 @@ void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t
   for (const std::size_t each : peer ? std::set{*peer} : connections_.peers())
     connections_.network().send(
         each, net::Priority::kEnvelope,
-        has_feature(notes_.at(each).rules, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
+        has_feature(peer_info_.at(each).rules, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
 }
 
-void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
+void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   if (frame.envelopes.empty()) return;
-  Proposals::Envelopes* const wanted = proposals_.newest_gathering();
+  Proposals::Envelopes* const wanted = proposals_.newest_incomplete();
   if (wanted != nullptr) pool_.evict_for_proposal(wanted->ids);
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : frame.envelopes) {
     const Digest& id = envelope->id();
     if (pool_.find(id) || execution_.final_location(id)) continue;
-    if (is_too_early(*envelope)) continue;
+    if (needs_future_rules(*envelope)) continue;
     const bool needed = wanted != nullptr && wanted->requested.contains(id);
-    const auto spent = take_envelope({envelope, peer, needed}, work_bytes <= kDryRunWorkBytesMax);
+    const auto spent = admit_envelope({envelope, peer, needed}, work_bytes <= kDryRunWorkBytesMax);
     if (!spent) {
       parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
       continue;
@@ -265,12 +266,12 @@ void Core::take_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   }
   retry_waiting();
   update_work();
-  told_more_work();
+  signal_more_work();
 }
 
 // Adds a peer's envelope to the pool, and dry-runs it if too many are unvalidated. Returns the cost of that dry run in
 // bytes, or nullopt if the envelope was dropped because the pool is full or no dry run is allowed.
-std::optional<std::uint64_t> Core::take_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run) {
+std::optional<std::uint64_t> Core::admit_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run) {
   const Height height = execution_.final_state().tip().height;
   const bool crowded = pool_.unvalidated_limit_reached();
   if (crowded && !unvalidated.needed && !may_dry_run) return std::nullopt;

@@ -23,7 +23,7 @@ void Core::on_recovery_certificate(std::size_t peer, const consensus::QuorumCert
 // block that is not in the local log may prove a fork.
 void Core::examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame) {
   if (execution_.final_state().height_of(*frame.finalized)) return;
-  if (++notes_[peer].fork_certificates > kForkCertificatesMax) return;
+  if (++peer_info_[peer].fork_certificates > kForkCertificatesMax) return;
   v1::PeerMessage message;
   if (!message.ParseFromString(frame.frame->bytes())) return;
   const auto certificate = decode(message.certificate());
@@ -57,7 +57,7 @@ void Core::send_recoveries(std::size_t peer) {
 // any other peer would follow the finalization.
 void Core::send_conflicting_finalization(std::size_t peer, Epoch epoch) {
   const auto newest = decode_certificate(parts_.store.finalization());
-  if (newest && newest->epoch == epoch && ++notes_[peer].fork_certificates <= kForkCertificatesMax)
+  if (newest && newest->epoch == epoch && ++peer_info_[peer].fork_certificates <= kForkCertificatesMax)
     send_certificate(peer, *newest);
 }
 
@@ -70,7 +70,7 @@ void Core::halt() {
   catch_up_->stop();
   proposals_.stop();
   body_fetch_.stop();
-  right_.stop();
+  eligibility_.stop();
   intake_.drain();
   announce_voting_status();
   for (const std::size_t peer : connections_.peers()) {

@@ -19,9 +19,9 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
   const ValidatorSet& validators = membership_.validators();
   for (consensus::ValidatorIndex validator = 0; validator < validators.size(); ++validator) {
     const auto peer = membership_.peer_of(validator);
-    const auto note = peer ? notes_.find(*peer) : notes_.end();
+    const auto note = peer ? peer_info_.find(*peer) : peer_info_.end();
     const bool ours = validator == membership_.place();
-    const std::uint32_t theirs = note == notes_.end() ? 0 : note->second.rules;
+    const std::uint32_t theirs = note == peer_info_.end() ? 0 : note->second.rules;
     numbers.emplace_back(validators[validator].participant, ours ? ledger::newest_supported_rules_version() : theirs);
   }
   return numbers;
@@ -44,7 +44,7 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
 // Returns true if a peer's envelope must stay out of the pool. An event that needs inactive rules would be gossiped,
 // and release 0.1.0 disconnects its sender. An activation of unsupported rules is dropped so that this node cannot vote
 // for it. New rules therefore begin only if a quorum supports them, whatever the Chair signs.
-bool Core::is_too_early(const OpenedEnvelope& envelope) const {
+bool Core::needs_future_rules(const OpenedEnvelope& envelope) const {
   return (envelope.required_rules_version() > kFirstRulesVersion &&
           envelope.required_rules_version() > execution_.rules_version()) ||
          ledger::rules_version_started_by(envelope.envelope()) > ledger::newest_supported_rules_version();
@@ -52,12 +52,12 @@ bool Core::is_too_early(const OpenedEnvelope& envelope) const {
 
 // Asks the owner to stop the node if the committed state has an unsupported rules version. The activating block is
 // stored, but this release cannot execute later ones.
-void Core::end_if_too_old(const storage::Snapshot& state) {
+void Core::stop_if_rules_unsupported(const storage::Snapshot& state) {
   const v1::RulesRecord rules = ledger::newest_rules(state);
-  if (rules.number() <= ledger::newest_supported_rules_version() || !parts_.ended) return;
+  if (rules.number() <= ledger::newest_supported_rules_version() || !parts_.on_unsupported_rules) return;
   const Error why = ledger::rules_too_new_error(rules);
   log_event(Level::kError, "rules_too_new", {{"why", why.to_string()}});
-  std::exchange(parts_.ended, nullptr)(why);
+  std::exchange(parts_.on_unsupported_rules, nullptr)(why);
 }
 
 }  // namespace kimberlite::runtime

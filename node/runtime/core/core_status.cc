@@ -9,9 +9,9 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
 #include "node/net/hello.h"
-#include "node/runtime/core/clocks.h"
+#include "node/runtime/core/clock_skew.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/core/standstill.h"
+#include "node/runtime/core/stall_reason.h"
 #include "node/runtime/machine/clock.h"
 #include "proto/base/release.h"
 #include "proto/block.h"
@@ -22,25 +22,25 @@ namespace {
 // The node counts as stalled if work has been pending for this many consensus timeouts (`delta_ms`) without a commit.
 constexpr std::int64_t kStalledDeltas = 10;
 
-std::int64_t ahead_of_us(const PeerNote& note) {
+std::int64_t clock_offset_of(const PeerInfo& note) {
   return *note.clock_ms + steady_now_ms().value - wall_now_ms().value;
 }
 
 }  // namespace
 
-const PeerNote* Core::note_of(consensus::ValidatorIndex validator) const {
+const PeerInfo* Core::peer_info_of(consensus::ValidatorIndex validator) const {
   const auto peer = membership_.peer_of(validator);
-  const auto note = peer ? notes_.find(*peer) : notes_.end();
-  return note == notes_.end() ? nullptr : &note->second;
+  const auto note = peer ? peer_info_.find(*peer) : peer_info_.end();
+  return note == peer_info_.end() ? nullptr : &note->second;
 }
 
 // Returns how far the median clock is ahead of the local one, in milliseconds. Only connected validators are counted.
-std::int64_t Core::middle_of_clocks() const {
+std::int64_t Core::median_clock_offset() const {
   std::vector<std::int64_t> others;
   for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
-    if (const PeerNote* note = note_of(validator); note != nullptr && note->clock_ms)
-      others.push_back(ahead_of_us(*note));
-  return middle_clock(std::move(others));
+    if (const PeerInfo* note = peer_info_of(validator); note != nullptr && note->clock_ms)
+      others.push_back(clock_offset_of(*note));
+  return median_offset(std::move(others));
 }
 
 // Returns nullopt if the validator can vote. Otherwise returns a short reason, which is empty if it is simply not
@@ -48,15 +48,15 @@ std::int64_t Core::middle_of_clocks() const {
 std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
   constexpr const char* kNoVote = "does not vote";
   const bool is_ours = validator == membership_.place();
-  const PeerNote* note = note_of(validator);
+  const PeerInfo* note = peer_info_of(validator);
   if (!is_ours) {
-    if (note != nullptr && note->key_trouble) return note->key_trouble;
+    if (note != nullptr && note->key_error) return note->key_error;
     const auto peer = membership_.peer_of(validator);
     if (!peer || !connections_.is_connected(*peer)) return "";
   }
-  if (is_ours ? !self() || right_.is_silent() : !note->votes) return kNoVote;
+  if (is_ours ? !self() || eligibility_.is_fenced() : !note->votes) return kNoVote;
   if (!is_ours && note->liveness.is_hung()) return "connected, but does not respond";
-  return costs_the_vote(ahead_ms) ? std::optional("its clock is " + clock_in_words(ahead_ms)) : std::nullopt;
+  return skew_prevents_voting(ahead_ms) ? std::optional("its clock is " + format_clock_skew(ahead_ms)) : std::nullopt;
 }
 
 // Returns the height of the block that ends a log of this size. For a log longer than the local one, returns the lower
@@ -72,36 +72,37 @@ Height Core::height_of(LogSize size) const {
   return header ? header->height : Height{};
 }
 
-ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_t middle_ms) const {
+ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_t median_ms) const {
   ValidatorStatus out{.participant = membership_.validators()[validator].participant};
-  const PeerNote* note = note_of(validator);
+  const PeerInfo* note = peer_info_of(validator);
   if (validator == membership_.place()) {
     out.height = execution_.final_state().tip().height;
     out.software = "kimberlited " + std::string(release_version());
     out.rules = ledger::newest_supported_rules_version();
-    out.clock_ahead_ms = -middle_ms;
+    out.clock_ahead_ms = -median_ms;
   } else if (note != nullptr) {
-    out.height = std::max(note->told_height, height_of(note->signed_size));
+    out.height = std::max(note->reported_height, height_of(note->signed_size));
     out.software = net::software_without_rules(note->software);
     out.rules = note->rules;
-    out.clock_ahead_ms = note->clock_ms ? ahead_of_us(*note) - middle_ms : 0;
+    out.clock_ahead_ms = note->clock_ms ? clock_offset_of(*note) - median_ms : 0;
   }
   const auto why = offline_reason(validator, out.clock_ahead_ms);
   out.offline = why.has_value();
   out.why = why.value_or("");
-  if (out.offline && out.why.empty()) out.why = note == nullptr || note->lost.empty() ? "not reached" : note->lost;
+  if (out.offline && out.why.empty())
+    out.why = note == nullptr || note->disconnect_reason.empty() ? "not reached" : note->disconnect_reason;
   return out;
 }
 
 // Returns true if f + 1 validators, and so at least one honest one, reported a greater height when they connected.
 // Later reports are ignored, because under load every node is briefly behind some other.
 bool Core::is_behind() const {
-  std::vector<Height> told;
+  std::vector<Height> reported;
   for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
-    if (const PeerNote* note = note_of(validator)) told.push_back(note->told_height);
-  std::ranges::sort(told, std::greater());
+    if (const PeerInfo* note = peer_info_of(validator)) reported.push_back(note->reported_height);
+  std::ranges::sort(reported, std::greater());
   const std::size_t enough = membership_.validators().weak_quorum_size();
-  return told.size() >= enough && told[enough - 1] > execution_.final_state().tip().height;
+  return reported.size() >= enough && reported[enough - 1] > execution_.final_state().tip().height;
 }
 
 // Of two validators, the one with the smaller key opens the connection.
@@ -130,8 +131,8 @@ CoreStatus Core::status() const {
   out.replica = replica_->status();
   out.epoch = membership_.epoch();
   out.validators = membership_.validators().size();
-  out.votes = self().has_value() && !right_.is_silent() && !out.replica.rolled_back;
-  out.role = right_.why_not();
+  out.votes = self().has_value() && !eligibility_.is_fenced() && !out.replica.rolled_back;
+  out.role = eligibility_.not_voting_reason();
   out.pool_envelopes = pool_.size();
   out.pool_bytes = pool_.bytes();
   out.submissions_waiting = intake_.waiting();
@@ -144,32 +145,33 @@ CoreStatus Core::status() const {
   out.rules = ledger::newest_rules(execution_.final_state()).number();
 
   const auto waited = NodeClock::now() - last_progress_;
-  const std::int64_t middle_ms = middle_of_clocks();
-  out.clock_ahead_ms = -middle_ms;
-  Reach reach{.offline = {},
-              .clock_ahead_ms = out.clock_ahead_ms,
-              .catching_up = out.catching_up,
-              .stalled = told_work_ && waited > std::chrono::milliseconds(kStalledDeltas * parts_.delta_ms)};
-  if (!out.role.empty() && !right_.is_held()) out.warnings.push_back("this node does not vote: " + out.role);
+  const std::int64_t median_ms = median_clock_offset();
+  out.clock_ahead_ms = -median_ms;
+  NetworkView reach{.offline = {},
+                    .clock_ahead_ms = out.clock_ahead_ms,
+                    .catching_up = out.catching_up,
+                    .stalled = work_signalled_ && waited > std::chrono::milliseconds(kStalledDeltas * parts_.delta_ms)};
+  if (!out.role.empty() && !eligibility_.awaits_first_vote())
+    out.warnings.push_back("this node does not vote: " + out.role);
   const std::vector<std::string> conflicts = conflicts_.warnings();
   out.recovery_conflicts = conflicts.size();
   out.warnings.insert(out.warnings.end(), conflicts.begin(), conflicts.end());
   if (is_halted()) out.role = conflicts_.halt_reason();
   if (std::abs(out.clock_ahead_ms) > net::kClockOffsetMaxMs)
-    out.warnings.push_back("this node's clock is " + clock_in_words(out.clock_ahead_ms) + ": set it");
+    out.warnings.push_back("this node's clock is " + format_clock_skew(out.clock_ahead_ms) + ": set it");
   if (auto inbound_warning = inbound_connection_warning(); !inbound_warning.empty())
     out.warnings.push_back(std::move(inbound_warning));
   for (consensus::ValidatorIndex validator = 0; validator < out.validators; ++validator) {
-    ValidatorStatus one = status_of(validator, middle_ms);
+    ValidatorStatus one = status_of(validator, median_ms);
     if (one.offline) {
       out.offline.push_back(one.participant);
       reach.offline.emplace_back(one.participant, offline_reason(validator, one.clock_ahead_ms).value_or(""));
     }
     if (validator != membership_.place() && std::abs(one.clock_ahead_ms) > net::kClockOffsetMaxMs)
-      out.warnings.push_back("the clock of " + one.participant + " is " + clock_in_words(one.clock_ahead_ms));
+      out.warnings.push_back("the clock of " + one.participant + " is " + format_clock_skew(one.clock_ahead_ms));
     out.by_validator.push_back(std::move(one));
   }
-  out.why = is_halted() ? conflicts_.halt_reason() : why_it_stands(reach, membership_.validators(), out.replica);
+  out.why = is_halted() ? conflicts_.halt_reason() : stall_reason(reach, membership_.validators(), out.replica);
   out.progressing = out.why.empty();
   return out;
 }

@@ -48,7 +48,7 @@ Engine::Engine(NodeParts parts, const Snapshots& snapshots)
                              if (added) {
                                boost::asio::post(context_,
                                                  [this, peer, size = vote.size, cosignature = vote.cosignature] {
-                                                   core_.hear_signature(peer, size, cosignature);
+                                                   core_.on_checkpoint_signature(peer, size, cosignature);
                                                  });
                              }
                              return added;

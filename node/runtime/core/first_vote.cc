@@ -7,22 +7,22 @@
 
 namespace kimberlite::runtime {
 
-bool as_far_as_others(std::size_t validators, Height tip, std::vector<Height> told) {
-  if (told.size() + 1 < quorum(validators)) return false;
-  if (told.empty()) return true;  // this node is the only validator
-  std::ranges::sort(told, std::greater());
+bool has_caught_up(std::size_t validators, Height tip, std::vector<Height> reported) {
+  if (reported.size() + 1 < quorum(validators)) return false;
+  if (reported.empty()) return true;  // this node is the only validator
+  std::ranges::sort(reported, std::greater());
   // Ignore the f highest reports, but keep at least f + 1. A quorum of 2f + 1 guarantees that there are enough.
-  const std::size_t passed_over = std::min(max_faulty(validators), told.size() - weak_quorum(validators));
-  return tip >= told[passed_over];
+  const std::size_t ignored = std::min(max_faulty(validators), reported.size() - weak_quorum(validators));
+  return tip >= reported[ignored];
 }
 
-void VotedSpan::add(const consensus::JournalRecord& record) {
+void JournalSpan::add(const consensus::JournalRecord& record) {
   const std::pair at(record.vote.epoch, record.vote.view);
   if (record.sequence == 1) first_ = at;
   newest_ = std::max(newest_, at);
 }
 
-bool VotedSpan::covers(Epoch epoch, View view) const {
+bool JournalSpan::covers(Epoch epoch, View view) const {
   const std::pair at(epoch, view);
   return first_ <= at && at <= newest_;
 }

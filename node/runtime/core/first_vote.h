@@ -16,10 +16,10 @@ namespace kimberlite::runtime {
 ///
 /// The result is true once a quorum (including this node) has reported, and f + 1 of the reported heights are at most
 /// `tip`. Once all honest validators have reported, f Byzantine ones cannot keep it false with inflated heights.
-[[nodiscard]] bool as_far_as_others(std::size_t validators, Height tip, std::vector<Height> told);
+[[nodiscard]] bool has_caught_up(std::size_t validators, Height tip, std::vector<Height> reported);
 
 /// The range of (epoch, view) pairs in which the vote journal shows that a key has voted.
-class VotedSpan {
+class JournalSpan {
  public:
   /// Extends the range with the journal's next record.
   void add(const consensus::JournalRecord& record);

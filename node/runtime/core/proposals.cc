@@ -31,17 +31,17 @@ Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRe
 
 bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
   build_timer_.cancel();
-  const auto self = parts_.right.place();
+  const auto self = parts_.eligibility.voting_index();
   if (!self || !parts_.bodies.ensure_executed(request.parent.digest)) {
     parts_.respond(consensus::Built{request.view, std::nullopt});
     return true;
   }
-  if (let_envelopes_come(request)) return false;
+  if (delay_for_batching(request)) return false;
   const TimeMs parent_time = parts_.execution.time_of(request.parent.digest);
-  const BlockTemplate what{request.view, std::max(TimeMs{parent_time.value + 1}, wall_now_ms()),
-                           parts_.membership.validators()[*self].participant, envelopes_max()};
+  const BlockTemplate block_template{request.view, std::max(TimeMs{parent_time.value + 1}, wall_now_ms()),
+                                     parts_.membership.validators()[*self].participant, envelopes_max()};
   const auto block = parts_.execution.build(
-      request.parent.digest, what, parts_.pool.candidates(), heartbeat,
+      request.parent.digest, block_template, parts_.pool.candidates(), heartbeat,
       [this](const EnvelopePtr& envelope, const ledger::Refusal&) { parts_.pool.mark_blocked(envelope->id()); });
   if (!block) {
     // With no undecided blocks, the envelopes were rejected on the final state itself, so their submitters can get that
@@ -60,13 +60,13 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
 }
 
 // Returns true, and starts the timer, if building should wait for more envelopes. Each view is delayed at most once.
-bool Proposals::let_envelopes_come(const consensus::BuildRequest& request) {
+bool Proposals::delay_for_batching(const consensus::BuildRequest& request) {
   const auto parent = parts_.execution.find(request.parent.digest);
   if (!parent || parent->envelopes.size() < 2) return false;
   const std::int64_t wait_ms =
-      std::min(kBlocksApartMs, parent->header.time_ms.value + kBlocksApartMs - wall_now_ms().value);
-  if (wait_ms <= 0 || built_later_ == request.view) return false;
-  built_later_ = request.view;
+      std::min(kBatchingDelayMs, parent->header.time_ms.value + kBatchingDelayMs - wall_now_ms().value);
+  if (wait_ms <= 0 || delayed_view_ == request.view) return false;
+  delayed_view_ = request.view;
   build_timer_.expires_after(std::chrono::milliseconds(wait_ms));
   build_timer_.async_wait([this, request](const boost::system::error_code& error) {
     if (!error) parts_.build_now(request);
@@ -74,8 +74,8 @@ bool Proposals::let_envelopes_come(const consensus::BuildRequest& request) {
   return true;
 }
 
-void Proposals::hear(const Digest& block, consensus::ValidatorIndex leader, std::string record_leaf,
-                     std::vector<Digest> envelope_ids) {
+void Proposals::add(const Digest& block, consensus::ValidatorIndex leader, std::string record_leaf,
+                    std::vector<Digest> envelope_ids) {
   const Key key{block, leader};
   if (proposals_.contains(key)) return;
   remember(key, {.record_leaf = std::move(record_leaf), .envelopes = {std::move(envelope_ids), {}}});
@@ -91,7 +91,7 @@ void Proposals::remember(const Key& key, Entry entry) {
     ++held;
     if (oldest == proposals_.end() || it->second.order < oldest->second.order) oldest = it;
   }
-  if (held > kProposalsEachMax) proposals_.erase(oldest);
+  if (held > kProposalsPerLeaderMax) proposals_.erase(oldest);
 }
 
 // Returns the envelope limit for blocks that are not certified yet. A node over its disk limit proposes and accepts
@@ -112,9 +112,9 @@ void Proposals::verify(const consensus::VerifyRequest& request) {
     return;
   }
   it->second.verify = request;
-  it->second.gathers = false;
+  it->second.awaits_envelopes = false;
   it->second.envelopes.requested.clear();
-  it->second.lacks.reset();
+  it->second.missing_envelope.reset();
   try_verify(key);
 }
 
@@ -136,7 +136,7 @@ void Proposals::try_verify(const Key& key) {
   KIMBERLITE_ASSERT(header, "a proposal's record was decoded when it came");
   if (!parts_.bodies.ensure_executed(header->parent)) return;
   std::vector<EnvelopePtr> envelopes;
-  if (!gather(key, entry, envelopes)) return;
+  if (!collect_envelopes(key, entry, envelopes)) return;
 
   const std::string& proposer = parts_.membership.validators()[key.leader].participant;
   const std::int64_t early_ms = header->time_ms.value - wall_now_ms().value - kBlockTimeAheadMaxMs;
@@ -159,8 +159,8 @@ void Proposals::try_verify(const Key& key) {
 
 // Collects the proposal's envelopes from the pool, and requests missing ones from the leader. Returns true if all are
 // present. This runs on every arrival, so it rescans only after the envelope that was last missing has arrived.
-bool Proposals::gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes) {
-  if (entry.lacks && !parts_.pool.find(*entry.lacks)) return false;
+bool Proposals::collect_envelopes(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes) {
+  if (entry.missing_envelope && !parts_.pool.find(*entry.missing_envelope)) return false;
   v1::PeerMessage request;
   for (const auto& id : entry.envelopes.ids) {
     auto envelope = parts_.pool.find(id);
@@ -168,23 +168,23 @@ bool Proposals::gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& e
       envelopes.push_back(std::move(envelope));
       continue;
     }
-    entry.lacks = id;
+    entry.missing_envelope = id;
     if (entry.envelopes.requested.insert(id).second)
       request.mutable_envelope_request()->add_ids(std::string(id.view()));
   }
   if (envelopes.size() == entry.envelopes.ids.size()) return true;
-  entry.gathers = true;
+  entry.awaits_envelopes = true;
   const auto peer = parts_.membership.peer_of(key.leader);
   if (peer && request.envelope_request().ids_size() > 0)
     parts_.connections.send(*peer, net::Priority::kProposal, request);
   return false;
 }
 
-Proposals::Envelopes* Proposals::newest_gathering() {
+Proposals::Envelopes* Proposals::newest_incomplete() {
   Entry* newest = nullptr;
   for (auto& [key, entry] : proposals_) {
-    const bool gathers = entry.verify && entry.gathers;
-    if (gathers && (newest == nullptr || entry.verify->view > newest->verify->view)) newest = &entry;
+    const bool awaits_envelopes = entry.verify && entry.awaits_envelopes;
+    if (awaits_envelopes && (newest == nullptr || entry.verify->view > newest->verify->view)) newest = &entry;
   }
   return newest == nullptr ? nullptr : &newest->envelopes;
 }

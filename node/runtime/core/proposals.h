@@ -18,7 +18,7 @@
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/undecided_bodies.h"
 #include "node/runtime/core/client_intake.h"
-#include "node/runtime/core/voting_right.h"
+#include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/machine/metrics.h"
 #include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/membership.h"
@@ -32,10 +32,10 @@ namespace kimberlite::runtime {
 
 /// Maximum number of proposals kept per leader; the oldest is dropped first. A leader has five turns within the window
 /// of views that consensus accepts.
-inline constexpr std::size_t kProposalsEachMax = 8;
+inline constexpr std::size_t kProposalsPerLeaderMax = 8;
 /// Under load, a leader waits until this long after the parent's timestamp, to batch more envelopes. Every block costs
 /// each node votes and disk syncs, however small it is. Load means a parent with at least two envelopes.
-inline constexpr std::int64_t kBlocksApartMs = 20;
+inline constexpr std::int64_t kBatchingDelayMs = 20;
 /// A validator votes for a block only if its timestamp is at most this far ahead of the local clock.
 inline constexpr std::int64_t kBlockTimeAheadMaxMs = 2'000;
 /// A validator votes for a new block only if its timestamp is at most this far behind the local clock. Otherwise a
@@ -47,7 +47,7 @@ class Proposals {
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const Membership& membership;
-    const VotingRight& right;
+    const VotingEligibility& eligibility;
     const PeerConnections& connections;
     Execution& execution;
     UndecidedBodies& bodies;
@@ -71,8 +71,8 @@ class Proposals {
   bool build(const consensus::BuildRequest& request, bool heartbeat);
   /// Stores the record and envelope ids that a leader sent for a block. A repeated proposal from that leader is
   /// ignored.
-  void hear(const Digest& block, consensus::ValidatorIndex leader, std::string record_leaf,
-            std::vector<Digest> envelope_ids);
+  void add(const Digest& block, consensus::ValidatorIndex leader, std::string record_leaf,
+           std::vector<Digest> envelope_ids);
   /// Verifies a proposal, and delivers the result to consensus once the parent and all envelopes are available.
   void verify(const consensus::VerifyRequest& request);
   /// Retries every pending verification. Call it when a block or envelopes have arrived.
@@ -87,7 +87,7 @@ class Proposals {
   };
   /// Returns the envelopes of the newest proposal whose verification is waiting for missing envelopes, or null if there
   /// is none.
-  [[nodiscard]] Envelopes* newest_gathering();
+  [[nodiscard]] Envelopes* newest_incomplete();
 
   /// Drops the proposals that are more than one block below the final height.
   void forget_decided();
@@ -106,15 +106,15 @@ class Proposals {
     std::string record_leaf;
     Envelopes envelopes;
     std::optional<consensus::VerifyRequest> verify;  // set while consensus waits for the result
-    bool gathers{};                                  // true if the current verification found envelopes missing
-    std::optional<Digest> lacks;                     // one envelope that was missing at the last full scan
+    bool awaits_envelopes{};                         // true if the current verification found envelopes missing
+    std::optional<Digest> missing_envelope;          // one envelope that was missing at the last full scan
     std::uint64_t order{};
   };
-  bool let_envelopes_come(const consensus::BuildRequest& request);
+  bool delay_for_batching(const consensus::BuildRequest& request);
   void remember(const Key& key, Entry entry);
   [[nodiscard]] std::size_t envelopes_max() const;
   void try_verify(const Key& key);
-  bool gather(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes);
+  bool collect_envelopes(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes);
   void wait_for_time(std::int64_t wait_ms);
   void respond_to_verify(Entry& entry, bool valid);
 
@@ -124,7 +124,7 @@ class Proposals {
   Timer early_timer_;
   std::optional<SteadyTime> early_until_;  // the expiry of `early_timer_`, while it runs
   Timer build_timer_;
-  View built_later_;  // the last view whose block was delayed for batching
+  View delayed_view_;  // the last view whose block was delayed for batching
 };
 
 }  // namespace kimberlite::runtime

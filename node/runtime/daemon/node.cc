@@ -143,7 +143,7 @@ class RunningNode final : public Node {
                   .store_thread = store_thread_.get_executor(),
                   .committed = [this](auto snapshot) { publish(std::move(snapshot)); },
                   .blocks_final = [this](const auto& blocks) { tables_->add(blocks); },
-                  .ended = ended_,
+                  .on_unsupported_rules = ended_,
                   .recovery_conflicts = read_conflicts(configuration_.data_dir),
                   .keep_conflict = [this](const std::string& conflict) { keep_conflict(conflict); },
                   .halted = [this](const Error& why) { refuse_queries(why); }},
@@ -170,7 +170,7 @@ class RunningNode final : public Node {
   const std::string& public_address() const override { return configuration_.public_address; }
 
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) override {
-    engine_->know(envelope);
+    engine_->add_verified_envelope(envelope);
     const auto told = [this, envelope, callback](const SubmitResult& result) {
       if (result.outcome == Outcome::kRefused) note_refusal(envelope, result.refusal);
       callback(result);
@@ -483,7 +483,7 @@ class RunningNode final : public Node {
   TodaysKeys todays_keys_{startup_.genesis, startup_.key,
                           net::software_with_rules(software_, ledger::newest_supported_rules_version()),
                           [this](const EpochSets& epochs) {
-                            boost::asio::post(context_, [this, epochs] { core().know_validators(epochs); });
+                            boost::asio::post(context_, [this, epochs] { core().on_validators_discovered(epochs); });
                           }};
   std::thread thread_;
 };

@@ -10,7 +10,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
-#include "node/runtime/core/voting_right.h"
+#include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/machine/log.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/utf8.h"

@@ -57,7 +57,8 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
       {Bound::kPool, "envelopes that wait", "kPoolBytesMax, x 4 opened", kOpenedFactor * runtime::kPoolBytesMax},
       {Bound::kProposals, "proposals whose envelopes or parents are missing",
        "n x kProposalsEachMax x kEnvelopeIdsMax x 32",
-       validators * runtime::kProposalsEachMax * static_cast<std::uint64_t>(runtime::kEnvelopeIdsMax) * Digest::kSize},
+       validators * runtime::kProposalsPerLeaderMax * static_cast<std::uint64_t>(runtime::kEnvelopeIdsMax) *
+           Digest::kSize},
       {Bound::kVotes, "votes in the window of views", "3 n (4 n + 1), 512 bytes each",
        votes_of(validators) * kRecordBytes},
       {Bound::kTree, "blocks above the final one", "kCertifiedAboveFinalMax x kBlockBytesMax, x 4 opened",

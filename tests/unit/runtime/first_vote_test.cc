@@ -45,9 +45,9 @@ void check_all_networks(std::size_t validators) {
     const auto honest = static_cast<std::size_t>(std::ranges::count(network, 'h'));
     const auto absent = static_cast<std::size_t>(std::ranges::count(network, 'a'));
     if (others - honest - absent > max_faulty(validators)) continue;
-    ASSERT_FALSE(as_far_as_others(validators, kOneLess, told_by(network))) << network;
+    ASSERT_FALSE(has_caught_up(validators, kOneLess, told_by(network))) << network;
     if (others - honest > max_faulty(validators)) continue;
-    ASSERT_TRUE(as_far_as_others(validators, kHonest, told_by(network))) << network;
+    ASSERT_TRUE(has_caught_up(validators, kHonest, told_by(network))) << network;
   }
 }
 
@@ -61,20 +61,20 @@ TEST(FirstVote, FaultyValidatorsCanNeitherHastenNorBlockIt) {
 // With four validators, two reports complete a quorum. One of them may be Byzantine, so the node must have reached both
 // heights.
 TEST(FirstVote, MinimalQuorumOfFourRequiresBothReportedHeights) {
-  EXPECT_FALSE(as_far_as_others(4, Height{}, {Height{}, kHonest}));
-  EXPECT_FALSE(as_far_as_others(4, kHonest, {kHonest, kHuge})) << "the third may still come";
-  EXPECT_TRUE(as_far_as_others(4, kHonest, {kHonest, kHonest}));
-  EXPECT_TRUE(as_far_as_others(4, kHonest, {kHonest, kHonest, kHuge}));
+  EXPECT_FALSE(has_caught_up(4, Height{}, {Height{}, kHonest}));
+  EXPECT_FALSE(has_caught_up(4, kHonest, {kHonest, kHuge})) << "the third may still come";
+  EXPECT_TRUE(has_caught_up(4, kHonest, {kHonest, kHonest}));
+  EXPECT_TRUE(has_caught_up(4, kHonest, {kHonest, kHonest, kHuge}));
 }
 
 TEST(FirstVote, EveryReportCountsIfNoFaultsAreTolerated) {
-  EXPECT_TRUE(as_far_as_others(1, Height{}, {}));
+  EXPECT_TRUE(has_caught_up(1, Height{}, {}));
   for (const std::size_t validators : {2U, 3U}) {
-    EXPECT_FALSE(as_far_as_others(validators, kHonest, {}));
-    EXPECT_FALSE(as_far_as_others(validators, kOneLess, {kHonest}));
-    EXPECT_TRUE(as_far_as_others(validators, kHonest, {kHonest}));
+    EXPECT_FALSE(has_caught_up(validators, kHonest, {}));
+    EXPECT_FALSE(has_caught_up(validators, kOneLess, {kHonest}));
+    EXPECT_TRUE(has_caught_up(validators, kHonest, {kHonest}));
   }
-  EXPECT_FALSE(as_far_as_others(3, kOneLess, {Height{}, kHonest}));
+  EXPECT_FALSE(has_caught_up(3, kOneLess, {Height{}, kHonest}));
 }
 
 struct Place {
@@ -83,8 +83,8 @@ struct Place {
 };
 
 /// Returns the span of a journal with votes in these views. The first record has this sequence number.
-VotedSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
-  VotedSpan voted;
+JournalSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
+  JournalSpan voted;
   for (const auto& [epoch, view] : places) {
     consensus::JournalRecord record;
     record.sequence = sequence++;
@@ -112,7 +112,7 @@ TEST(JournalSpan, WrappedJournalCoversAllEarlierViews) {
 }
 
 TEST(JournalSpan, AnEmptyJournalCoversNothing) {
-  EXPECT_FALSE(VotedSpan{}.covers(Epoch{1}, View{1}));
+  EXPECT_FALSE(JournalSpan{}.covers(Epoch{1}, View{1}));
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ inline constexpr std::int64_t kSlotRequestIntervalMs = 5'000;
 /// Returns the error that is reported for a key that cast votes which are missing from its journal.
 Error key_retired_error();
 
-class VotingRight {
+class VotingEligibility {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
@@ -44,50 +44,50 @@ class VotingRight {
     ClientIntake& intake;
     StoreWriter& writer;
     boost::asio::io_context& context;
-    std::string withheld;               ///< why the key may never vote; empty if it may
+    std::string ineligible_reason;      ///< why the key may never vote; empty if it may
     std::function<bool()> catching_up;  ///< returns true while a catch-up is running
     std::function<bool()> storing;      ///< returns true while finalized blocks are not durable yet
     std::function<void()> granted;      ///< called when the key becomes eligible to vote
-    std::function<void()> taken_away;
+    std::function<void()> revoked;
   };
-  explicit VotingRight(Parts parts) : parts_(std::move(parts)), slot_request_timer_(parts_.context) {}
+  explicit VotingEligibility(Parts parts) : parts_(std::move(parts)), slot_request_timer_(parts_.context) {}
 
   /// Loads the key's journal records at startup. If this is never called, the key never votes.
   void recover(const std::vector<consensus::JournalRecord>& journal);
   /// Records a vote that is about to be journalled and sent.
-  void note(const consensus::JournalRecord& record) { voted_.add(record); }
+  void record_vote(const consensus::JournalRecord& record) { voted_.add(record); }
   /// Returns this node's index in the validator set, or nullopt if it may not vote.
-  [[nodiscard]] std::optional<consensus::ValidatorIndex> place() const;
+  [[nodiscard]] std::optional<consensus::ValidatorIndex> voting_index() const;
   /// Returns why this node does not vote, or an empty string if it does.
-  [[nodiscard]] std::string why_not() const;
+  [[nodiscard]] std::string not_voting_reason() const;
   /// Returns true if the journal has a record of a later epoch. The key casts no votes until that epoch begins.
-  [[nodiscard]] bool is_silent() const { return voted_.newest().first > parts_.membership.epoch(); }
+  [[nodiscard]] bool is_fenced() const { return voted_.newest().first > parts_.membership.epoch(); }
   /// Returns true while the journal is empty and the node has not yet established that the key is new.
-  [[nodiscard]] bool is_held() const { return held_; }
+  [[nodiscard]] bool awaits_first_vote() const { return awaiting_first_vote_; }
   /// Records the final height that a peer reported when it connected.
-  void hear_height(std::size_t peer, std::uint64_t height);
+  void on_peer_height(std::size_t peer, std::uint64_t height);
   /// Retires the key, because a peer sent a vote that it signed although the journal is empty.
-  void hear_own_vote();
+  void on_own_vote_seen();
   /// If the node awaits its first vote and has caught up, requests a validator slot, starts voting, or retires the key.
   /// Call it whenever the log or the peers change.
-  void consider();
+  void reevaluate();
   /// Retires the key permanently. The decision is stored and survives restarts.
-  void take_away();
+  void revoke();
   /// Returns true if this node's key proposed the block in a view that the journal does not cover. The journal is then
   /// an old copy or was recreated, or another process uses the same key.
-  [[nodiscard]] bool is_of_another_life(const BlockHeader& header) const;
+  [[nodiscard]] bool is_unjournaled_proposal(const BlockHeader& header) const;
   void stop();
 
  private:
-  [[nodiscard]] bool knows_what_others_know() const;
-  [[nodiscard]] bool log_has_another_life() const;
+  [[nodiscard]] bool has_caught_up_with_peers() const;
+  [[nodiscard]] bool log_has_unjournaled_proposal() const;
   void request_validator_slot(const std::string& participant);
 
   Parts parts_;
-  bool may_vote_{};                                    // true if the journal is known to hold all of the key's votes
-  bool held_{};                                        // true while the journal is empty and the node has not caught up
-  std::map<std::size_t, std::uint64_t> told_heights_;  // final heights by peer, collected until the first vote
-  VotedSpan voted_;
+  bool may_vote_{};             // true if the journal is known to hold all of the key's votes
+  bool awaiting_first_vote_{};  // true while the journal is empty and the node has not caught up
+  std::map<std::size_t, std::uint64_t> reported_heights_;  // final heights by peer, collected until the first vote
+  JournalSpan voted_;
   Timer slot_request_timer_;
   bool slot_requested_{};  // true until `slot_request_timer_` fires
   bool stopped_{};

@@ -1,4 +1,4 @@
-#include "node/runtime/core/voting_right.h"
+#include "node/runtime/core/voting_eligibility.h"
 
 #include <chrono>
 #include <utility>
@@ -51,26 +51,26 @@ Error key_retired_error() {
       "older copy of itself, or a new one"};
 }
 
-void VotingRight::recover(const std::vector<consensus::JournalRecord>& journal) {
+void VotingEligibility::recover(const std::vector<consensus::JournalRecord>& journal) {
   for (const auto& record : journal) voted_.add(record);
-  held_ = journal.empty();
-  may_vote_ = !held_;
-  if (log_has_another_life()) take_away();
+  awaiting_first_vote_ = journal.empty();
+  may_vote_ = !awaiting_first_vote_;
+  if (log_has_unjournaled_proposal()) revoke();
 }
 
-std::optional<consensus::ValidatorIndex> VotingRight::place() const {
+std::optional<consensus::ValidatorIndex> VotingEligibility::voting_index() const {
   return may_vote_ ? parts_.membership.place() : std::nullopt;
 }
 
-std::string VotingRight::why_not() const {
+std::string VotingEligibility::not_voting_reason() const {
   const Membership& membership = parts_.membership;
-  if (place() && is_silent())
+  if (voting_index() && is_fenced())
     return voted_.newest().second == View{}
                ? "this node testified for a rescue and votes again once that is carried out (kimberlited rescue)"
                : "this node's log is behind its votes, and it catches up first";
-  if (place()) return {};
-  if (!parts_.withheld.empty()) return parts_.withheld;
-  if (held_ && membership.place())
+  if (voting_index()) return {};
+  if (!parts_.ineligible_reason.empty()) return parts_.ineligible_reason;
+  if (awaiting_first_vote_ && membership.place())
     return "this key has not voted yet: it begins once a quorum said how far the log is, and this node is as far";
   if (membership.candidate_participant()) return "this node is registered and gets its seat once it has caught up";
   const std::string epoch = std::to_string(membership.epoch().value);
@@ -86,37 +86,37 @@ std::string VotingRight::why_not() const {
 }
 
 // Consensus has already stopped voting. Persist that, and log the reason.
-void VotingRight::take_away() {
+void VotingEligibility::revoke() {
   may_vote_ = false;
-  parts_.withheld = key_retired_error().to_string();
-  log_event(Level::kError, "follower", {{"why", parts_.withheld}});
+  parts_.ineligible_reason = key_retired_error().to_string();
+  log_event(Level::kError, "follower", {{"why", parts_.ineligible_reason}});
   parts_.writer.retire_key(parts_.key.public_key());
-  parts_.taken_away();
+  parts_.revoked();
 }
 
-void VotingRight::hear_height(std::size_t peer, std::uint64_t height) {
-  if (held_) told_heights_[peer] = height;
+void VotingEligibility::on_peer_height(std::size_t peer, std::uint64_t height) {
+  if (awaiting_first_vote_) reported_heights_[peer] = height;
 }
 
-void VotingRight::hear_own_vote() {
-  held_ = false;
-  take_away();
+void VotingEligibility::on_own_vote_seen() {
+  awaiting_first_vote_ = false;
+  revoke();
 }
 
-bool VotingRight::knows_what_others_know() const {
+bool VotingEligibility::has_caught_up_with_peers() const {
   if (parts_.catching_up()) return false;
   const Membership& membership = parts_.membership;
-  std::vector<Height> told;
-  for (const auto& [peer, height] : told_heights_)
-    if (membership.validator_of(peer)) told.emplace_back(height);
+  std::vector<Height> reported;
+  for (const auto& [peer, height] : reported_heights_)
+    if (membership.validator_of(peer)) reported.emplace_back(height);
   // include this node even if it is only a candidate
   const std::size_t nodes = membership.validators().size() + (membership.place() ? 0 : 1);
-  return as_far_as_others(nodes, parts_.execution.final_state().tip().height, std::move(told));
+  return has_caught_up(nodes, parts_.execution.final_state().tip().height, std::move(reported));
 }
 
 // Submits a `node.ready` event. A registered node does not count towards quorums until that event is final. The event
 // is rejected if the epoch has reached its limit of validator changes, so the timer retries it.
-void VotingRight::request_validator_slot(const std::string& participant) {
+void VotingEligibility::request_validator_slot(const std::string& participant) {
   if (slot_requested_ || parts_.intake.draining()) return;
   const auto& state = parts_.execution.final_state();
   v1::NodeReady ready;
@@ -138,27 +138,27 @@ void VotingRight::request_validator_slot(const std::string& participant) {
   slot_request_timer_.async_wait([this](const boost::system::error_code& error) {
     if (error) return;
     slot_requested_ = false;
-    consider();
+    reevaluate();
   });
 }
 
-void VotingRight::consider() {
-  if (!held_ || stopped_ || !knows_what_others_know()) return;
+void VotingEligibility::reevaluate() {
+  if (!awaiting_first_vote_ || stopped_ || !has_caught_up_with_peers()) return;
   if (const auto participant = parts_.membership.candidate_participant()) return request_validator_slot(*participant);
   if (!parts_.membership.place()) return;
   // Voting restarts the replica from the store. Wait for pending commits, or their blocks would be finalized twice.
   if (parts_.storing()) return;
-  held_ = false;
-  told_heights_.clear();
+  awaiting_first_vote_ = false;
+  reported_heights_.clear();
   const auto& state = parts_.execution.final_state();
-  if (has_proposed(parts_.genesis, state, parts_.membership.epoch(), parts_.key.public_key())) return take_away();
+  if (has_proposed(parts_.genesis, state, parts_.membership.epoch(), parts_.key.public_key())) return revoke();
   may_vote_ = true;
   log_event(Level::kInfo, "may_vote", {{"height", state.tip().height.value}});
   parts_.granted();
 }
 
-bool VotingRight::is_of_another_life(const BlockHeader& header) const {
-  const auto own = place();
+bool VotingEligibility::is_unjournaled_proposal(const BlockHeader& header) const {
+  const auto own = voting_index();
   return own && header.epoch == parts_.membership.epoch() &&
          header.proposer == parts_.membership.validators()[*own].participant &&
          !voted_.covers(header.epoch, header.view);
@@ -166,8 +166,8 @@ bool VotingRight::is_of_another_life(const BlockHeader& header) const {
 
 // Searches the stored blocks of this epoch for a proposal that the journal does not cover. Views decrease with height,
 // so the search stops at the journal's newest vote.
-bool VotingRight::log_has_another_life() const {
-  if (!place()) return false;
+bool VotingEligibility::log_has_unjournaled_proposal() const {
+  if (!voting_index()) return false;
   const auto& state = parts_.execution.final_state();
   for (Height height = state.tip().height; height.value > 0; --height.value) {
     const auto record = state.record_leaf(height);
@@ -175,12 +175,12 @@ bool VotingRight::log_has_another_life() const {
     KIMBERLITE_ASSERT(header, "the record of a final block decodes");
     if (header->epoch != parts_.membership.epoch() || std::pair(header->epoch, header->view) <= voted_.newest())
       return false;
-    if (is_of_another_life(*header)) return true;
+    if (is_unjournaled_proposal(*header)) return true;
   }
   return false;
 }
 
-void VotingRight::stop() {
+void VotingEligibility::stop() {
   stopped_ = true;
   slot_request_timer_.cancel();
 }

@@ -1,14 +1,15 @@
-#include "node/runtime/core/standstill.h"
+#include "node/runtime/core/stall_reason.h"
 
 #include <cstddef>
 
-#include "node/runtime/core/clocks.h"
+#include "node/runtime/core/clock_skew.h"
 
 namespace kimberlite::runtime {
 
-std::string why_it_stands(const Reach& reach, const ValidatorSet& validators, const consensus::ReplicaStatus& replica) {
-  if (costs_the_vote(reach.clock_ahead_ms))
-    return "this node's clock is " + clock_in_words(reach.clock_ahead_ms) + ": set it";
+std::string stall_reason(const NetworkView& reach, const ValidatorSet& validators,
+                         const consensus::ReplicaStatus& replica) {
+  if (skew_prevents_voting(reach.clock_ahead_ms))
+    return "this node's clock is " + format_clock_skew(reach.clock_ahead_ms) + ": set it";
   if (reach.catching_up) return "catching up with the final log";
   const std::size_t reached = validators.size() - reach.offline.size();
   if (reached < validators.quorum_size()) {

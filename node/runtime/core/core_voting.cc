@@ -14,19 +14,19 @@
 namespace kimberlite::runtime {
 
 std::optional<consensus::ValidatorIndex> Core::self() const {
-  return is_halted() ? std::nullopt : right_.place();
+  return is_halted() ? std::nullopt : eligibility_.voting_index();
 }
 
 // Notifies the peers when this validator stops or resumes voting. Otherwise they would count it towards a quorum, and
 // report a stalled network as ready.
 void Core::announce_voting_status() {
-  const bool votes = (self() && !right_.is_silent()) || !membership_.place();
+  const bool votes = (self() && !eligibility_.is_fenced()) || !membership_.place();
   if (std::exchange(announced_voting_, votes) == votes) return;
   for (const std::size_t peer : connections_.peers()) send_voting_status(peer);
 }
 
 void Core::send_voting_status(std::size_t peer) {
-  if (!has_feature(notes_.at(peer).rules, RulesFeature::kPeerVotingStatus)) return;
+  if (!has_feature(peer_info_.at(peer).rules, RulesFeature::kPeerVotingStatus)) return;
   v1::PeerMessage message;
   message.mutable_standing()->set_votes(announced_voting_);
   connections_.send(peer, net::Priority::kVote, message);
@@ -53,7 +53,7 @@ consensus::Config Core::consensus_config() const {
 
 void Core::begin_next_epoch() {
   if (stopping_ || is_halted()) return;
-  if (epochs_.advance()) right_.consider();
+  if (epochs_.advance()) eligibility_.reevaluate();
 }
 
 // Called by EpochManager once `membership_` holds the validators of the new epoch.
@@ -66,13 +66,14 @@ void Core::start_epoch_consensus() {
             {{"epoch", membership_.epoch().value},
              {"validators", membership_.validators().size()},
              {"role", self() ? "validator" : "follower"}});
-  begin(replica_->begin_epoch(consensus_config(), final_block(), steady_now_ms()));
+  perform_initial_actions(replica_->begin_epoch(consensus_config(), final_block(), steady_now_ms()));
   for (const std::size_t peer : connections_.peers())
     if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  if (!certificate.recovery_proof.empty() && !has_feature(notes_.at(peer).rules, RulesFeature::kPeerDisasterRecovery))
+  if (!certificate.recovery_proof.empty() &&
+      !has_feature(peer_info_.at(peer).rules, RulesFeature::kPeerDisasterRecovery))
     return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
@@ -80,7 +81,7 @@ void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate
 }
 
 // Sends a finalization to the peers that are not validators, because consensus only addresses validators.
-void Core::tell_followers(const consensus::QuorumCertificate& finalization) {
+void Core::notify_followers(const consensus::QuorumCertificate& finalization) {
   for (const std::size_t peer : connections_.peers())
     if (!membership_.validator_of(peer)) send_certificate(peer, finalization);
 }

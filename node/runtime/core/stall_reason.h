@@ -12,7 +12,7 @@
 namespace kimberlite::runtime {
 
 /// This node's view of the network's health.
-struct Reach {
+struct NetworkView {
   /// The validators that cannot vote now, possibly including this node. Each entry has the participant and the reason,
   /// if known.
   std::vector<std::pair<std::string, std::string>> offline;
@@ -22,6 +22,7 @@ struct Reach {
 };
 
 /// Returns the reason why no block can become final, or an empty string if the network can make progress.
-std::string why_it_stands(const Reach& reach, const ValidatorSet& validators, const consensus::ReplicaStatus& replica);
+std::string stall_reason(const NetworkView& reach, const ValidatorSet& validators,
+                         const consensus::ReplicaStatus& replica);
 
 }  // namespace kimberlite::runtime

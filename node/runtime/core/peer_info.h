@@ -12,27 +12,27 @@
 
 namespace kimberlite::runtime {
 
-struct PeerNote {
+struct PeerInfo {
   std::uint32_t rules{};                   ///< the newest rules version that the peer supports; 0 if unknown
   std::string software;                    ///< the software version from its Hello message
-  Height told_height;                      ///< its final height when it connected
+  Height reported_height;                  ///< its final height when it connected
   LogSize signed_size;                     ///< the largest checkpoint that it has signed since this node started
   std::optional<std::int64_t> clock_ms{};  ///< its wall clock minus the local steady clock
   SteadyTime connected_at;
   PeerLiveness liveness{};
-  bool votes{true};                        ///< the voting status that it last reported
-  bool at_fault{};                         ///< true once it has been penalized on this connection
-  std::optional<std::string> key_trouble;  ///< set if either side rejected the other's key
-  std::string lost;                        ///< empty if it is connected or no attempt has failed
-  std::size_t fork_certificates{};         ///< possible fork certificates verified or sent on this connection
+  bool votes{true};                      ///< the voting status that it last reported
+  bool punished{};                       ///< true once it has been penalized on this connection
+  std::optional<std::string> key_error;  ///< set if either side rejected the other's key
+  std::string disconnect_reason;         ///< empty if it is connected or no attempt has failed
+  std::size_t fork_certificates{};       ///< possible fork certificates verified or sent on this connection
 
   /// Returns a copy with only the fields that outlast a connection.
-  [[nodiscard]] PeerNote without_connection() const {
+  [[nodiscard]] PeerInfo without_connection() const {
     return {.rules = rules,
             .software = software,
-            .told_height = told_height,
+            .reported_height = reported_height,
             .signed_size = signed_size,
-            .at_fault = at_fault};
+            .punished = punished};
   }
 };
 

@@ -1,4 +1,4 @@
-#include "node/runtime/core/clocks.h"
+#include "node/runtime/core/clock_skew.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -10,7 +10,7 @@
 
 namespace kimberlite::runtime {
 
-std::int64_t middle_clock(std::vector<std::int64_t> others) {
+std::int64_t median_offset(std::vector<std::int64_t> others) {
   others.push_back(0);
   std::ranges::sort(others);
   const std::int64_t low = others[(others.size() - 1) / 2];
@@ -20,11 +20,11 @@ std::int64_t middle_clock(std::vector<std::int64_t> others) {
 
 // The limits are asymmetric. A slow clock sees new blocks as future-dated, which is tolerated only briefly. A fast
 // clock sees them as old, which is tolerated for about a minute.
-bool costs_the_vote(std::int64_t ahead_ms) {
+bool skew_prevents_voting(std::int64_t ahead_ms) {
   return ahead_ms < -net::kClockOffsetMaxMs || ahead_ms > kBlockTimeAheadMaxMs + kBlockTimeBehindMaxMs;
 }
 
-std::string clock_in_words(std::int64_t ahead_ms) {
+std::string format_clock_skew(std::int64_t ahead_ms) {
   struct Unit {
     const char* name;
     std::int64_t ms;

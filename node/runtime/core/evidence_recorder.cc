@@ -1,4 +1,4 @@
-#include "node/runtime/core/kept_evidence.h"
+#include "node/runtime/core/evidence_recorder.h"
 
 #include <utility>
 
@@ -9,7 +9,7 @@
 
 namespace kimberlite::runtime {
 
-KeptEvidence::KeptEvidence(const storage::Store& store, StoreWriter& writer) : writer_(writer) {
+EvidenceRecorder::EvidenceRecorder(const storage::Store& store, StoreWriter& writer) : writer_(writer) {
   for (const auto& bytes : store.evidence()) {
     v1::EvidencePair pair;
     KIMBERLITE_ASSERT(pair.ParseFromString(bytes), "stored evidence parses");
@@ -17,31 +17,31 @@ KeptEvidence::KeptEvidence(const storage::Store& store, StoreWriter& writer) : w
   }
 }
 
-void KeptEvidence::keep(const std::vector<consensus::Evidence>& pairs, const ValidatorSet& validators) {
+void EvidenceRecorder::record(const std::vector<consensus::Evidence>& pairs, const ValidatorSet& validators) {
   for (const auto& pair : pairs) {
     const Validator& validator = validators[pair.validator];
-    if (!keep(validator.key, encode_evidence(pair, validator))) continue;
+    if (!record(validator.key, encode_evidence(pair, validator))) continue;
     log_event(
         Level::kError, "evidence",
         {{"participant", validator.participant}, {"epoch", pair.first.epoch.value}, {"view", pair.first.view.value}});
   }
 }
 
-void KeptEvidence::keep(const CheckpointContradiction& pair) {
-  if (!keep(pair.signer.key, encode_evidence(pair))) return;
+void EvidenceRecorder::record(const CheckpointContradiction& pair) {
+  if (!record(pair.signer.key, encode_evidence(pair))) return;
   log_event(Level::kError, "evidence",
             {{"participant", pair.signer.participant}, {"checkpoint_size", pair.first.size.value}});
 }
 
 // Stores a serialised pair. Returns false if it is already stored, or if the key has reached its limit.
-bool KeptEvidence::keep(const PublicKey& key, std::string pair) {
+bool EvidenceRecorder::record(const PublicKey& key, std::string pair) {
   auto& kept = kept_[std::string(key.view())];
-  if (kept.size() == kEvidenceEachMax || !kept.insert(sha256(pair)).second) return false;
+  if (kept.size() == kEvidencePerKeyMax || !kept.insert(sha256(pair)).second) return false;
   writer_.put_evidence(std::move(pair));
   return true;
 }
 
-std::size_t KeptEvidence::pairs() const {
+std::size_t EvidenceRecorder::pairs() const {
   std::size_t pairs = 0;
   for (const auto& [key, kept] : kept_) pairs += kept.size();
   return pairs;

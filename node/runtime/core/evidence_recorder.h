@@ -18,21 +18,21 @@
 namespace kimberlite::runtime {
 
 /// Maximum number of conflicting pairs stored per key. One pair is enough to prove that the key misbehaved.
-inline constexpr std::size_t kEvidenceEachMax = 16;
+inline constexpr std::size_t kEvidencePerKeyMax = 16;
 
-class KeptEvidence {
+class EvidenceRecorder {
  public:
   /// Loads the evidence of earlier runs from the store. `writer` must outlive this object.
-  KeptEvidence(const storage::Store& store, StoreWriter& writer);
+  EvidenceRecorder(const storage::Store& store, StoreWriter& writer);
 
   /// Records pairs of conflicting votes. `validators` is the set of the votes' epoch.
-  void keep(const std::vector<consensus::Evidence>& pairs, const ValidatorSet& validators);
-  void keep(const CheckpointContradiction& pair);
+  void record(const std::vector<consensus::Evidence>& pairs, const ValidatorSet& validators);
+  void record(const CheckpointContradiction& pair);
   /// Returns the number of stored pairs across all keys.
   [[nodiscard]] std::size_t pairs() const;
 
  private:
-  bool keep(const PublicKey& key, std::string pair);
+  bool record(const PublicKey& key, std::string pair);
 
   StoreWriter& writer_;
   std::map<std::string, std::set<Digest>> kept_;  // the digests of the stored pairs, by signing key
