@@ -22,7 +22,7 @@
 #include <string_view>
 
 #include "node/runtime/daemon/client_certificate.h"
-#include "node/runtime/daemon/disk_room.h"
+#include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/machine/clock.h"
 #include "node/service_user.h"
@@ -192,7 +192,7 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   report.check("clock", clock_warning(), "is kept right");
   examine_disk(configuration, report);
   if (!configuration.tls_certificate_file.empty()) {
-    const auto end = runtime::certificate_end(configuration.tls_certificate_file);
+    const auto end = runtime::read_certificate_expiry(configuration.tls_certificate_file);
     report.check("certificate",
                  end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
                  "holds for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");

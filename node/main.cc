@@ -76,14 +76,14 @@ void report_to_watchdog(runtime::Node& node) {
   // The core thread runs this callback. If that thread hangs, no keep-alive is sent and the watchdog times out.
   node.status([](const Result<runtime::NodeStatus>& status) {
     if (status)
-      runtime::tell_service_manager("WATCHDOG=1\nSTATUS=" +
-                                    printable(status->core.progressing ? "ready" : status->core.why));
+      runtime::notify_service_manager("WATCHDOG=1\nSTATUS=" +
+                                      printable(status->core.progressing ? "ready" : status->core.why));
   });
 }
 
 int wait_for_signal(const sigset_t& signals, runtime::Node& node) {
   int received = 0;
-  runtime::tell_service_manager("READY=1");
+  runtime::notify_service_manager("READY=1");
   while (received == 0) {
     if (runtime::is_supervised()) report_to_watchdog(node);
     received = wait_briefly_for_stop(signals);
@@ -139,7 +139,7 @@ std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& co
     if (servers || !runtime::is_supervised() || !is_transient(servers.error())) return servers;
     const std::string why = servers.error().to_string();
     runtime::log_event(runtime::Level::kWarn, "start_waits", {{"why", why}});
-    runtime::tell_service_manager("STATUS=waits: " + printable(why));
+    runtime::notify_service_manager("STATUS=waits: " + printable(why));
     if (wait_briefly_for_stop(signals) != 0) return std::nullopt;
   }
 }
@@ -189,7 +189,7 @@ int check(const std::string& file) {
   if (!configuration) return report_fatal_error(configuration.error(), kExitUsage);
   std::printf("%s: every setting is valid\n", file.c_str());
   if (configuration->tls_certificate_file.empty()) return 0;
-  const auto end = runtime::certificate_end(configuration->tls_certificate_file);
+  const auto end = runtime::read_certificate_expiry(configuration->tls_certificate_file);
   const std::string warning =
       end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : printable(end.error().to_string());
   if (!warning.empty()) std::printf("WARNING: %s\n", warning.c_str());
@@ -222,7 +222,7 @@ int main_with(int argc, char** argv) {
   }
   if (app.got_subcommand("help")) return 0;
   if (settings_command->parsed()) {
-    std::fputs(runtime::settings_for_people().c_str(), stdout);
+    std::fputs(runtime::format_settings().c_str(), stdout);
     return 0;
   }
   if (recovery_command) {

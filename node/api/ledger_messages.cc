@@ -103,7 +103,7 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
   response.set_rules(status.core.rules);
   response.set_rules_known(ledger::newest_supported_rules_version());
   response.set_clock_ahead_seconds(status.core.clock_ahead_ms / 1'000);
-  response.set_tables_old(status.tables_old);
+  response.set_tables_old(status.tables_stale_reason);
   for (const auto& warning : status.warnings) response.add_warnings(printable(warning));
   for (const auto& validator : status.core.by_validator) {
     auto& rules = *response.add_validator_rules();

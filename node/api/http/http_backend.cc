@@ -110,7 +110,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
           [&node] {
             auto status = node.status();
             return Readiness{status.core.progressing, std::move(status.core.why), std::move(status.warnings),
-                             std::move(status.tables_old)};
+                             std::move(status.tables_stale_reason)};
           },
       .genesis = [&node] { return node.genesis().bytes; },
       .authorize = [&node](const auto& caller, const auto& check_access) { return node.reader(caller, check_access); },

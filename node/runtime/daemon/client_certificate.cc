@@ -11,7 +11,7 @@
 
 namespace kimberlite::runtime {
 
-Result<TimeMs> certificate_end(const std::filesystem::path& file) {
+Result<TimeMs> read_certificate_expiry(const std::filesystem::path& file) {
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> opened(std::fopen(file.c_str(), "r"), std::fclose);
   if (!opened) return fail(Reason::BAD_CONFIGURATION, file.string(), "the certificate cannot be read");
   const std::unique_ptr<X509, decltype(&X509_free)> certificate(PEM_read_X509(opened.get(), nullptr, nullptr, nullptr),

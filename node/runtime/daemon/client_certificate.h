@@ -16,7 +16,7 @@ inline constexpr std::int64_t kCertificateWarningDays = 30;
 
 /// Returns the expiry time of the first certificate in a PEM file. Fails with BAD_CONFIGURATION if the file is
 /// unreadable or has no certificate.
-Result<TimeMs> certificate_end(const std::filesystem::path& file);
+Result<TimeMs> read_certificate_expiry(const std::filesystem::path& file);
 /// Returns a warning if the certificate has expired or expires soon, and an empty string otherwise.
 std::string certificate_warning(TimeMs end, TimeMs now);
 

@@ -73,9 +73,9 @@ std::string default_of(std::string_view key) {
 
 // Reads typed settings from a TOML table. It collects all errors with their line numbers, so that the operator can fix
 // them in one edit.
-class Reader {
+class SettingsReader {
  public:
-  Reader(const toml::table& root, std::filesystem::path folder) : root_(root), folder_(std::move(folder)) {}
+  SettingsReader(const toml::table& root, std::filesystem::path folder) : root_(root), folder_(std::move(folder)) {}
 
   std::string text(std::string_view key, const std::set<std::string>& allowed = {}) {
     const auto* node = find(key);
@@ -172,7 +172,7 @@ class Reader {
   }
 
   /// Reads an HTTP or HTTPS URL without a path. Returns an empty string if the key is absent.
-  std::string site(std::string_view key) {
+  std::string public_url(std::string_view key) {
     if (find(key) == nullptr) return "";
     const std::string value = text(key);
     const auto url = parse_http_url(value);
@@ -197,11 +197,11 @@ class Reader {
     }
   }
 
-  void refuse_half(std::string_view one, std::string_view other) {
+  void report_missing_pair(std::string_view one, std::string_view other) {
     fault(find(one), one, "goes together with " + std::string(other));
   }
 
-  void refuse_unknown() {
+  void report_unknown_keys() {
     for (const auto& [section, node] : root_) {
       const auto* table = node.as_table();
       if (table == nullptr) {
@@ -247,7 +247,7 @@ class Reader {
 
 }  // namespace
 
-std::string settings_for_people() {
+std::string format_settings() {
   std::string text;
   for (const Setting& setting : settings()) {
     const auto plain = [](std::string_view marked, std::size_t width) {
@@ -269,7 +269,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
     return fail(Reason::BAD_CONFIGURATION, "configuration",
                 "line " + std::to_string(error.source().begin.line) + ": " + std::string(error.description()));
   }
-  Reader reader(root, folder);
+  SettingsReader reader(root, folder);
   Configuration out;
   out.participant = reader.text("node.participant");
   out.key_file = reader.path("node.key_file");
@@ -283,8 +283,8 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.tls_certificate_file = reader.optional_path("tls.certificate_file");
   out.tls_key_file = reader.optional_path("tls.key_file");
   if (out.tls_certificate_file.empty() != out.tls_key_file.empty())
-    reader.refuse_half("tls.certificate_file", "tls.key_file");
-  out.public_address = reader.site("listen.public_address");
+    reader.report_missing_pair("tls.certificate_file", "tls.key_file");
+  out.public_address = reader.public_url("listen.public_address");
   // A node with a public address usually has a reverse proxy on the same machine, which makes remote clients look
   // local. Local clients are therefore trusted by default only if there is no public address.
   const auto site = parse_http_url(out.public_address);
@@ -300,7 +300,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.verify_threads = reader.number("limits.verify_threads", 1, kVerifyThreadsLimit);
   out.sync_by_snapshot = reader.text("sync.from", {"genesis", "snapshot"}) == "snapshot";
   out.snapshot_every_blocks = reader.number("sync.snapshot_every_blocks", 0, kSnapshotBlocksLimit);
-  reader.refuse_unknown();
+  reader.report_unknown_keys();
   if (auto faults = reader.faults(); !faults.empty())
     return fail(Reason::BAD_CONFIGURATION, "configuration", std::move(faults));
   return out;

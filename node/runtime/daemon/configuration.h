@@ -47,7 +47,7 @@ struct Setting {
 };
 const std::vector<Setting>& settings();
 /// Formats all settings, one per line, for `kimberlited settings`.
-std::string settings_for_people();
+std::string format_settings();
 
 /// Parses a configuration, resolving relative paths against `folder`. Fails with BAD_CONFIGURATION. The message has one
 /// line per error, in the form "line N: key: problem".

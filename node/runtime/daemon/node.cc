@@ -22,7 +22,7 @@
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/conflict_files.h"
-#include "node/runtime/daemon/disk_room.h"
+#include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/evidence_files.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/table_writer.h"
@@ -46,7 +46,7 @@ constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
 /// The query tables count as stale if they lack a final block that is older than this.
 constexpr std::int64_t kTablesLateMs = 5'000;
 /// Number of readiness checks between checks of the disk and the TLS certificate, which makes one per minute.
-constexpr std::uint64_t kLooksAtMachine = 60'000 / kReadinessEveryMs;
+constexpr std::uint64_t kHostCheckEveryTicks = 60'000 / kReadinessEveryMs;
 
 // The queues for client calls. Lookups share a queue with submissions, so a lookup never overtakes its submission.
 constexpr std::size_t kEnvelopeLane = 0;
@@ -103,7 +103,7 @@ class RunningNode final : public Node {
     if (thread_.joinable()) {
       boost::asio::post(context_, [this] {
         core().drain();
-        stop_when_answered();
+        stop_when_drained();
       });
       thread_.join();
     }
@@ -151,7 +151,7 @@ class RunningNode final : public Node {
     // Post this before the network starts, so that the core has started before it handles any peer event.
     boost::asio::post(context_, [this] {
       engine_->start(*network_);
-      look_at_readiness();
+      check_readiness();
     });
     TRY_ASSIGN(auto network, net::PeerNetwork::start(network_options(), startup_.key, handlers()));
     network_ = std::move(network);
@@ -171,13 +171,14 @@ class RunningNode final : public Node {
 
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) override {
     engine_->add_verified_envelope(envelope);
-    const auto told = [this, envelope, callback](const SubmitResult& result) {
-      if (result.outcome == Outcome::kRefused) note_refusal(envelope, result.refusal);
+    const auto callback_with_logging = [this, envelope, callback](const SubmitResult& result) {
+      if (result.outcome == Outcome::kRefused) record_refusal(envelope, result.refusal);
       callback(result);
     };
-    const bool taken = calls_.add(kEnvelopeLane, [this, envelope = std::move(envelope), deadline, told]() mutable {
-      core().submit(std::move(envelope), deadline, told);
-    });
+    const bool taken =
+        calls_.add(kEnvelopeLane, [this, envelope = std::move(envelope), deadline, callback_with_logging]() mutable {
+          core().submit(std::move(envelope), deadline, callback_with_logging);
+        });
     if (!taken) callback(refusal_for(overloaded()));
   }
 
@@ -205,10 +206,10 @@ class RunningNode final : public Node {
     return future.get();
   }
 
-  void watch_readiness(std::function<void(bool)> told) override {
+  void watch_readiness(std::function<void(bool)> on_change) override {
     const std::lock_guard lock(readiness_mutex_);
-    tell_readiness_ = std::move(told);
-    told_ready_.reset();
+    readiness_callback_ = std::move(on_change);
+    reported_ready_.reset();
   }
 
   Result<access::Reader> reader(const access::Caller& caller, const access::Check& may) override {
@@ -266,7 +267,7 @@ class RunningNode final : public Node {
                         .undecided_blocks = now.core.undecided_blocks,
                         .undecided_bytes = now.core.undecided_bytes,
                         .warnings = now.warnings.size(),
-                        .certificate_end_s = static_cast<std::uint64_t>(now.certificate_end.value) / 1'000,
+                        .certificate_expiry_s = static_cast<std::uint64_t>(now.certificate_expiry.value) / 1'000,
                         .progressing = now.core.progressing,
                         .votes = now.core.votes,
                         .offline = now.core.offline,
@@ -309,9 +310,9 @@ class RunningNode final : public Node {
   }
 
   // Stops the core once every queued client call has had its response. After drain(), each call completes quickly.
-  void stop_when_answered() {
+  void stop_when_drained() {
     if (!calls_.empty()) {
-      boost::asio::post(context_, [this] { stop_when_answered(); });
+      boost::asio::post(context_, [this] { stop_when_drained(); });
       return;
     }
     core().stop();
@@ -352,7 +353,7 @@ class RunningNode final : public Node {
   }
 
   // Adds a rejection to the refusals table, unless the signer is unknown or the node was overloaded or unavailable.
-  void note_refusal(const EnvelopePtr& envelope, const ledger::Refusal& refusal) {
+  void record_refusal(const EnvelopePtr& envelope, const ledger::Refusal& refusal) {
     constexpr Reason kNotKept[] = {Reason::OVERLOADED, Reason::UNAVAILABLE, Reason::UNKNOWN_KEY};
     if (std::ranges::find(kNotKept, refusal.reason) != std::end(kNotKept)) return;
     const auto now = snapshot();
@@ -362,10 +363,10 @@ class RunningNode final : public Node {
 
   // Checks the TLS certificate, the disk and the notes file, and backs up evidence. Runs on a worker because it does
   // I/O.
-  void look_at_machine() {
+  void check_host() {
     if (!configuration_.tls_certificate_file.empty()) {
-      const auto end = certificate_end(configuration_.tls_certificate_file);
-      certificate_end_ms_ = end ? end->value : 0;
+      const auto end = read_certificate_expiry(configuration_.tls_certificate_file);
+      certificate_expiry_ms_ = end ? end->value : 0;
     }
     copy_evidence(*startup_.store, configuration_.data_dir / "evidence");
     const auto first = snapshot()->record_leaf(Height{1});
@@ -380,14 +381,14 @@ class RunningNode final : public Node {
     });
   }
 
-  void look_at_readiness() {
+  void check_readiness() {
     core().check_peer_liveness();
     log_warnings(status_now().warnings);
-    todays_keys_.look(core().unreachable_addresses());
-    if (looks_++ % kLooksAtMachine == 0) boost::asio::post(workers_, [this] { look_at_machine(); });
+    validator_discovery_.look(core().unreachable_addresses());
+    if (readiness_ticks_++ % kHostCheckEveryTicks == 0) boost::asio::post(workers_, [this] { check_host(); });
     readiness_timer_.expires_after(std::chrono::milliseconds(kReadinessEveryMs));
     readiness_timer_.async_wait([this](const boost::system::error_code& error) {
-      if (!error) look_at_readiness();
+      if (!error) check_readiness();
     });
   }
 
@@ -399,7 +400,7 @@ class RunningNode final : public Node {
   }
 
   /// Returns a message if the query tables are stale, and an empty string otherwise. A lag of a few seconds is normal.
-  std::string why_tables_are_old(const storage::Snapshot& state) const {
+  std::string describe_table_lag(const storage::Snapshot& state) const {
     const Height height = tables_->height();
     if (height >= state.tip().height) return {};
     const auto record = state.record_leaf(Height{height.value + 1});
@@ -408,16 +409,16 @@ class RunningNode final : public Node {
     return "the tables for questions lack what became final since " + format_time(missing->time_ms);
   }
 
-  void note_readiness(bool ready) {
+  void report_readiness(bool ready) {
     const std::lock_guard lock(readiness_mutex_);
-    if (tell_readiness_ && std::exchange(told_ready_, ready) != ready) tell_readiness_(ready);
+    if (readiness_callback_ && std::exchange(reported_ready_, ready) != ready) readiness_callback_(ready);
   }
 
   // Collects the node's status. Must run on the core thread.
   NodeStatus status_now() {
     NodeStatus out;
     out.core = core().status();
-    note_readiness(out.core.progressing);
+    report_readiness(out.core.progressing);
     const auto now = snapshot();
     out.tip = now->tip();
     // The next event will be in a new block, so report the ledger time as of now, even if the newest block is old.
@@ -433,15 +434,15 @@ class RunningNode final : public Node {
     const storage::StoreStatistics store = startup_.store->statistics();
     out.synced_writes = core().journal_syncs() + store.synced_writes;
     out.warnings = out.core.warnings;
-    out.tables_old = why_tables_are_old(*now);
+    out.tables_stale_reason = describe_table_lag(*now);
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
     if (!notes_warning_.empty()) out.warnings.push_back(notes_warning_);
     if (!store.damage.empty())
       out.warnings.push_back("the disk damaged the ledger in " + (configuration_.data_dir / "store").string() + " (" +
                              store.damage + "): stop the node, move that folder away, and start it again");
-    out.certificate_end = TimeMs{certificate_end_ms_};
-    if (out.certificate_end.value != 0)
-      if (auto why = certificate_warning(out.certificate_end, wall_now_ms()); !why.empty())
+    out.certificate_expiry = TimeMs{certificate_expiry_ms_};
+    if (out.certificate_expiry.value != 0)
+      if (auto why = certificate_warning(out.certificate_expiry, wall_now_ms()); !why.empty())
         out.warnings.push_back(std::move(why));
     return out;
   }
@@ -461,14 +462,14 @@ class RunningNode final : public Node {
   std::shared_ptr<const storage::Snapshot> snapshot_;
   std::optional<Error> halt_error_;  // guarded by mutex_, like snapshot_
   std::mutex readiness_mutex_;
-  std::function<void(bool)> tell_readiness_;
-  std::optional<bool> told_ready_;
+  std::function<void(bool)> readiness_callback_;
+  std::optional<bool> reported_ready_;
   Timer readiness_timer_{context_};
-  std::uint64_t looks_{};            // the number of readiness checks so far; core thread only
+  std::uint64_t readiness_ticks_{};  // the number of readiness checks so far; core thread only
   std::vector<std::string> warned_;  // the warnings at the last readiness check
   std::string disk_warning_;         // core thread only
   std::string notes_warning_;        // core thread only
-  std::atomic<std::int64_t> certificate_end_ms_{};
+  std::atomic<std::int64_t> certificate_expiry_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
   std::unique_ptr<TableWriter> tables_;  // its thread reads `snapshot_`, so it must be destroyed first
@@ -478,13 +479,13 @@ class RunningNode final : public Node {
                                         call();
                                         return true;
                                       },
-                                      kCallsWaitingMax};
+                                      kQueuedCallsMax};
   std::unique_ptr<net::PeerNetwork> network_;
-  TodaysKeys todays_keys_{startup_.genesis, startup_.key,
-                          net::software_with_rules(software_, ledger::newest_supported_rules_version()),
-                          [this](const EpochSets& epochs) {
-                            boost::asio::post(context_, [this, epochs] { core().on_validators_discovered(epochs); });
-                          }};
+  TodaysKeys validator_discovery_{
+      startup_.genesis, startup_.key, net::software_with_rules(software_, ledger::newest_supported_rules_version()),
+      [this](const EpochSets& epochs) {
+        boost::asio::post(context_, [this, epochs] { core().on_validators_discovered(epochs); });
+      }};
   std::thread thread_;
 };
 

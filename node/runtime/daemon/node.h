@@ -21,7 +21,7 @@ namespace kimberlite::runtime {
 
 /// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
 /// status(callback) has another. Each queue posts one call at a time, so a flood of calls cannot delay votes.
-inline constexpr std::size_t kCallsWaitingMax = 1'024;
+inline constexpr std::size_t kQueuedCallsMax = 1'024;
 
 /// Interval between the node's own readiness checks.
 inline constexpr std::int64_t kReadinessEveryMs = 1'000;
@@ -44,8 +44,8 @@ struct NodeStatus {
   std::uint64_t synced_writes{};
   PeerTotals peer_totals;
   std::vector<std::string> warnings;  ///< the core's warnings, plus those about the disk and the certificate
-  std::string tables_old;             ///< why the query tables are stale; empty if they are current
-  TimeMs certificate_end;             ///< the expiry of the client ports' TLS certificate; 0 if there is none
+  std::string tables_stale_reason;    ///< why the query tables are stale; empty if they are current
+  TimeMs certificate_expiry;          ///< the expiry of the client ports' TLS certificate; 0 if there is none
 };
 
 class Node {
@@ -87,7 +87,7 @@ class Node {
   /// Registers a callback that reports whether the node is making progress. It runs on the core thread at the next
   /// check and on every change, no later than status() shows the change, and must not block. Pass an empty function to
   /// unregister. The previous callback is not called after this function returns.
-  virtual void watch_readiness(std::function<void(bool progressing)> told) = 0;
+  virtual void watch_readiness(std::function<void(bool progressing)> on_change) = 0;
 
   /// Authenticates the caller and applies the access check `may`. Every port calls this before it returns log entries
   /// or state. Denials are counted in the metrics. Fails with the errors of `may`, with PASS_REFUSED for an invalid

@@ -38,9 +38,10 @@ class GenesisState final : public StateReader {
   StateChanges items_;
 };
 
-class Joining {
+class SnapshotBootstrap {
  public:
-  Joining(Identity identity, const Configuration& configuration, std::string software, storage::StoreImport& import)
+  SnapshotBootstrap(Identity identity, const Configuration& configuration, std::string software,
+                    storage::StoreImport& import)
       : identity_(std::move(identity)),
         configuration_(configuration),
         software_(std::move(software)),
@@ -48,11 +49,11 @@ class Joining {
         membership_(identity_.key.public_key(), configuration.peers, configuration.peer_keys, genesis_set_, {}),
         guard_(boost::asio::make_work_guard(context_)),
         sync_(identity_.genesis, import, context_, parts()),
-        todays_keys_(identity_.genesis, identity_.key,
-                     net::software_with_rules(software_, ledger::newest_supported_rules_version()),
-                     [this](const EpochSets& epochs) {
-                       boost::asio::post(context_, [this, epochs] { name_peers(epochs.sets.back()); });
-                     }) {}
+        validator_discovery_(identity_.genesis, identity_.key,
+                             net::software_with_rules(software_, ledger::newest_supported_rules_version()),
+                             [this](const EpochSets& epochs) {
+                               boost::asio::post(context_, [this, epochs] { register_peers(epochs.sets.back()); });
+                             }) {}
 
   Result<void> run() {
     net::NetworkOptions options;
@@ -65,7 +66,7 @@ class Joining {
     network_ = std::move(network);
     boost::asio::post(context_, [this] {
       sync_.start();
-      look_for_peers();
+      discover_peers();
     });
     context_.run();
     network_.reset();
@@ -92,14 +93,14 @@ class Joining {
 
   // While no peer is connected, query the known addresses for the current validators' keys. All genesis keys may have
   // been replaced.
-  void look_for_peers() {
+  void discover_peers() {
     std::vector<std::string> addresses;
     for (const net::PeerAddress& peer : membership_.peers())
       if (connected_.empty() && !peer.address.empty()) addresses.push_back(peer.address);
-    todays_keys_.look(addresses);
+    validator_discovery_.look(addresses);
     timer_.expires_after(std::chrono::milliseconds(kInquiryEveryMs));
     timer_.async_wait([this](const boost::system::error_code& error) {
-      if (!error) look_for_peers();
+      if (!error) discover_peers();
     });
   }
 
@@ -111,7 +112,7 @@ class Joining {
                 },
             .punish = [this](std::size_t peer, const Error& why) { punish(peer, why); },
             .connected_peers = [this] { return std::vector<std::size_t>(connected_.begin(), connected_.end()); },
-            .validators = [this](const ValidatorSet& validators) { name_peers(validators); },
+            .validators = [this](const ValidatorSet& validators) { register_peers(validators); },
             .done =
                 [this](Result<void> result) {
                   result_ = std::move(result);
@@ -132,7 +133,7 @@ class Joining {
   }
 
   // Makes `validators` the network's peers. Their addresses come from the configuration or the genesis document.
-  void name_peers(const ValidatorSet& validators) {
+  void register_peers(const ValidatorSet& validators) {
     if (validators.digest() == membership_.validators().digest()) return;
     ledger::VotingSet now{Epoch{membership_.epoch().value + 1}, validators, genesis_set_.addresses};
     for (const Validator& validator : validators.all()) now.addresses.try_emplace(validator.participant, "");
@@ -148,7 +149,7 @@ class Joining {
   boost::asio::io_context context_{1};
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   SnapshotSync sync_;
-  TodaysKeys todays_keys_;
+  TodaysKeys validator_discovery_;
   Timer timer_{context_};
   std::set<std::size_t> connected_;
   std::unique_ptr<net::PeerNetwork> network_;
@@ -163,7 +164,7 @@ Result<void> make_store_from_snapshot(const Configuration& configuration, const 
   TRY_ASSIGN(auto identity, read_identity(configuration));
   TRY_ASSIGN(auto import, storage::StoreImport::open({directory, identity.genesis.chain_id, {}}));
   if (!import) return {};
-  return Joining(std::move(identity), configuration, software, *import).run();
+  return SnapshotBootstrap(std::move(identity), configuration, software, *import).run();
 }
 
 }  // namespace kimberlite::runtime

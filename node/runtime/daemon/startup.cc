@@ -25,10 +25,10 @@ namespace {
 
 constexpr std::size_t kKeyFileBytesMax = 64 * 1024;
 // This release did not exist before this time, so a clock that shows an earlier time has not been set.
-constexpr TimeMs kSoftwareWritten{1'767'225'600'000};  // 2026-01-01T00:00:00Z
+constexpr TimeMs kEarliestPlausibleTime{1'767'225'600'000};  // 2026-01-01T00:00:00Z
 constexpr std::int64_t kClockBehindMaxMs = 60'000;
 // Number of hex digits of the public key that appear in the journal's file name.
-constexpr std::size_t kKeyShown = 16;
+constexpr std::size_t kJournalNameKeyChars = 16;
 
 Result<std::string> read_file(const std::filesystem::path& file, std::string_view what) {
   std::ifstream stream(file, std::ios::binary);
@@ -132,11 +132,11 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
 }
 
 std::filesystem::path journal_path(const std::filesystem::path& data_dir, const PublicKey& key) {
-  return data_dir / ("votes-" + key.hex().substr(0, kKeyShown) + ".journal");
+  return data_dir / ("votes-" + key.hex().substr(0, kJournalNameKeyChars) + ".journal");
 }
 
 Result<void> check_clock(TimeMs now, TimeMs newest_block) {
-  if (now < kSoftwareWritten) {
+  if (now < kEarliestPlausibleTime) {
     return fail(Reason::WRONG_CLOCK, "clock",
                 "this machine's clock says " + format_time(now) + ", before this release");
   }

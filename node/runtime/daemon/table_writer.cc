@@ -20,15 +20,15 @@
 namespace kimberlite::runtime {
 namespace {
 
-constexpr std::size_t kLeavesTogether = 4'096;
+constexpr std::size_t kLeavesPerBatch = 4'096;
 constexpr std::size_t kLeavesBytesMax = 1024UL * 1024;  // parsed events take ten times as much memory
-constexpr std::size_t kRecordsTogether = 4'096;
+constexpr std::size_t kRecordsPerBatch = 4'096;
 /// Number of changed keys read per batch. It is large because each batch rescans the changes of all missed blocks.
-constexpr std::size_t kChangedKeysTogether = 65'536;
+constexpr std::size_t kChangedKeysPerBatch = 65'536;
 /// Delay before retrying a failed write, for example after the disk was full.
 constexpr std::chrono::seconds kRetry{10};
 /// A table rebuild commits its progress this often, which bounds the work that a restart loses.
-constexpr std::chrono::seconds kFillingKept{30};
+constexpr std::chrono::seconds kFillCommitInterval{30};
 
 std::size_t signed_bytes(const ExecutedBlock& block) {
   const auto add = [](std::size_t bytes, const EnvelopePtr& envelope) {
@@ -47,7 +47,7 @@ class StoredBlocks {
   Result<std::vector<tables::TableBlock>> next() {
     std::vector<tables::TableBlock> blocks;
     while (blocks.empty() && next_ < store_.tip().log_size.value) {
-      TRY_ASSIGN(const auto leaves, store_.leaves(LogIndex{next_}, kLeavesTogether, kLeavesBytesMax));
+      TRY_ASSIGN(const auto leaves, store_.leaves(LogIndex{next_}, kLeavesPerBatch, kLeavesBytesMax));
       for (const std::string& leaf : leaves) take(leaf, blocks);
     }
     return blocks;
@@ -75,16 +75,16 @@ class StoredBlocks {
   std::vector<EnvelopePtr> envelopes_;
 };
 
-std::string listed(const tables::LedgerTables::Names& names) {
+std::string join_table_names(const tables::LedgerTables::Names& names) {
   return names.empty() ? "all" : absl::StrJoin(names, " ");
 }
 
-bool is_gone(const std::filesystem::path& file) {
+bool is_missing_or_empty(const std::filesystem::path& file) {
   std::error_code none;
   return std::filesystem::file_size(file, none) == 0 || none;
 }
 
-Error stops() {
+Error stopping_error() {
   return {Reason::UNAVAILABLE, "tables", "the node stops"};
 }
 
@@ -127,12 +127,12 @@ void TableWriter::add(tables::RefusedEvent refused) {
   changed_.notify_one();
 }
 
-bool TableWriter::may_be_damage(const Error& why) const {
+bool TableWriter::may_be_corruption(const Error& why) const {
   return why.reason == Reason::STORE_CORRUPT || tables::is_barred(file_) || tables::is_barred(refusals_file());
 }
 
 void TableWriter::report_read_error(const Error& why) {
-  if (!may_be_damage(why) && !is_gone(file_)) return;
+  if (!may_be_corruption(why) && !is_missing_or_empty(file_)) return;
   {
     const std::lock_guard lock(mutex_);
     corruption_suspected_ = true;
@@ -149,12 +149,12 @@ bool TableWriter::remove_damaged() {
     if (!tables::is_damaged(file, [this] { return stopping_.load(); })) continue;
     if (file == file_) tables_.reset();
     tables::remove_database(file);
-    if (!is_gone(file)) continue;
+    if (!is_missing_or_empty(file)) continue;
     removed = true;
     const char* lost = file == file_ ? "nothing" : "what this node refused so far";
     log_event(Level::kWarn, "tables_damaged", {{"file", file.string()}, {"lost", lost}});
   }
-  if (tables_ && is_gone(file_)) {
+  if (tables_ && is_missing_or_empty(file_)) {
     tables_.reset();
     removed = true;
   }
@@ -180,11 +180,11 @@ void TableWriter::run() {
   lower_thread_priority(kLowestPriorityNice);
   std::vector<tables::TableBlock> blocks;
   for (;;) {
-    const auto pause_ends = std::chrono::steady_clock::now() + kTablePause;
+    const auto pause_ends = std::chrono::steady_clock::now() + kTableWriteInterval;
     Result<void> written = write(blocks);
     if (!written) tables_.reset();
     if (written) written = write_refusals();
-    if (!written && may_be_damage(written.error())) {
+    if (!written && may_be_corruption(written.error())) {
       tables::remove_database(filling_file());
       corruption_suspected_ = true;
     }
@@ -226,10 +226,10 @@ Result<void> TableWriter::catch_up() {
   const bool missed = store->tip().height > from;
   if (missed || !tables_->outdated().empty()) {
     const auto blocks = blocks_of(*store, tables_->position().log_size, std::chrono::steady_clock::time_point::max());
-    const bool told = store->changed_since(from, "", 0).has_value();
+    const bool has_change_list = store->changed_since(from, "", 0).has_value();
     using Records = tables::LedgerTables::Records;
-    TRY(tables_->catch_up(blocks, told ? records_since(*store, from) : records_of(*store),
-                          told ? Records::kChanged : Records::kAll, filling_file()));
+    TRY(tables_->catch_up(blocks, has_change_list ? records_since(*store, from) : records_of(*store),
+                          has_change_list ? Records::kChanged : Records::kAll, filling_file()));
   }
   tables::remove_database(filling_file());
   TRY(add_recoveries());
@@ -282,13 +282,13 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   }
   std::shared_ptr<const storage::Snapshot> store = newest_();
   while (filling.have_events() && filling.position().height < store->tip().height) {
-    const auto until = std::chrono::steady_clock::now() + kFillingKept;
+    const auto until = std::chrono::steady_clock::now() + kFillCommitInterval;
     TRY(filling.catch_up(
         blocks_of(*store, filling.position().log_size, until), [] { return StateChanges(); },
         tables::LedgerTables::Records::kChanged));
     const Height height = filling.position().height;
     log_event(Level::kInfo, "tables_filling",
-              {{"tables", listed(names)}, {"height", height.value}, {"of", store->tip().height.value}});
+              {{"tables", join_table_names(names)}, {"height", height.value}, {"of", store->tip().height.value}});
     if (height < store->tip().height) store = newest_();
   }
   // The store may have lost its newest blocks. Retry later, after it has fetched them from peers.
@@ -303,7 +303,7 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
 tables::LedgerTables::NextBlocks TableWriter::blocks_of(const storage::Snapshot& store, LogSize from,
                                                         std::chrono::steady_clock::time_point until) {
   return [this, until, blocks = StoredBlocks(store, genesis_.chain_id, from)]() mutable {
-    if (stopping_) return Result<std::vector<tables::TableBlock>>(std::unexpected(stops()));
+    if (stopping_) return Result<std::vector<tables::TableBlock>>(std::unexpected(stopping_error()));
     if (std::chrono::steady_clock::now() > until) return Result<std::vector<tables::TableBlock>>();
     return blocks.next();
   };
@@ -311,9 +311,9 @@ tables::LedgerTables::NextBlocks TableWriter::blocks_of(const storage::Snapshot&
 
 tables::LedgerTables::NextRecords TableWriter::records_of(const storage::Snapshot& store) {
   return [this, &store, after = std::string()]() mutable -> Result<StateChanges> {
-    if (stopping_) return std::unexpected(stops());
+    if (stopping_) return std::unexpected(stopping_error());
     StateChanges records;
-    for (storage::StateItem& item : store.list("", after, kRecordsTogether)) {
+    for (storage::StateItem& item : store.list("", after, kRecordsPerBatch)) {
       after = item.key;
       records.emplace(std::move(item.key), std::move(item.value));
     }
@@ -323,10 +323,10 @@ tables::LedgerTables::NextRecords TableWriter::records_of(const storage::Snapsho
 
 tables::LedgerTables::NextRecords TableWriter::records_since(const storage::Snapshot& store, Height from) {
   return [this, &store, from, keys = std::set<std::string>(), after = std::string()]() mutable -> Result<StateChanges> {
-    if (stopping_) return std::unexpected(stops());
-    if (keys.empty()) keys = *store.changed_since(from, after, kChangedKeysTogether);
+    if (stopping_) return std::unexpected(stopping_error());
+    if (keys.empty()) keys = *store.changed_since(from, after, kChangedKeysPerBatch);
     StateChanges records;
-    while (!keys.empty() && records.size() < kRecordsTogether) {
+    while (!keys.empty() && records.size() < kRecordsPerBatch) {
       after = std::move(keys.extract(keys.begin()).value());
       auto value = store.get(after);
       KIMBERLITE_ASSERT(value, "no value is ever removed");

@@ -30,7 +30,7 @@ namespace kimberlite::runtime {
 inline constexpr std::size_t kTableBytesMax = 4UL * 1024 * 1024;
 /// Minimum interval between writes. The first block after an idle period is written immediately. Under load, blocks
 /// share one transaction, because each would rewrite the same database pages.
-inline constexpr std::chrono::milliseconds kTablePause{200};
+inline constexpr std::chrono::milliseconds kTableWriteInterval{200};
 /// Maximum number of rejections queued for writing.
 inline constexpr std::size_t kRefusalsWaitingMax = 1'000;
 
@@ -61,7 +61,7 @@ class TableWriter {
   /// Returns the path of the scratch database in which tables are rebuilt before they replace the live ones.
   [[nodiscard]] std::filesystem::path filling_file() const { return file_.parent_path() / "filling.sqlite"; }
   void run();
-  [[nodiscard]] bool may_be_damage(const Error& why) const;
+  [[nodiscard]] bool may_be_corruption(const Error& why) const;
   bool remove_damaged();
   Result<void> write(const std::vector<tables::TableBlock>& blocks);
   Result<void> catch_up();

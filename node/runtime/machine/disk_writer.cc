@@ -54,7 +54,7 @@ void StoreWriter::put_checkpoint(std::string note) {
 }
 
 void StoreWriter::keep_certificates(std::vector<std::string> certificates) {
-  batches_.add(Kept{std::move(certificates)});
+  batches_.add(Certificates{std::move(certificates)});
 }
 
 void StoreWriter::retire_key(const PublicKey& key) {
@@ -73,7 +73,7 @@ void StoreWriter::write(std::vector<Task> tasks) {
     } else if (auto* commit = std::get_if<Commit>(&task)) {
       kept.clear();  // a commit deletes all certificates stored before it
       commits.push_back(std::move(*commit));
-    } else if (auto* more = std::get_if<Kept>(&task)) {
+    } else if (auto* more = std::get_if<Certificates>(&task)) {
       std::ranges::move(more->certificates, std::back_inserter(kept));
     } else if (auto* evidence = std::get_if<Evidence>(&task)) {
       if (auto put = store_.put_evidence(evidence->bytes); !put) stop_after_disk_failure(put.error());

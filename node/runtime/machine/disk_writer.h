@@ -32,15 +32,15 @@ inline constexpr std::size_t kDiskQueueMax = 4'096;
 /// A bounded queue that a single-threaded executor drains in batches. All queued tasks run before that thread is
 /// joined.
 template <typename Task>
-class Batches {
+class BatchQueue {
  public:
   using Work = std::function<void(std::vector<Task>)>;
-  Batches(boost::asio::any_io_executor thread, Work work) : thread_(std::move(thread)), work_(std::move(work)) {}
+  BatchQueue(boost::asio::any_io_executor thread, Work work) : thread_(std::move(thread)), work_(std::move(work)) {}
 
   /// Queues a task. Blocks while the queue is full.
   void add(Task task) {
     std::unique_lock lock(mutex_);
-    room_.wait(lock, [this] { return queue_.size() < kDiskQueueMax; });
+    not_full_.wait(lock, [this] { return queue_.size() < kDiskQueueMax; });
     queue_.push_back(std::move(task));
     if (queue_.size() > 1) return;  // a drain was already posted for the first task
     lock.unlock();
@@ -54,14 +54,14 @@ class Batches {
       const std::lock_guard lock(mutex_);
       batch.swap(queue_);
     }
-    room_.notify_all();
+    not_full_.notify_all();
     work_(std::move(batch));
   }
 
   boost::asio::any_io_executor thread_;
   Work work_;
   std::mutex mutex_;
-  std::condition_variable room_;
+  std::condition_variable not_full_;
   std::vector<Task> queue_;
 };
 
@@ -87,7 +87,7 @@ class JournalWriter {
   std::unique_ptr<storage::VoteJournal> journal_;
   boost::asio::io_context& core_;
   std::atomic<std::uint64_t> synced_writes_{0};
-  Batches<Task> batches_;
+  BatchQueue<Task> batches_;
 };
 
 class StoreWriter {
@@ -118,7 +118,7 @@ class StoreWriter {
     storage::Store::Body body;
     std::function<void()> done;
   };
-  struct Kept {
+  struct Certificates {
     std::vector<std::string> certificates;
   };
   struct Evidence {
@@ -127,14 +127,14 @@ class StoreWriter {
   struct CheckpointNote {
     std::string bytes;
   };
-  using Task = std::variant<Commit, BodyTask, Kept, Evidence, CheckpointNote, Retirement>;
+  using Task = std::variant<Commit, BodyTask, Certificates, Evidence, CheckpointNote, Retirement>;
   void write(std::vector<Task> tasks);
   void write_bodies(std::vector<BodyTask>& bodies);
   void write_commits(std::span<Commit> commits);
 
   storage::Store& store_;
   boost::asio::io_context& core_;
-  Batches<Task> batches_;
+  BatchQueue<Task> batches_;
 };
 
 }  // namespace kimberlite::runtime

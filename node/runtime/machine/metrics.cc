@@ -49,7 +49,7 @@ constexpr std::array kGauges{
     Row{"kimberlite_warnings", "What the operator should mend: see status and /readyz", &MetricsSnapshot::warnings},
     Row{"kimberlite_certificate_end_seconds",
         "When the certificate ends that clients are shown, in POSIX seconds; 0: there is none",
-        &MetricsSnapshot::certificate_end_s},
+        &MetricsSnapshot::certificate_expiry_s},
 };
 
 /// Monotonic values. Each is exported as the counter "<name>_total", and also as a gauge "<name>" for dashboards built
@@ -211,10 +211,10 @@ std::string Metrics::text(const MetricsSnapshot& now) {
     impl_->offline.try_emplace(participant, &impl_->offline_family->Add({{"participant", participant}}));
   for (const auto& [participant, gauge] : impl_->offline)
     gauge->Set(std::ranges::find(now.offline, participant) == now.offline.end() ? 0 : 1);
-  for (const ValidatorFigures& one : now.validators) {
-    const prometheus::Labels whose{{"participant", one.participant}};
-    impl_->heights->Add(whose).Set(static_cast<double>(one.final_height));
-    impl_->clocks->Add(whose).Set(one.clock_ahead_s);
+  for (const ValidatorMetrics& one : now.validators) {
+    const prometheus::Labels labels{{"participant", one.participant}};
+    impl_->heights->Add(labels).Set(static_cast<double>(one.final_height));
+    impl_->clocks->Add(labels).Set(one.clock_ahead_s);
   }
   return prometheus::TextSerializer().Serialize(impl_->registry.Collect());
 }

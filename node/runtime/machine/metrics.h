@@ -10,7 +10,7 @@
 namespace kimberlite::runtime {
 
 /// The metrics of one validator, as seen by this node.
-struct ValidatorFigures {
+struct ValidatorMetrics {
   std::string participant;
   std::uint64_t final_height{};
   double clock_ahead_s{};  ///< the offset from the median clock; negative if behind
@@ -42,11 +42,11 @@ struct MetricsSnapshot {
   std::uint64_t undecided_blocks{};
   std::uint64_t undecided_bytes{};
   std::uint64_t warnings{};
-  std::uint64_t certificate_end_s{};  ///< POSIX seconds; 0 if the client ports have no TLS certificate
+  std::uint64_t certificate_expiry_s{};  ///< POSIX seconds; 0 if the client ports have no TLS certificate
   bool progressing{};
   bool votes{};
   std::vector<std::string> offline;  ///< participants whose node cannot vote now
-  std::vector<ValidatorFigures> validators;
+  std::vector<ValidatorMetrics> validators;
 };
 
 class Metrics {

@@ -19,7 +19,7 @@ bool is_supervised() {
   return std::getenv(kSocket) != nullptr;
 }
 
-void tell_service_manager(const std::string& lines) {
+void notify_service_manager(const std::string& lines) {
   const char* name = std::getenv(kSocket);
   const std::string_view path = name == nullptr ? "" : name;
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};

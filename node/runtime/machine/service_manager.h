@@ -9,6 +9,6 @@ namespace kimberlite::runtime {
 /// Returns true if a service manager expects notifications from this process.
 [[nodiscard]] bool is_supervised();
 /// Sends newline-separated assignments such as "READY=1" and "STATUS=ready". Never blocks, and ignores errors.
-void tell_service_manager(const std::string& lines);
+void notify_service_manager(const std::string& lines);
 
 }  // namespace kimberlite::runtime

@@ -58,13 +58,13 @@ TEST(ClientCalls, FullQueueRejectsImmediately) {
   const auto late = envelopes(network, 1);
   {
     const CoreHold hold(node);
-    for (std::size_t call = 0; call < kCallsWaitingMax; ++call) node.find(Digest{}, keep_in(taken));
+    for (std::size_t call = 0; call < kQueuedCallsMax; ++call) node.find(Digest{}, keep_in(taken));
     node.find(Digest{}, keep_in(refused));
     node.submit(late.front(), in_a_minute(), keep_in(refused));
     ASSERT_EQ(refused.size(), 2U);
   }
   network.stop("BW");
-  EXPECT_EQ(taken.size(), kCallsWaitingMax);
+  EXPECT_EQ(taken.size(), kQueuedCallsMax);
   for (const auto& result : taken) EXPECT_EQ(result.outcome, Outcome::kUnknown);
   for (const auto& result : refused) {
     EXPECT_EQ(result.outcome, Outcome::kRefused);
@@ -80,7 +80,7 @@ TEST(ClientCalls, StatusRequestsHaveASeparateQueue) {
   Node& node = network.start("BW");
   {
     const CoreHold hold(node);  // occupies one slot of the status queue
-    for (std::size_t call = 1; call < kCallsWaitingMax; ++call)
+    for (std::size_t call = 1; call < kQueuedCallsMax; ++call)
       node.status([&answered](const Result<NodeStatus>& status) { answered += status ? 1 : 0; });
     node.status([&refusal](const Result<NodeStatus>& status) {
       if (!status) refusal = status.error();
@@ -89,7 +89,7 @@ TEST(ClientCalls, StatusRequestsHaveASeparateQueue) {
     node.find(Digest{}, keep_in(found));
   }
   network.stop("BW");
-  EXPECT_EQ(answered, kCallsWaitingMax - 1);
+  EXPECT_EQ(answered, kQueuedCallsMax - 1);
   EXPECT_EQ(refusal->reason, Reason::OVERLOADED);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found.front().outcome, Outcome::kUnknown);
@@ -136,9 +136,9 @@ TEST(ClientCalls, AllQueuedCallsCompleteBeforeShutdown) {
   Node& node = network.start("BW");
   // Delay the core, so that most calls are still queued when the node stops.
   node.status([](const Result<NodeStatus>&) { std::this_thread::sleep_for(std::chrono::milliseconds(200)); });
-  for (std::size_t call = 0; call < kCallsWaitingMax; ++call) node.find(Digest{}, keep_in(results));
+  for (std::size_t call = 0; call < kQueuedCallsMax; ++call) node.find(Digest{}, keep_in(results));
   network.stop("BW");
-  EXPECT_EQ(results.size(), kCallsWaitingMax);
+  EXPECT_EQ(results.size(), kQueuedCallsMax);
 }
 
 }  // namespace

@@ -24,13 +24,13 @@ TEST(ServiceManager, SendsEachNotificationAsOneDatagram) {
   ASSERT_EQ(bind(listener, reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
   setenv("NOTIFY_SOCKET", path.c_str(), 1);
   EXPECT_TRUE(is_supervised());
-  tell_service_manager("READY=1\nSTATUS=ready");
+  notify_service_manager("READY=1\nSTATUS=ready");
   std::array<char, 100> heard{};
   const auto bytes = recv(listener, heard.data(), heard.size(), MSG_DONTWAIT);
   EXPECT_EQ(std::string(heard.data(), bytes > 0 ? bytes : 0), "READY=1\nSTATUS=ready");
   unsetenv("NOTIFY_SOCKET");
   EXPECT_FALSE(is_supervised());
-  tell_service_manager("nobody listens");
+  notify_service_manager("nobody listens");
   close(listener);
 }
 

@@ -1,5 +1,5 @@
 // Tests of the low disk space warning.
-#include "node/runtime/daemon/disk_room.h"
+#include "node/runtime/daemon/disk_space.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

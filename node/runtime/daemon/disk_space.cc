@@ -1,4 +1,4 @@
-#include "node/runtime/daemon/disk_room.h"
+#include "node/runtime/daemon/disk_space.h"
 
 #include <system_error>
 
@@ -16,14 +16,15 @@ std::string disk_warning(std::optional<std::uint64_t> free_bytes, std::uint64_t 
   constexpr std::int64_t kPaceDaysMin = 7;
   constexpr std::uint64_t kMebibyte = 1024UL * 1024;
   if (!free_bytes) return {};
-  const std::string room = "the disk has " + std::to_string(*free_bytes / kMebibyte) + " MiB free";
+  const std::string free_text = "the disk has " + std::to_string(*free_bytes / kMebibyte) + " MiB free";
   const std::int64_t age_days = (now.value - began.value) / kDayMs;
   if (age_days >= kPaceDaysMin && used_bytes > 0) {
     const auto days = static_cast<std::int64_t>(*free_bytes / (used_bytes / static_cast<std::uint64_t>(age_days) + 1));
     if (days < kDiskWarningDays)
-      return room + ", and at the pace so far is full in " + std::to_string(days) + " days: give node.data_dir more";
+      return free_text + ", and at the pace so far is full in " + std::to_string(days) +
+             " days: give node.data_dir more";
   }
-  return *free_bytes < kDiskLowBytes ? room + ": give node.data_dir more" : std::string();
+  return *free_bytes < kDiskLowBytes ? free_text + ": give node.data_dir more" : std::string();
 }
 
 }  // namespace kimberlite::runtime
