@@ -102,7 +102,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .snapshot = [&node] { return node.snapshot(); },
       .checkpoint =
           [&node] {
-            auto [note, validators] = node.checkpoints().shown(runtime::NodeClock::now());
+            auto [note, validators] = node.checkpoints().served(runtime::NodeClock::now());
             return ServedCheckpoint{std::move(note.bytes), std::move(note.cosigned), std::move(validators)};
           },
       .metrics = [&node] { return node.metrics(); },

@@ -55,7 +55,7 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
 // Signs a checkpoint now or after an idle delay. All nodes pick the same prefixes, so that their signatures add up:
 // those at regular heights, those that close an epoch, and the newest one when no block follows.
 void Core::schedule_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
-  parts_.checkpoints.know(header.log_size(), root);
+  parts_.checkpoints.add_local_root(header.log_size(), root);
   const bool due = header.height.value % kCheckpointEveryBlocks == 0 && !catch_up_->active();
   idle_checkpoint_timer_.cancel();
   if (due || closes_epoch) return sign_checkpoint(header.log_size(), root);

@@ -135,7 +135,7 @@ void Core::receive(std::size_t peer, const consensus::Message& message, Epoch me
   epochs_.record_peer_epoch(peer, message_epoch);
   const auto* vote_message = std::get_if<consensus::VoteMessage>(&message);
   if (eligibility_.awaits_first_vote() && vote_message != nullptr &&
-      vote_message->vote.validator == membership_.place())
+      vote_message->vote.validator == membership_.own_index())
     return eligibility_.on_own_vote_seen();
   step(consensus::Received{membership_.validator_of(peer), message});
 }

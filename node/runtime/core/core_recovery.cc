@@ -9,7 +9,7 @@ namespace kimberlite::runtime {
 
 // Consensus cannot verify root keys, so a valid recovery certificate bypasses it and starts a catch-up directly.
 void Core::on_recovery_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  if (certificate.epoch != membership_.epoch() || catch_up_->seeks(certificate.block)) return;
+  if (certificate.epoch != membership_.epoch() || catch_up_->is_target(certificate.block)) return;
   const auto end = conflicts_.examine_recovery(certificate);
   if (!end) return punish(peer, end.error());
   if (is_halted()) return send_conflicting_finalization(peer, certificate.epoch);

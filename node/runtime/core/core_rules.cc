@@ -20,7 +20,7 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
   for (consensus::ValidatorIndex validator = 0; validator < validators.size(); ++validator) {
     const auto peer = membership_.peer_of(validator);
     const auto note = peer ? peer_info_.find(*peer) : peer_info_.end();
-    const bool ours = validator == membership_.place();
+    const bool ours = validator == membership_.own_index();
     const std::uint32_t theirs = note == peer_info_.end() ? 0 : note->second.rules;
     numbers.emplace_back(validators[validator].participant, ours ? ledger::newest_supported_rules_version() : theirs);
   }

@@ -47,7 +47,7 @@ std::int64_t Core::median_clock_offset() const {
 // connected.
 std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
   constexpr const char* kNoVote = "does not vote";
-  const bool is_ours = validator == membership_.place();
+  const bool is_ours = validator == membership_.own_index();
   const PeerInfo* note = peer_info_of(validator);
   if (!is_ours) {
     if (note != nullptr && note->key_error) return note->key_error;
@@ -75,7 +75,7 @@ Height Core::height_of(LogSize size) const {
 ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_t median_ms) const {
   ValidatorStatus out{.participant = membership_.validators()[validator].participant};
   const PeerInfo* note = peer_info_of(validator);
-  if (validator == membership_.place()) {
+  if (validator == membership_.own_index()) {
     out.height = execution_.final_state().tip().height;
     out.software = "kimberlited " + std::string(release_version());
     out.rules = ledger::newest_supported_rules_version();
@@ -107,7 +107,7 @@ bool Core::is_behind() const {
 
 // Of two validators, the one with the smaller key opens the connection.
 bool Core::should_connect_to_us(consensus::ValidatorIndex validator) const {
-  return membership_.place() && membership_.validators()[validator].key < parts_.key.public_key();
+  return membership_.own_index() && membership_.validators()[validator].key < parts_.key.public_key();
 }
 
 // Returns a warning if no expected inbound connection has arrived. A firewall that blocks the peer port would otherwise
@@ -121,7 +121,7 @@ std::string Core::inbound_connection_warning() const {
     if (should_connect_to_us(validator)) initiators += " " + validators[validator].participant;
   if (initiators.empty()) return {};
   const auto addresses = ledger::voting_set(execution_.final_state()).addresses;
-  const auto ours = addresses.find(validators[*membership_.place()].participant);
+  const auto ours = addresses.find(validators[*membership_.own_index()].participant);
   return "no node has called this one since it started, and these should:" + initiators +
          ". Can they reach its port at " + (ours == addresses.end() ? "the address on the roll" : ours->second) + "?";
 }
@@ -167,7 +167,7 @@ CoreStatus Core::status() const {
       out.offline.push_back(one.participant);
       reach.offline.emplace_back(one.participant, offline_reason(validator, one.clock_ahead_ms).value_or(""));
     }
-    if (validator != membership_.place() && std::abs(one.clock_ahead_ms) > net::kClockOffsetMaxMs)
+    if (validator != membership_.own_index() && std::abs(one.clock_ahead_ms) > net::kClockOffsetMaxMs)
       out.warnings.push_back("the clock of " + one.participant + " is " + format_clock_skew(one.clock_ahead_ms));
     out.by_validator.push_back(std::move(one));
   }

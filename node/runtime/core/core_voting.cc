@@ -20,7 +20,7 @@ std::optional<consensus::ValidatorIndex> Core::self() const {
 // Notifies the peers when this validator stops or resumes voting. Otherwise they would count it towards a quorum, and
 // report a stalled network as ready.
 void Core::announce_voting_status() {
-  const bool votes = (self() && !eligibility_.is_fenced()) || !membership_.place();
+  const bool votes = (self() && !eligibility_.is_fenced()) || !membership_.own_index();
   if (std::exchange(announced_voting_, votes) == votes) return;
   for (const std::size_t peer : connections_.peers()) send_voting_status(peer);
 }

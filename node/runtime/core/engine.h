@@ -32,7 +32,7 @@ class Engine {
   void receive(std::size_t peer, std::shared_ptr<const net::Frame> frame) { inbox_.receive(peer, std::move(frame)); }
   /// Caches a client's envelope whose signature has been verified, so that copies from peers skip verification.
   /// Thread-safe.
-  void add_verified_envelope(const EnvelopePtr& envelope) { inbox_.know(envelope); }
+  void add_verified_envelope(const EnvelopePtr& envelope) { inbox_.add_verified_envelope(envelope); }
 
   /// Only the core thread may use the returned object.
   [[nodiscard]] Core& core() { return core_; }

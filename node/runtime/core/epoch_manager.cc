@@ -19,9 +19,9 @@ bool EpochManager::advance() {
     if (membership.set_candidates(ledger::candidates(state))) register_peers();
     return false;
   }
-  membership.begin(ledger::voting_set(state));
+  membership.begin_epoch(ledger::voting_set(state));
   register_peers();
-  parts_.checkpoints.begin_epoch({membership.before(), state.tip().log_size, membership.validators()});
+  parts_.checkpoints.begin_epoch({membership.previous_validators(), state.tip().log_size, membership.validators()});
   parts_.start_consensus();
   schedule_announcement();
   for (auto& [peer, known] : peers_)
@@ -33,7 +33,7 @@ bool EpochManager::advance() {
 }
 
 void EpochManager::admit_later_validators(const EpochSets& epochs) {
-  if (epochs.sets.size() <= current_epoch().value || !parts_.membership.know(epochs.sets.back())) return;
+  if (epochs.sets.size() <= current_epoch().value || !parts_.membership.update_known_keys(epochs.sets.back())) return;
   log_event(Level::kInfo, "keys_found", {{"epoch", static_cast<std::uint64_t>(epochs.sets.size())}});
   register_peers();
 }

@@ -59,7 +59,7 @@ void VotingEligibility::recover(const std::vector<consensus::JournalRecord>& jou
 }
 
 std::optional<consensus::ValidatorIndex> VotingEligibility::voting_index() const {
-  return may_vote_ ? parts_.membership.place() : std::nullopt;
+  return may_vote_ ? parts_.membership.own_index() : std::nullopt;
 }
 
 std::string VotingEligibility::not_voting_reason() const {
@@ -70,13 +70,13 @@ std::string VotingEligibility::not_voting_reason() const {
                : "this node's log is behind its votes, and it catches up first";
   if (voting_index()) return {};
   if (!parts_.ineligible_reason.empty()) return parts_.ineligible_reason;
-  if (awaiting_first_vote_ && membership.place())
+  if (awaiting_first_vote_ && membership.own_index())
     return "this key has not voted yet: it begins once a quorum said how far the log is, and this node is as far";
   if (membership.candidate_participant()) return "this node is registered and gets its seat once it has caught up";
   const std::string epoch = std::to_string(membership.epoch().value);
-  if (const auto before = membership.before().index_of(parts_.key.public_key()))
+  if (const auto before = membership.previous_validators().index_of(parts_.key.public_key()))
     return Error{Reason::KEY_REVOKED, "node.key_file",
-                 membership.before()[*before].participant +
+                 membership.previous_validators()[*before].participant +
                      " replaced or retired this node's key: it voted until epoch " + epoch + " began"}
         .to_string();
   return Error{Reason::UNKNOWN_KEY, "node.key_file",
@@ -110,7 +110,7 @@ bool VotingEligibility::has_caught_up_with_peers() const {
   for (const auto& [peer, height] : reported_heights_)
     if (membership.validator_of(peer)) reported.emplace_back(height);
   // include this node even if it is only a candidate
-  const std::size_t nodes = membership.validators().size() + (membership.place() ? 0 : 1);
+  const std::size_t nodes = membership.validators().size() + (membership.own_index() ? 0 : 1);
   return has_caught_up(nodes, parts_.execution.final_state().tip().height, std::move(reported));
 }
 
@@ -145,7 +145,7 @@ void VotingEligibility::request_validator_slot(const std::string& participant) {
 void VotingEligibility::reevaluate() {
   if (!awaiting_first_vote_ || stopped_ || !has_caught_up_with_peers()) return;
   if (const auto participant = parts_.membership.candidate_participant()) return request_validator_slot(*participant);
-  if (!parts_.membership.place()) return;
+  if (!parts_.membership.own_index()) return;
   // Voting restarts the replica from the store. Wait for pending commits, or their blocks would be finalized twice.
   if (parts_.storing()) return;
   awaiting_first_vote_ = false;

@@ -30,8 +30,8 @@
 #include "node/runtime/machine/log.h"
 #include "node/runtime/machine/thread_priority.h"
 #include "node/runtime/machine/timer.h"
-#include "node/runtime/peers/lanes.h"
-#include "node/runtime/sync/todays_keys.h"
+#include "node/runtime/peers/fair_queue.h"
+#include "node/runtime/sync/validator_discovery.h"
 #include "node/tables/notes.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/host_port.h"
@@ -384,7 +384,7 @@ class RunningNode final : public Node {
   void check_readiness() {
     core().check_peer_liveness();
     log_warnings(status_now().warnings);
-    validator_discovery_.look(core().unreachable_addresses());
+    validator_discovery_.poll(core().unreachable_addresses());
     if (readiness_ticks_++ % kHostCheckEveryTicks == 0) boost::asio::post(workers_, [this] { check_host(); });
     readiness_timer_.expires_after(std::chrono::milliseconds(kReadinessEveryMs));
     readiness_timer_.async_wait([this](const boost::system::error_code& error) {
@@ -474,14 +474,14 @@ class RunningNode final : public Node {
   std::uint64_t listener_{};
   std::unique_ptr<TableWriter> tables_;  // its thread reads `snapshot_`, so it must be destroyed first
   std::unique_ptr<Engine> engine_;
-  Lanes<std::function<void()>> calls_{[this](auto work) { boost::asio::post(context_, std::move(work)); },
-                                      [](std::size_t, auto& call) {
-                                        call();
-                                        return true;
-                                      },
-                                      kQueuedCallsMax};
+  FairQueue<std::function<void()>> calls_{[this](auto work) { boost::asio::post(context_, std::move(work)); },
+                                          [](std::size_t, auto& call) {
+                                            call();
+                                            return true;
+                                          },
+                                          kQueuedCallsMax};
   std::unique_ptr<net::PeerNetwork> network_;
-  TodaysKeys validator_discovery_{
+  ValidatorDiscovery validator_discovery_{
       startup_.genesis, startup_.key, net::software_with_rules(software_, ledger::newest_supported_rules_version()),
       [this](const EpochSets& epochs) {
         boost::asio::post(context_, [this, epochs] { core().on_validators_discovered(epochs); });

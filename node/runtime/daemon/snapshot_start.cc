@@ -19,7 +19,7 @@
 #include "node/runtime/machine/log.h"
 #include "node/runtime/peers/membership.h"
 #include "node/runtime/sync/snapshot_sync.h"
-#include "node/runtime/sync/todays_keys.h"
+#include "node/runtime/sync/validator_discovery.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime {
@@ -97,8 +97,8 @@ class SnapshotBootstrap {
     std::vector<std::string> addresses;
     for (const net::PeerAddress& peer : membership_.peers())
       if (connected_.empty() && !peer.address.empty()) addresses.push_back(peer.address);
-    validator_discovery_.look(addresses);
-    timer_.expires_after(std::chrono::milliseconds(kInquiryEveryMs));
+    validator_discovery_.poll(addresses);
+    timer_.expires_after(std::chrono::milliseconds(kDiscoveryIntervalMs));
     timer_.async_wait([this](const boost::system::error_code& error) {
       if (!error) discover_peers();
     });
@@ -137,7 +137,7 @@ class SnapshotBootstrap {
     if (validators.digest() == membership_.validators().digest()) return;
     ledger::VotingSet now{Epoch{membership_.epoch().value + 1}, validators, genesis_set_.addresses};
     for (const Validator& validator : validators.all()) now.addresses.try_emplace(validator.participant, "");
-    membership_.begin(std::move(now));
+    membership_.begin_epoch(std::move(now));
     membership_.set_indices(network_->set_peers(membership_.peers()));
   }
 
@@ -149,7 +149,7 @@ class SnapshotBootstrap {
   boost::asio::io_context context_{1};
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   SnapshotSync sync_;
-  TodaysKeys validator_discovery_;
+  ValidatorDiscovery validator_discovery_;
   Timer timer_{context_};
   std::set<std::size_t> connected_;
   std::unique_ptr<net::PeerNetwork> network_;

@@ -32,26 +32,26 @@ void Checkpoints::begin_epoch(CheckpointSigners signers) {
     const std::lock_guard lock(mutex_);
     signers_ = std::move(signers);
     // Drop the votes of validators that are in neither the new set nor the previous one.
-    std::erase_if(said_, [this](const auto& said) {
-      if (knows(said.first)) return false;
-      for (const CheckpointVote& vote : said.second) forget(vote);
+    std::erase_if(votes_by_signer_, [this](const auto& votes) {
+      if (is_known_signer(votes.first)) return false;
+      for (const CheckpointVote& vote : votes.second) forget(vote);
       return true;
     });
-    std::erase_if(early_, [this](const auto& early) {
-      if (!knows(early.second.key)) return false;
-      count(early.second);
+    std::erase_if(unknown_key_votes_, [this](const auto& early) {
+      if (!is_known_signer(early.second.key)) return false;
+      record_vote(early.second);
       return true;
     });
     // Go from newest to oldest, so that only the newest ready prefix is published.
-    for (auto own = own_.rbegin(); own != own_.rend() && own->first >= note_.size; ++own) {
-      auto told = publish_if_ready(own->first);
-      std::ranges::move(told, std::back_inserter(calls));
+    for (auto own = local_roots_.rbegin(); own != local_roots_.rend() && own->first >= note_.size; ++own) {
+      auto callbacks = publish_if_ready(own->first);
+      std::ranges::move(callbacks, std::back_inserter(calls));
     }
   }
   for (const auto& call : calls) call();
 }
 
-void Checkpoints::know(LogSize size, const Digest& root) {
+void Checkpoints::add_local_root(LogSize size, const Digest& root) {
   std::vector<std::function<void()>> calls;
   {
     const std::lock_guard lock(mutex_);
@@ -62,8 +62,8 @@ void Checkpoints::know(LogSize size, const Digest& root) {
 }
 
 void Checkpoints::remember(LogSize size, const Digest& root) {
-  own_[size] = root;
-  if (own_.size() > kCheckpointsCollected) own_.erase(own_.begin());
+  local_roots_[size] = root;
+  if (local_roots_.size() > kCheckpointVotesPerSignerMax) local_roots_.erase(local_roots_.begin());
 }
 
 CheckpointVote Checkpoints::sign(LogSize size, const Digest& root, const SecretKey& key) {
@@ -77,7 +77,7 @@ CheckpointVote Checkpoints::sign(LogSize size, const Digest& root, const SecretK
     const std::lock_guard lock(mutex_);
     remember(size, root);
     if (!own_newest_ || own_newest_->size < size) own_newest_ = vote;
-    count(vote);
+    record_vote(vote);
     calls = publish_if_ready(size);
   }
   for (const auto& call : calls) call();
@@ -93,13 +93,13 @@ Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
   std::vector<std::function<void()>> calls;
   {
     const std::lock_guard lock(mutex_);
-    if (!knows(vote.key)) {
-      early_.insert_or_assign(peer, vote);
+    if (!is_known_signer(vote.key)) {
+      unknown_key_votes_.insert_or_assign(peer, vote);
       return {};
     }
     // Record even a vote for a wrong root: together with a later correct vote, it is evidence of equivocation.
-    count(vote);
-    if (const auto own = own_.find(vote.size); own != own_.end() && own->second != vote.root) {
+    record_vote(vote);
+    if (const auto own = local_roots_.find(vote.size); own != local_roots_.end() && own->second != vote.root) {
       return fail(
           Reason::LOG_INCONSISTENT, "root",
           "size " + std::to_string(vote.size.value) + ": ours is " + own->second.hex() + ", theirs " + vote.root.hex());
@@ -110,27 +110,27 @@ Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
   return {};
 }
 
-void Checkpoints::count(const CheckpointVote& vote) {
-  auto& said = said_[vote.key];
-  if (std::ranges::none_of(said, [&](const auto& one) { return one.size == vote.size && one.root == vote.root; })) {
-    compare(vote, said);
-    said.push_back(vote);
+void Checkpoints::record_vote(const CheckpointVote& vote) {
+  auto& votes = votes_by_signer_[vote.key];
+  if (std::ranges::none_of(votes, [&](const auto& one) { return one.size == vote.size && one.root == vote.root; })) {
+    detect_contradiction(vote, votes);
+    votes.push_back(vote);
   }
   if (vote.size >= complete_.size) {
     auto& signatures =
         collected_[vote.size][vote.root].try_emplace(vote.key, Signatures{vote.signature, {}}).first->second;
     if (!signatures.cosignature) signatures.cosignature = vote.cosignature;  // the signer may have been upgraded since
   }
-  if (said.size() <= kCheckpointsCollected) return;
-  forget(said.front());
-  said.pop_front();
+  if (votes.size() <= kCheckpointVotesPerSignerMax) return;
+  forget(votes.front());
+  votes.pop_front();
 }
 
 // Reports a contradiction if the signer already voted for this size. The caller skips duplicate votes, so each
 // conflicting root is reported once.
-void Checkpoints::compare(const CheckpointVote& vote, const std::deque<CheckpointVote>& said) const {
-  const auto other = std::ranges::find(said, vote.size, &CheckpointVote::size);
-  if (other == said.end()) return;
+void Checkpoints::detect_contradiction(const CheckpointVote& vote, const std::deque<CheckpointVote>& votes) const {
+  const auto other = std::ranges::find(votes, vote.size, &CheckpointVote::size);
+  if (other == votes.end()) return;
   const auto [first, second] = std::minmax(*other, vote, [](const auto& a, const auto& b) { return a.root < b.root; });
   for (const ValidatorSet* set : {&signers_.now, &signers_.before})
     if (const auto place = set->index_of(vote.key)) return contradicted_({(*set)[*place], first, second});
@@ -157,8 +157,8 @@ Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, cons
     signatures.push_back({validator.key, signature});
     if (cosignature) cosignatures.push_back(cosignature_line(cosigner_key(validator, origin_), *cosignature));
   }
-  const std::size_t room = kClientNoteLinesMax - std::min(kClientNoteLinesMax, signatures.size());
-  if (cosignatures.size() > room) cosignatures.resize(room);
+  const std::size_t lines_left = kClientNoteLinesMax - std::min(kClientNoteLinesMax, signatures.size());
+  if (cosignatures.size() > lines_left) cosignatures.resize(lines_left);
   std::string bytes = format_checkpoint({origin_, size, root}, signatures);
   std::string cosigned = bytes + format_signatures(cosignatures);
   return {std::move(bytes), size, signatures.size(), std::move(cosigned), cosignatures.size()};
@@ -168,9 +168,9 @@ Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, cons
 // note. Only this size is examined, so signatures on bogus sizes cause no extra work. Returns the waiters' callbacks,
 // which the caller must run after releasing the lock.
 std::vector<std::function<void()>> Checkpoints::publish_if_ready(LogSize size) {
-  const auto own = own_.find(size);
+  const auto own = local_roots_.find(size);
   const auto of_size = collected_.find(size);
-  if (own == own_.end() || of_size == collected_.end()) return {};
+  if (own == local_roots_.end() || of_size == collected_.end()) return {};
   const auto of_root = of_size->second.find(own->second);
   if (of_root == of_size->second.end()) return {};
   const ValidatorSet& voters = signers_.of(size);
@@ -203,12 +203,13 @@ Checkpoints::Note Checkpoints::newest() const {
   return note_;
 }
 
-Checkpoints::Shown Checkpoints::shown(NodeClock::time_point now) {
+Checkpoints::Served Checkpoints::served(NodeClock::time_point now) {
   const std::lock_guard lock(mutex_);
   const bool recent = now - complete_until_ < std::chrono::milliseconds(kCompletePreferredMs);
-  const bool older = !complete_.bytes.empty() && complete_.size < note_.size && complete_.size >= shown_ && recent;
+  const bool older =
+      !complete_.bytes.empty() && complete_.size < note_.size && complete_.size >= served_size_ && recent;
   const Note& note = older ? complete_ : note_;
-  shown_ = note.size;
+  served_size_ = note.size;
   return {note, signers_.of(note.size)};
 }
 

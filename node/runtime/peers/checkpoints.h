@@ -24,7 +24,7 @@ namespace kimberlite::runtime {
 
 /// Maximum number of signatures kept per validator. A validator's own oldest signature is evicted first, so it cannot
 /// displace those of others.
-inline constexpr std::size_t kCheckpointsCollected = 256;
+inline constexpr std::size_t kCheckpointVotesPerSignerMax = 256;
 /// How long readers keep getting an older checkpoint that all validators signed after a newer one is published. This
 /// gives the slowest validator time to sign the newer one.
 inline constexpr std::int64_t kCompletePreferredMs = 5'000;
@@ -76,7 +76,7 @@ class Checkpoints {
 
   /// Records a final and durable prefix without signing it, and publishes it if a quorum has signed it. From then on,
   /// add() rejects signatures on a different root for this size.
-  void know(LogSize size, const Digest& root);
+  void add_local_root(LogSize size, const Digest& root);
   /// Signs a final and durable prefix with this node's key. The signature counts towards the quorum if the key is a
   /// validator's.
   CheckpointVote sign(LogSize size, const Digest& root, const SecretKey& key);
@@ -96,13 +96,13 @@ class Checkpoints {
   };
   [[nodiscard]] Note newest() const;
   /// The note to serve to log readers, and the validator set that signs a log of its size.
-  struct Shown {
+  struct Served {
     Note note;
     ValidatorSet validators;
   };
   /// Returns the newest note that all validators signed, if it was superseded less than kCompletePreferredMs ago.
   /// Otherwise returns the newest note. The size never decreases between calls.
-  [[nodiscard]] Shown shown(NodeClock::time_point now);
+  [[nodiscard]] Served served(NodeClock::time_point now);
   /// Returns this node's newest signature, or nullopt if it has not signed yet.
   [[nodiscard]] std::optional<CheckpointVote> own_newest() const;
   /// Calls `ready` once the published checkpoint covers `size`, immediately if it already does. Returns false, without
@@ -117,12 +117,12 @@ class Checkpoints {
     std::optional<Cosignature> cosignature;
   };
   using Signers = std::map<PublicKey, Signatures>;
-  [[nodiscard]] bool knows(const PublicKey& key) const {
+  [[nodiscard]] bool is_known_signer(const PublicKey& key) const {
     return signers_.now.index_of(key) || signers_.before.index_of(key);
   }
   [[nodiscard]] Note write_note(LogSize size, const Digest& root, const Signers& signers) const;
-  void count(const CheckpointVote& vote);
-  void compare(const CheckpointVote& vote, const std::deque<CheckpointVote>& said) const;
+  void record_vote(const CheckpointVote& vote);
+  void detect_contradiction(const CheckpointVote& vote, const std::deque<CheckpointVote>& votes) const;
   void forget(const CheckpointVote& vote);
   void remember(LogSize size, const Digest& root);
   std::vector<std::function<void()>> publish_if_ready(LogSize size);
@@ -134,14 +134,14 @@ class Checkpoints {
   CheckpointSigners signers_;
   std::map<LogSize, std::map<Digest, Signers>> collected_;
   /// Each signer's recent votes in arrival order, including published and rejected ones. Used to detect contradictions.
-  std::map<PublicKey, std::deque<CheckpointVote>> said_;
-  std::map<std::size_t, CheckpointVote> early_;  ///< each peer's newest vote by an unknown key
-  std::map<LogSize, Digest> own_;
+  std::map<PublicKey, std::deque<CheckpointVote>> votes_by_signer_;
+  std::map<std::size_t, CheckpointVote> unknown_key_votes_;  ///< each peer's newest vote by an unknown key
+  std::map<LogSize, Digest> local_roots_;
   std::optional<CheckpointVote> own_newest_;
   Note note_;
   Note complete_;                         ///< the newest note that all validators signed; never larger than `note_`
   NodeClock::time_point complete_until_;  ///< the last time that `complete_` was completed or was the newest note
-  LogSize shown_;                         ///< the largest size served to readers so far
+  LogSize served_size_;                   ///< the largest size served to readers so far
   bool closed_{};
   std::multimap<LogSize, std::function<void(const Note&)>> waiters_;
 };

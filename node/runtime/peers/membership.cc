@@ -16,20 +16,21 @@ ValidatorSet validators_of(const GenesisDocument& genesis, const storage::Snapsh
 }
 
 Membership::Membership(const PublicKey& own_key, std::map<std::string, std::string> addresses,
-                       std::map<std::string, PublicKey> known_keys, ledger::VotingSet set, ValidatorSet before)
+                       std::map<std::string, PublicKey> known_keys, ledger::VotingSet set,
+                       ValidatorSet previous_validators)
     : own_key_(own_key),
       addresses_(std::move(addresses)),
       known_keys_(std::move(known_keys)),
       set_(std::move(set)),
-      before_(std::move(before)) {
+      previous_validators_(std::move(previous_validators)) {
   list_peers();
 }
 
-void Membership::begin(ledger::VotingSet next) {
+void Membership::begin_epoch(ledger::VotingSet next) {
   KIMBERLITE_ASSERT(next.epoch.value == set_.epoch.value + 1, "epochs follow one another");
   ledger::VotingSet last = std::exchange(set_, std::move(next));
-  before_ = std::move(last.validators);
-  before_addresses_ = std::move(last.addresses);
+  previous_validators_ = std::move(last.validators);
+  previous_addresses_ = std::move(last.addresses);
   list_peers();
 }
 
@@ -46,9 +47,9 @@ std::optional<std::string> Membership::candidate_participant() const {
   return std::nullopt;
 }
 
-bool Membership::know(const ValidatorSet& today) {
+bool Membership::update_known_keys(const ValidatorSet& validators_now) {
   std::map<std::string, PublicKey> keys = known_keys_;
-  for (const Validator& validator : today.all()) keys.insert_or_assign(validator.participant, validator.key);
+  for (const Validator& validator : validators_now.all()) keys.insert_or_assign(validator.participant, validator.key);
   if (keys == known_keys_) return false;
   known_keys_ = std::move(keys);
   list_peers();
@@ -56,12 +57,13 @@ bool Membership::know(const ValidatorSet& today) {
 }
 
 void Membership::list_peers() {
-  place_.reset();
-  if (const auto index = set_.validators.index_of(own_key_)) place_ = static_cast<consensus::ValidatorIndex>(*index);
+  own_index_.reset();
+  if (const auto index = set_.validators.index_of(own_key_))
+    own_index_ = static_cast<consensus::ValidatorIndex>(*index);
   peers_.clear();
   // A node that is not a validator yet opens all its connections itself, because validators do not connect to an
   // address that only its own participant has vouched for.
-  const bool newcomer = !place_ && !before_.index_of(own_key_);
+  const bool newcomer = !own_index_ && !previous_validators_.index_of(own_key_);
   const net::Initiator dials = newcomer ? net::Initiator::kSelf : net::Initiator::kSmallerKey;
   for (const Validator& validator : set_.validators.all()) {
     if (validator.key == own_key_) continue;
@@ -70,14 +72,14 @@ void Membership::list_peers() {
                       override == addresses_.end() ? set_.addresses.at(validator.participant) : override->second,
                       dials});
   }
-  for (const Validator& validator : before_.all()) {
+  for (const Validator& validator : previous_validators_.all()) {
     if (validator.key == own_key_ || set_.validators.index_of(validator.key)) continue;
     // If the participant replaced its key, the address belongs to the new key, so the old key gets none. A validator
     // that left is contacted at its last address.
     const bool replaced = set_.addresses.contains(validator.participant);
-    const auto known = before_addresses_.find(validator.participant);
+    const auto known = previous_addresses_.find(validator.participant);
     peers_.push_back(
-        {validator.participant, validator.key, replaced || known == before_addresses_.end() ? "" : known->second});
+        {validator.participant, validator.key, replaced || known == previous_addresses_.end() ? "" : known->second});
   }
   const auto is_listed = [this](const PublicKey& key) {
     return key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end();
@@ -91,7 +93,7 @@ void Membership::list_peers() {
   }
   list_known_keys(dials);
   std::vector<std::optional<std::size_t>> places;
-  for (std::size_t place = 0; place < peers_.size(); ++place) places.emplace_back(place);
+  for (std::size_t position = 0; position < peers_.size(); ++position) places.emplace_back(position);
   set_indices(places);
 }
 
@@ -99,9 +101,9 @@ void Membership::list_known_keys(net::Initiator dials) {
   for (const auto& [participant, key] : known_keys_) {
     if (key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end()) continue;
     const auto override = addresses_.find(participant);
-    const auto on_roll = set_.addresses.find(participant);
+    const auto registered = set_.addresses.find(participant);
     std::string address = override != addresses_.end() ? override->second : "";
-    if (address.empty() && on_roll != set_.addresses.end()) address = on_roll->second;
+    if (address.empty() && registered != set_.addresses.end()) address = registered->second;
     peers_.push_back({participant, key, std::move(address), dials});
   }
 }

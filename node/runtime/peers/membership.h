@@ -26,23 +26,23 @@ class Membership {
   /// participants to their current node keys, which a log that is far behind may not contain yet. `previous_validators`
   /// is the validator set of the epoch before `set`, and is empty in the first epoch.
   Membership(const PublicKey& own_key, std::map<std::string, std::string> addresses,
-             std::map<std::string, PublicKey> known_keys, ledger::VotingSet set, ValidatorSet before);
+             std::map<std::string, PublicKey> known_keys, ledger::VotingSet set, ValidatorSet previous_validators);
 
   /// Replaces the current validator set with the next epoch's. REQUIRES: `next` is exactly one epoch later.
-  void begin(ledger::VotingSet next);
+  void begin_epoch(ledger::VotingSet next);
 
   /// Records the current node keys of these validators, replacing those recorded earlier. Returns true if any key
   /// changed.
-  bool know(const ValidatorSet& today);
+  bool update_known_keys(const ValidatorSet& validators_now);
 
   /// Sets the registered nodes that are waiting for a validator slot. Returns true if the list changed.
   bool set_candidates(std::vector<ledger::Candidate> candidates);
 
   [[nodiscard]] Epoch epoch() const { return set_.epoch; }
   [[nodiscard]] const ValidatorSet& validators() const { return set_.validators; }
-  [[nodiscard]] const ValidatorSet& before() const { return before_; }
+  [[nodiscard]] const ValidatorSet& previous_validators() const { return previous_validators_; }
   /// Returns this node's index in the validator set, or nullopt if its key is not in the set.
-  [[nodiscard]] std::optional<consensus::ValidatorIndex> place() const { return place_; }
+  [[nodiscard]] std::optional<consensus::ValidatorIndex> own_index() const { return own_index_; }
 
   /// Returns this node's participant if the node is waiting for a validator slot, and nullopt otherwise.
   [[nodiscard]] std::optional<std::string> candidate_participant() const;
@@ -69,9 +69,9 @@ class Membership {
   std::map<std::string, std::string> addresses_;
   std::map<std::string, PublicKey> known_keys_;
   ledger::VotingSet set_;
-  ValidatorSet before_;
-  std::map<std::string, std::string> before_addresses_;  // empty unless this process saw the epoch change
-  std::optional<consensus::ValidatorIndex> place_;
+  ValidatorSet previous_validators_;
+  std::map<std::string, std::string> previous_addresses_;  // empty unless this process saw the epoch change
+  std::optional<consensus::ValidatorIndex> own_index_;
   std::vector<net::PeerAddress> peers_;
   std::vector<std::optional<std::size_t>> peer_by_validator_;
   std::map<std::size_t, consensus::ValidatorIndex> validator_by_peer_;

@@ -177,15 +177,15 @@ PeerInbox::PeerInbox(Parts parts, boost::asio::any_io_executor workers, boost::a
     : parts_(std::move(parts)),
       deliver_(std::move(deliver)),
       punish_(std::move(punish)),
-      openings_([workers](std::function<void()> work) { boost::asio::post(workers, std::move(work)); },
-                [this](std::size_t peer, Opening& opening) { return take(peer, opening); }),
-      floods_([workers](std::function<void()> work) { boost::asio::post(workers, std::move(work)); },
-              [this](std::size_t peer, Opening& opening) { return take(peer, opening); }),
-      arrivals_([&core](std::function<void()> work) { boost::asio::post(core, std::move(work)); },
-                [this](std::size_t peer, Arrival& arrival) {
-                  deliver_(peer, std::move(arrival.input));
-                  return true;
-                }) {
+      worker_queue_([workers](std::function<void()> work) { boost::asio::post(workers, std::move(work)); },
+                    [this](std::size_t peer, FrameJob& job) { return process(peer, job); }),
+      overflow_queue_([workers](std::function<void()> work) { boost::asio::post(workers, std::move(work)); },
+                      [this](std::size_t peer, FrameJob& job) { return process(peer, job); }),
+      core_queue_([&core](std::function<void()> work) { boost::asio::post(core, std::move(work)); },
+                  [this](std::size_t peer, Arrival& arrival) {
+                    deliver_(peer, std::move(arrival.input));
+                    return true;
+                  }) {
   begin_epoch(parts_.epoch, parts_.validators);
 }
 
@@ -203,94 +203,94 @@ std::shared_ptr<const PeerInbox::Voters> PeerInbox::voters() const {
 }
 
 void PeerInbox::receive(std::size_t peer, std::shared_ptr<const net::Frame> frame) {
-  Opening opening{.frame = std::move(frame), .message = {}, .envelopes = {}};
-  const std::string& bytes = opening.frame->bytes();
+  FrameJob job{.frame = std::move(frame), .message = {}, .envelopes = {}};
+  const std::string& bytes = job.frame->bytes();
   const bool small = bytes.size() <= (is_proposal(bytes) ? kInlineProposalBytesMax : kInlineFrameBytesMax);
   if (small) {
-    if (!opens_here(peer)) return static_cast<void>(floods_.add(peer, std::move(opening)));
-    if (!parse(peer, opening)) return;
+    if (!may_process_inline(peer)) return static_cast<void>(overflow_queue_.add(peer, std::move(job)));
+    if (!parse(peer, job)) return;
     // A certificate has a quorum's signatures and any peer can replay it, so verifying it inline could stall the
     // network thread.
-    const bool costly = opening.message->has_certificate();
+    const bool costly = job.message->has_certificate();
     // Queue a small frame for the workers if it cannot be finished inline.
-    if (!costly && take(peer, opening)) return;
+    if (!costly && process(peer, job)) return;
   }
-  openings_.add(peer, std::move(opening));
+  worker_queue_.add(peer, std::move(job));
 }
 
 // Once a peer has a frame in the overflow queue, its later small frames go there too, which keeps them in order.
-bool PeerInbox::opens_here(std::size_t peer) {
-  if (floods_.waits(peer)) return false;
+bool PeerInbox::may_process_inline(std::size_t peer) {
+  if (overflow_queue_.has_pending(peer)) return false;
   const std::lock_guard lock(mutex_);
-  if (std::exchange(last_peer_, peer) != peer || in_a_row_ > kInlineInARowMax) in_a_row_ = 0;
-  return ++in_a_row_ <= kInlineInARowMax;
+  if (std::exchange(last_peer_, peer) != peer || consecutive_inline_ > kConsecutiveInlineMax) consecutive_inline_ = 0;
+  return ++consecutive_inline_ <= kConsecutiveInlineMax;
 }
 
-bool PeerInbox::parse(std::size_t peer, Opening& opening) {
+bool PeerInbox::parse(std::size_t peer, FrameJob& job) {
   auto message = std::make_shared<v1::PeerMessage>();
-  if (!message->ParseFromString(opening.frame->bytes())) {
+  if (!message->ParseFromString(job.frame->bytes())) {
     punish_(peer, Error{Reason::MALFORMED, "frame", "not a PeerMessage"});
     return false;
   }
-  opening.message = std::move(message);
+  job.message = std::move(message);
   return true;
 }
 
-bool PeerInbox::take(std::size_t peer, Opening& opening) {
-  if (!opening.message && !parse(peer, opening)) return true;
-  if (envelopes_in(*opening.message) != nullptr) {
-    const auto done = open_envelopes(peer, opening);
+bool PeerInbox::process(std::size_t peer, FrameJob& job) {
+  if (!job.message && !parse(peer, job)) return true;
+  if (envelopes_in(*job.message) != nullptr) {
+    const auto done = open_envelopes(peer, job);
     if (!done) punish_(peer, done.error());
     return !done || *done;
   }
-  auto input = open_whole(peer, opening);
+  auto input = open_without_envelopes(peer, job);
   if (!input)
     punish_(peer, input.error());
   else if (*input)
-    arrivals_.add(peer, {opening.frame, **std::move(input)});
+    core_queue_.add(peer, {job.frame, **std::move(input)});
   return true;
 }
 
 Result<EnvelopePtr> PeerInbox::open_or_find(const std::string& signed_bytes) {
-  if (auto known = known_.find(envelope_id(signed_bytes))) return known;
+  if (auto known = verified_cache_.find(envelope_id(signed_bytes))) return known;
   auto envelope = open_envelope(signed_bytes, parts_.chain_id);
   parts_.verified(1);
-  if (envelope) known_.add(*envelope);
+  if (envelope) verified_cache_.add(*envelope);
   return envelope;
 }
 
 // Verifies the next batch of the frame's envelopes, and returns true when all are done. Gossiped envelopes are
 // delivered batch by batch, and a block only when it is complete. An envelope that needs newer rules is skipped without
 // penalty, because this node is the outdated one (see core_rules.cc).
-Result<bool> PeerInbox::open_envelopes(std::size_t peer, Opening& opening) {
-  const v1::PeerMessage& message = *opening.message;
+Result<bool> PeerInbox::open_envelopes(std::size_t peer, FrameJob& job) {
+  const v1::PeerMessage& message = *job.message;
   if (message.has_block()) TRY(decode_block_leaf(message.block().record_leaf()));
   const auto& all = *envelopes_in(message);
   const auto count = static_cast<std::size_t>(all.size());
-  for (const std::size_t end = std::min(opening.opened + kEnvelopesAtOnce, count); opening.opened < end;) {
-    auto envelope = open_or_find(all[static_cast<int>(opening.opened++)]);
+  for (const std::size_t end = std::min(job.opened + kEnvelopesPerTurn, count); job.opened < end;) {
+    auto envelope = open_or_find(all[static_cast<int>(job.opened++)]);
     if (!envelope && may_need_newer_release(envelope.error())) {
-      opening.unreadable = true;
+      job.unreadable = true;
       continue;
     }
     TRY(envelope);
-    opening.envelopes.push_back(*std::move(envelope));
+    job.envelopes.push_back(*std::move(envelope));
   }
-  const bool done = opening.opened == count;
+  const bool done = job.opened == count;
   if (message.has_envelopes()) {
-    arrivals_.add(peer, {opening.frame, EnvelopesFrame{std::exchange(opening.envelopes, {})}});
+    core_queue_.add(peer, {job.frame, EnvelopesFrame{std::exchange(job.envelopes, {})}});
   } else if (done) {
     const auto& record = message.block().record_leaf();
-    arrivals_.add(peer, {opening.frame,
-                         BlockFrame{block_digest(record), record, std::move(opening.envelopes), opening.unreadable}});
+    core_queue_.add(peer,
+                    {job.frame, BlockFrame{block_digest(record), record, std::move(job.envelopes), job.unreadable}});
   }
   return done;
 }
 
 // Verifies a message that carries no envelopes. Returns nullopt if the core has nothing to do: for checkpoint
 // signatures, and for late responses to the snapshot sync that created this node's store.
-Result<std::optional<PeerInput>> PeerInbox::open_whole(std::size_t peer, const Opening& opening) const {
-  const v1::PeerMessage& message = *opening.message;
+Result<std::optional<PeerInput>> PeerInbox::open_without_envelopes(std::size_t peer, const FrameJob& job) const {
+  const v1::PeerMessage& message = *job.message;
   if (message.has_snapshot_offer() || message.has_state_chunk() || message.has_epoch_links()) return std::nullopt;
   if (message.has_checkpoint_signature() || message.has_cosigned_checkpoint()) {
     TRY_ASSIGN(auto vote, message.has_cosigned_checkpoint() ? open_checkpoint(message.cosigned_checkpoint())
@@ -300,8 +300,8 @@ Result<std::optional<PeerInput>> PeerInbox::open_whole(std::size_t peer, const O
     return std::nullopt;
   }
   const auto now = voters();
-  if (const auto spoken = epoch_of(message); spoken && *spoken != now->epoch)
-    return OtherEpochFrame{*spoken, opening.frame, finalized_in(message)};
+  if (const auto message_epoch = epoch_of(message); message_epoch && *message_epoch != now->epoch)
+    return OtherEpochFrame{*message_epoch, job.frame, finalized_in(message)};
   return open(message, *now);
 }
 

@@ -17,8 +17,8 @@
 #include "consensus/messages.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/peers/checkpoints.h"
-#include "node/runtime/peers/known_envelopes.h"
-#include "node/runtime/peers/lanes.h"
+#include "node/runtime/peers/fair_queue.h"
+#include "node/runtime/peers/verified_envelope_cache.h"
 #include "proto/envelope.h"
 #include "proto/validator_set.h"
 
@@ -106,9 +106,9 @@ inline constexpr std::size_t kInlineFrameBytesMax = 1'024;
 inline constexpr std::size_t kInlineProposalBytesMax = 144 * 1'024;
 /// Maximum number of consecutive frames from one peer that are verified inline. Further ones go to the workers, so that
 /// a flood does not delay the other peers' votes.
-inline constexpr std::size_t kInlineInARowMax = 16;
+inline constexpr std::size_t kConsecutiveInlineMax = 16;
 /// Number of envelopes from one frame that are verified and delivered before the other peers get a turn.
-inline constexpr std::size_t kEnvelopesAtOnce = 64;
+inline constexpr std::size_t kEnvelopesPerTurn = 64;
 
 class PeerInbox {
  public:
@@ -132,7 +132,7 @@ class PeerInbox {
   /// Accepts a frame for verification. Called on the network thread, or on the core thread to replay a buffered frame.
   void receive(std::size_t peer, std::shared_ptr<const net::Frame> frame);
   /// Caches a client's envelope whose signature has been verified, so that copies from peers skip verification.
-  void know(const EnvelopePtr& envelope) { known_.add(envelope); }
+  void add_verified_envelope(const EnvelopePtr& envelope) { verified_cache_.add(envelope); }
 
  private:
   /// An epoch's validator count and signature verifier.
@@ -142,7 +142,7 @@ class PeerInbox {
     consensus::Ed25519VoteVerifier verifier;
   };
   /// The progress of verifying one frame, which can take several turns if the frame has many envelopes.
-  struct Opening {
+  struct FrameJob {
     std::shared_ptr<const net::Frame> frame;
     std::shared_ptr<const v1::PeerMessage> message;  ///< null until the frame is parsed
     std::vector<EnvelopePtr> envelopes;
@@ -156,28 +156,29 @@ class PeerInbox {
     PeerInput input;
   };
   /// Returns true if the network thread may verify another small frame from this peer inline.
-  bool opens_here(std::size_t peer);
+  bool may_process_inline(std::size_t peer);
   /// Parses the job's frame. If it is malformed, penalizes the peer and returns false.
-  bool parse(std::size_t peer, Opening& opening);
+  bool parse(std::size_t peer, FrameJob& job);
   /// Runs one turn of the job. Returns true when the job is finished.
-  bool take(std::size_t peer, Opening& opening);
-  Result<bool> open_envelopes(std::size_t peer, Opening& opening);
+  bool process(std::size_t peer, FrameJob& job);
+  Result<bool> open_envelopes(std::size_t peer, FrameJob& job);
   Result<EnvelopePtr> open_or_find(const std::string& signed_bytes);
-  Result<std::optional<PeerInput>> open_whole(std::size_t peer, const Opening& opening) const;
+  Result<std::optional<PeerInput>> open_without_envelopes(std::size_t peer, const FrameJob& job) const;
   Result<PeerInput> open(const v1::PeerMessage& message, const Voters& voters) const;
   [[nodiscard]] std::shared_ptr<const Voters> voters() const;
 
   Parts parts_;
   mutable std::mutex mutex_;
   std::shared_ptr<const Voters> voters_;
-  std::size_t last_peer_{};  ///< the sender of the last small frame
-  std::size_t in_a_row_{};   ///< the number of consecutive small frames from `last_peer_`
+  std::size_t last_peer_{};           ///< the sender of the last small frame
+  std::size_t consecutive_inline_{};  ///< the number of consecutive small frames from `last_peer_`
   Deliver deliver_;
   Punish punish_;
-  KnownEnvelopes known_;
-  Lanes<Opening> openings_;  ///< large frames and certificates; runs on the workers
-  Lanes<Opening> floods_;    ///< small frames over the inline limit, kept apart from large ones; runs on the workers
-  Lanes<Arrival> arrivals_;  ///< verified messages; runs on the core thread
+  VerifiedEnvelopeCache verified_cache_;
+  FairQueue<FrameJob> worker_queue_;  ///< large frames and certificates; runs on the workers
+  FairQueue<FrameJob>
+      overflow_queue_;  ///< small frames over the inline limit, kept apart from large ones; runs on the workers
+  FairQueue<Arrival> core_queue_;  ///< verified messages; runs on the core thread
 };
 
 }  // namespace kimberlite::runtime

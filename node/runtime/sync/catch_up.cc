@@ -41,16 +41,16 @@ void CatchUp::start(const consensus::QuorumCertificate& finalization, const std:
 
 void CatchUp::stop() {
   next_.reset();
-  forget();
+  reset();
 }
 
-void CatchUp::forget() {
+void CatchUp::reset() {
   timer_.cancel();
   fetch_.stop();
   target_.reset();
   target_header_.reset();
   finishing_ = false;
-  opening_.clear();
+  segment_jobs_.clear();
   envelopes_.clear();
   executed_.clear();
   executed_changes_ = 0;
@@ -76,7 +76,7 @@ bool CatchUp::on_block(const BlockFrame& block) {
   if (end_ && !end_->matches(*header)) {
     log_event(Level::kError, "rescue_refused",
               {{"block", block.digest.hex()}, {"why", "it does not stand where its root keys were in force"}});
-    forget();
+    reset();
     if (next_) start(*std::exchange(next_, std::nullopt), next_end_);
     return true;
   }
@@ -96,7 +96,7 @@ bool CatchUp::on_block(const BlockFrame& block) {
 void CatchUp::on_range(std::size_t peer, LogRangeFrame range) {
   if (!end_ || !proves_other_prefix(range)) return fetch_.on_range(peer, std::move(range));
   const consensus::QuorumCertificate recovery = *target_;
-  forget();
+  reset();
   parts_.diverged(recovery);
   if (next_) start(*std::exchange(next_, std::nullopt), next_end_);
 }
@@ -115,11 +115,11 @@ void CatchUp::pump() {
   if (!target_header_) return;
   open_segments();
   execute_leaves();
-  if (!rules_too_new_ && fetch_.finished() && opening_.empty() && commits_ < kCatchUpCommitsMax) finish();
+  if (!rules_too_new_ && fetch_.finished() && segment_jobs_.empty() && commits_ < kCatchUpCommitsMax) finish();
 }
 
 void CatchUp::open_segments() {
-  while (opening_.size() < kSegmentsOpenMax) {
+  while (segment_jobs_.size() < kSegmentsOpenMax) {
     auto leaves = fetch_.pop_segment();
     if (!leaves) return;
     open(*std::move(leaves));
@@ -128,12 +128,12 @@ void CatchUp::open_segments() {
 
 // Parses a segment's leaves and verifies their signatures on all workers, then resumes on the core thread.
 void CatchUp::open(std::vector<std::string> bytes) {
-  auto job = std::make_shared<Opening>();
+  auto job = std::make_shared<SegmentJob>();
   job->leaves.resize(bytes.size());
   for (std::size_t i = 0; i < bytes.size(); ++i) job->leaves[i].bytes = std::move(bytes[i]);
   const std::size_t slices = verify_threads_;
   job->slices_left = slices;
-  opening_.push_back(job);
+  segment_jobs_.push_back(job);
   for (std::size_t slice = 0; slice < slices; ++slice) {
     boost::asio::post(workers_, [this, job, slice, slices] {
       for (std::size_t i = slice; i < job->leaves.size(); i += slices) {
@@ -157,10 +157,10 @@ void CatchUp::open(std::vector<std::string> bytes) {
 // Executes at most one segment per call, so that other tasks can run on the core thread. If a block activates an
 // unsupported rules version, execution stops there, and committing that block shuts the node down.
 void CatchUp::execute_leaves() {
-  if (rules_too_new_ || opening_.empty() || !opening_.front()->opened) return;
-  Opening& segment = *opening_.front();
+  if (rules_too_new_ || segment_jobs_.empty() || !segment_jobs_.front()->opened) return;
+  SegmentJob& segment = *segment_jobs_.front();
   while (segment.next < segment.leaves.size()) {
-    if (commits_ == kCatchUpCommitsMax && have_enough()) return;
+    if (commits_ == kCatchUpCommitsMax && batch_is_full()) return;
     Leaf leaf = std::move(segment.leaves[segment.next++]);
     KIMBERLITE_ASSERT(!leaf.unreadable, "every leaf of a finalized log is a valid envelope or a record");
     if (leaf.envelope) {
@@ -169,13 +169,13 @@ void CatchUp::execute_leaves() {
     }
     execute(leaf.bytes);
     if (rules_too_new_) return commit(std::nullopt, [] {});
-    if (have_enough() && commits_ < kCatchUpCommitsMax) commit(std::nullopt, [this] { pump(); });
+    if (batch_is_full() && commits_ < kCatchUpCommitsMax) commit(std::nullopt, [this] { pump(); });
   }
-  opening_.pop_front();
+  segment_jobs_.pop_front();
   boost::asio::post(core_, [this] { pump(); });
 }
 
-bool CatchUp::have_enough() const {
+bool CatchUp::batch_is_full() const {
   return executed_.size() >= kCatchUpBlocksPerCommit || executed_changes_ >= kCatchUpChangesPerCommit;
 }
 
@@ -227,7 +227,7 @@ void CatchUp::end_early(const BlockHeader& header) {
   const consensus::QuorumCertificate target = *target_;
   const consensus::BlockRef block{target.block, header.parent, header.height, header.view,
                                   !header.next_validators.is_zero()};
-  forget();
+  reset();
   report_caught_up(block, target);
 }
 

@@ -67,7 +67,7 @@ class CatchUp {
   void on_range(std::size_t peer, LogRangeFrame range);
   [[nodiscard]] bool active() const { return target_.has_value(); }
   /// Returns true if `block` is the target of the running or the queued catch-up.
-  [[nodiscard]] bool seeks(const Digest& block) const {
+  [[nodiscard]] bool is_target(const Digest& block) const {
     return (target_ && target_->block == block) || (next_ && next_->block == block);
   }
   void stop();
@@ -79,7 +79,7 @@ class CatchUp {
     bool unreadable{};     // true if it failed to decode, as under newer rules; it must never be executed
   };
   // A segment of leaves that the workers parse and verify, in slices.
-  struct Opening {
+  struct SegmentJob {
     std::vector<Leaf> leaves;
     std::atomic<std::size_t> slices_left;
     bool opened{};       // true once all slices are verified
@@ -93,12 +93,12 @@ class CatchUp {
   void execute_leaves();
   void execute(const std::string& record_leaf);
   /// Returns true if enough blocks have been executed to commit them.
-  [[nodiscard]] bool have_enough() const;
+  [[nodiscard]] bool batch_is_full() const;
   void commit(const std::optional<consensus::QuorumCertificate>& finalization, std::function<void()> done);
   void finish();
   void end_early(const BlockHeader& header);
   void report_caught_up(const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization);
-  void forget();
+  void reset();
 
   Digest chain_id_;
   Execution& execution_;
@@ -117,9 +117,9 @@ class CatchUp {
   bool rules_too_new_{};  // true once an executed block has activated an unsupported rules version
   bool finishing_{};      // true once the target block has been queued for commit
   std::string target_leaf_;
-  std::deque<std::shared_ptr<Opening>> opening_;  // in log order
-  std::vector<EnvelopePtr> envelopes_;            // the envelopes read since the last block record
-  std::vector<ExecutedPtr> executed_;             // the blocks for the next commit
+  std::deque<std::shared_ptr<SegmentJob>> segment_jobs_;  // in log order
+  std::vector<EnvelopePtr> envelopes_;                    // the envelopes read since the last block record
+  std::vector<ExecutedPtr> executed_;                     // the blocks for the next commit
   std::size_t executed_changes_{};
   std::size_t commits_{};
   std::int64_t block_wait_ms_{};

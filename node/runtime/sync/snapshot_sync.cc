@@ -27,7 +27,7 @@ std::chrono::milliseconds ms(std::int64_t value) {
 }
 
 // Returns true if the error comes from the local disk, so that no peer is to blame.
-bool is_of_the_disk(const Error& error) {
+bool is_disk_error(const Error& error) {
   return error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
 }
 
@@ -94,11 +94,11 @@ void SnapshotSync::arm_timer() {
 void SnapshotSync::on_timer() {
   if (now() - offers_requested_at_ >= ms(kOfferIntervalMs)) request_offers();
   if (!target_) {
-    if (!offers_.empty() && now() - first_offer_at_ >= ms(kOfferWaitMs)) choose();
+    if (!offers_.empty() && now() - first_offer_at_ >= ms(kOfferWaitMs)) choose_target();
     return log_waiting();
   }
   if (!offering_peers().empty()) target_offered_at_ = now();
-  if (leads_nowhere()) return drop_target(std::nullopt);
+  if (should_abandon_target()) return drop_target(std::nullopt);
   if (!fetching_) return expire_link_request();
   expire_chunk_requests();
   request_chunks();
@@ -139,8 +139,8 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
               now()};
   // Count a withdrawn target as a failure, although an honest peer may just have taken a newer snapshot. Otherwise a
   // Byzantine peer could switch offers before each timeout and keep a clean record.
-  const auto standing = offers_.find(peer);
-  if (standing != offers_.end() && is_target(standing->second) && !is_target(offer)) ++failures_[peer];
+  const auto existing = offers_.find(peer);
+  if (existing != offers_.end() && is_target(existing->second) && !is_target(offer)) ++failures_[peer];
   offers_.insert_or_assign(peer, std::move(offer));
   if (fetching_) request_chunks();
 }
@@ -161,7 +161,7 @@ std::vector<std::size_t> SnapshotSync::offering_peers() const {
 
 // Picks the snapshot to download. It prefers the peers with the fewest failures, then a partly imported snapshot, then
 // the greatest height.
-void SnapshotSync::choose() {
+void SnapshotSync::choose_target() {
   const auto begun = import_.manifest() ? std::optional(block_digest(import_.manifest()->record_leaf)) : std::nullopt;
   const auto rank = [&](const auto& one) {
     const auto& [peer, offer] = one;
@@ -180,22 +180,22 @@ void SnapshotSync::choose() {
 }
 
 // Once all chunks have arrived, the target is never abandoned: its block is final, so every node can serve the log.
-bool SnapshotSync::leads_nowhere() const {
-  if (fetching_ && wanted_.empty()) return false;
+bool SnapshotSync::should_abandon_target() const {
+  if (fetching_ && missing_chunks_.empty()) return false;
   return now() - target_offered_at_ >= ms(kSnapshotLostMs) || now() - progress_at_ >= ms(kSnapshotStuckMs) ||
-         holds_up_others();
+         sole_offer_timed_out();
 }
 
 // Returns true if a single peer has been serving the target for too long while others offer another snapshot. The
 // progress timeout alone would not catch a peer that trickles chunks.
-bool SnapshotSync::holds_up_others() const {
+bool SnapshotSync::sole_offer_timed_out() const {
   const auto peers = offering_peers();
   const auto is_other = [this](const auto& one) { return !is_target(one.second); };
   if (peers.size() != 1 || std::ranges::none_of(offers_, is_other)) return false;
   constexpr int kDoublingsMax = 10;
   const auto failed = failures_.find(peers.front());
   const int doublings = failed == failures_.end() ? 0 : std::min(failed->second, kDoublingsMax);
-  return now() - chosen_at_ >= ms(kSnapshotSoleMs << doublings);
+  return now() - chosen_at_ >= ms(kSoleOfferTimeoutMs << doublings);
 }
 
 // Abandons the target. If `fault` is set, penalizes every peer that offered the identical manifest. Peers that offered
@@ -217,7 +217,7 @@ void SnapshotSync::drop_target(const std::optional<Error>& fault) {
   target_.reset();
   link_request_.reset();
   fetching_ = false;
-  wanted_.clear();
+  missing_chunks_.clear();
   chunk_requests_.clear();
   fetch_.stop();
   first_offer_at_ = now();
@@ -272,7 +272,7 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
     link.DiscardUnknownFields();
     links_.push_back(serialize_canonical(link));
   }
-  if (links_.size() >= message.epochs_ended()) return end_walk();
+  if (links_.size() >= message.epochs_ended()) return finish_link_download();
   // Only the last page may be short. If the peer sent a short page but claims more links, let the request time out and
   // try another peer.
   if (message.ByteSizeLong() < kEpochLinksBytesMax / 2) return;
@@ -284,13 +284,13 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
   request_links();
 }
 
-void SnapshotSync::end_walk() {
+void SnapshotSync::finish_link_download() {
   // The links do not reach the offer's epoch. Another peer is tried after the timeout.
   if (sets_.for_epoch(target_->header.epoch) == nullptr) return;
   link_request_.reset();
   if (auto verified = verify_target(); !verified) return drop_target(verified.error());
   parts_.validators(sets_.sets.back());
-  begin();
+  begin_import();
 }
 
 Result<void> SnapshotSync::verify_target() const {
@@ -307,14 +307,14 @@ Result<void> SnapshotSync::verify_target() const {
 
 // ---- Downloading the state and the log ----
 
-void SnapshotSync::begin() {
+void SnapshotSync::begin_import() {
   // When resuming, keep the stored manifest. The offer's finalization of the same block may have different signers.
-  const auto& standing = import_.manifest();
+  const auto& existing = import_.manifest();
   const bool resumed =
-      standing && block_digest(standing->record_leaf) == target_->block && standing->depth == target_->manifest.depth;
+      existing && block_digest(existing->record_leaf) == target_->block && existing->depth == target_->manifest.depth;
   const LogSize had = import_.log_size();
-  if (auto begun = import_.begin(resumed ? *standing : target_->manifest); !begun) {
-    if (is_of_the_disk(begun.error())) return finish(begun);
+  if (auto begun = import_.begin(resumed ? *existing : target_->manifest); !begun) {
+    if (is_disk_error(begun.error())) return finish(begun);
     return drop_target(begun.error());
   }
   if (import_.log_size() < had)
@@ -325,8 +325,8 @@ void SnapshotSync::begin() {
   const std::pair chosen{target_->block, target_->manifest.depth};
   if (std::exchange(requested_snapshot_, chosen) != chosen) first_requested_at_.clear();
   const auto missing = import_.missing();
-  wanted_ = {missing.begin(), missing.end()};
-  if (wanted_.empty()) return fetch_log();
+  missing_chunks_ = {missing.begin(), missing.end()};
+  if (missing_chunks_.empty()) return fetch_log();
   request_chunks();
 }
 
@@ -350,7 +350,7 @@ std::optional<std::size_t> SnapshotSync::choose_peer() const {
 }
 
 void SnapshotSync::request_chunks() {
-  for (const std::uint32_t chunk : wanted_) {
+  for (const std::uint32_t chunk : missing_chunks_) {
     if (chunk_requests_.size() >= pacer_.window()) return;
     if (chunk_requests_.contains(chunk)) continue;
     const auto peer = choose_peer();
@@ -396,7 +396,7 @@ void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
   std::vector<storage::StateItem> items;
   for (const auto& entry : message.items()) items.push_back({entry.key(), entry.value()});
   if (auto put = import_.put_chunk(message.chunk(), items); !put) {
-    if (is_of_the_disk(put.error())) return finish(put);
+    if (is_disk_error(put.error())) return finish(put);
     const auto pending = chunk_requests_.find(message.chunk());
     if (pending != chunk_requests_.end() && pending->second.peer == peer) chunk_requests_.erase(pending);
     first_requested_at_[message.chunk()].erase(peer);
@@ -406,10 +406,10 @@ void SnapshotSync::on_chunk(std::size_t peer, const v1::StateChunk& message) {
     if (pacer_.on_response(*first_requested, now())) backoff_until_.erase(peer);
     chunk_requests_.erase(message.chunk());  // the outstanding request may be another peer's
     first_requested_at_.erase(message.chunk());
-    wanted_.erase(message.chunk());
+    missing_chunks_.erase(message.chunk());
     progress_at_ = now();
   }
-  if (wanted_.empty()) return fetch_log();
+  if (missing_chunks_.empty()) return fetch_log();
   request_chunks();
 }
 
@@ -458,7 +458,7 @@ void SnapshotSync::log_progress() {
   log_event(Level::kInfo, "snapshot_sync",
             {{"leaves", import_.log_size().value},
              {"of", import_.header().log_size().value},
-             {"chunks_missing", std::uint64_t{wanted_.size()}}});
+             {"chunks_missing", std::uint64_t{missing_chunks_.size()}}});
 }
 
 }  // namespace kimberlite::runtime

@@ -44,7 +44,7 @@ inline constexpr std::int64_t kSnapshotStuckMs = 60'000;
 /// A snapshot that only one peer offers is abandoned after this long, if other snapshots are on offer. The limit
 /// doubles with each retry of the same peer, so a slow peer eventually succeeds and a Byzantine one cannot stall the
 /// sync forever.
-inline constexpr std::int64_t kSnapshotSoleMs = 600'000;
+inline constexpr std::int64_t kSoleOfferTimeoutMs = 600'000;
 /// Backoff for a peer whose chunk request timed out.
 inline constexpr std::int64_t kChunkBackoffMs = 10'000;
 /// Maximum number of outstanding chunk requests, per peer and in total.
@@ -90,15 +90,15 @@ class SnapshotSync {
   void on_links(std::size_t peer, const v1::EpochLinks& message);
   void on_chunk(std::size_t peer, const v1::StateChunk& message);
   void request_offers();
-  void choose();
+  void choose_target();
   void restart_link_download();
   void request_links();
-  void end_walk();
+  void finish_link_download();
   [[nodiscard]] Result<void> verify_target() const;
   [[nodiscard]] bool is_target(const Offer& offer) const;
-  [[nodiscard]] bool leads_nowhere() const;
-  [[nodiscard]] bool holds_up_others() const;
-  void begin();
+  [[nodiscard]] bool should_abandon_target() const;
+  [[nodiscard]] bool sole_offer_timed_out() const;
+  void begin_import();
   void drop_target(const std::optional<Error>& fault);
   void request_chunks();
   [[nodiscard]] std::optional<std::size_t> choose_peer() const;
@@ -134,7 +134,7 @@ class SnapshotSync {
   std::size_t link_attempts_{};
   std::size_t longest_walk_{};  // the most links that any attempt has verified for this target
   bool fetching_{};             // true once the target is verified and the import has begun
-  std::set<std::uint32_t> wanted_;
+  std::set<std::uint32_t> missing_chunks_;
   std::map<std::uint32_t, PendingRequest> chunk_requests_;
   std::map<std::uint32_t, std::map<std::size_t, Time>>
       // For each missing chunk, when it was first requested from each peer. Includes requests that timed out.

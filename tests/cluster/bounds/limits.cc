@@ -16,8 +16,8 @@
 #include "node/runtime/core/core.h"
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/peers/checkpoints.h"
-#include "node/runtime/peers/known_envelopes.h"
 #include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/peers/verified_envelope_cache.h"
 #include "storage/internal/database.h"
 #include "storage/internal/page_cache.h"
 
@@ -53,7 +53,7 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
        "kVoteQueueBytesMax + kProposalQueueBytesMax + kEnvelopeQueueBytesMax + kCatchUpQueueBytesMax + kFrameBytesMax",
        byzantine_count * (queues + net::kFrameBytesMax)},
       {Bound::kPool, "envelopes known by their ids", "kKnownEnvelopesMax, 256 bytes each",
-       runtime::kKnownEnvelopesMax * kKnownEnvelopeBytes},
+       runtime::kVerifiedEnvelopesMax * kKnownEnvelopeBytes},
       {Bound::kPool, "envelopes that wait", "kPoolBytesMax, x 4 opened", kOpenedFactor * runtime::kPoolBytesMax},
       {Bound::kProposals, "proposals whose envelopes or parents are missing",
        "n x kProposalsEachMax x kEnvelopeIdsMax x 32",
@@ -66,7 +66,7 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
       {Bound::kHandshakes, "connections without a Hello", "kHandshakesMax, 128 KiB each",
        net::kHandshakesMax * kHandshakeBytes},
       {Bound::kCheckpoints, "checkpoint signatures", "n x kCheckpointsCollected, 768 bytes each",
-       runtime::kCheckpointsCollected * validators * kCheckpointVoteBytes},
+       runtime::kCheckpointVotesPerSignerMax * validators * kCheckpointVoteBytes},
       {Bound::kRefusals, "refusals remembered", "kRefusalsRemembered, 512 bytes each",
        runtime::kCachedRefusalsMax * kRecordBytes},
       {Bound::kHttp, "HTTP answers and connections",

@@ -54,7 +54,7 @@ void Joining::update_peers(const ValidatorSet& validators) {
   if (validators.digest() == membership_.validators().digest()) return;
   ledger::VotingSet now{Epoch{membership_.epoch().value + 1}, validators, genesis_set_.addresses};
   for (const Validator& validator : validators.all()) now.addresses.try_emplace(validator.participant, "");
-  membership_.begin(std::move(now));
+  membership_.begin_epoch(std::move(now));
   membership_.set_indices(network_.set_peers(membership_.peers()));
 }
 

@@ -111,11 +111,11 @@ TEST(Checkpoints, PublishesPeerSignaturesOnceTheLocalRootIsKnown) {
   World world;
   const Digest root = sha256("root");
   for (std::size_t i = 1; i < 4; ++i) ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(i, 5, root)));
-  world.checkpoints->know(LogSize{5}, root);
+  world.checkpoints->add_local_root(LogSize{5}, root);
   ASSERT_EQ(world.published.size(), 1U);
   EXPECT_TRUE(verify_checkpoint(world.published[0], kOrigin, world.validators, 3));
   EXPECT_FALSE(world.checkpoints->own_newest()) << "it was not signed";
-  world.checkpoints->know(LogSize{6}, root);
+  world.checkpoints->add_local_root(LogSize{6}, root);
   EXPECT_EQ(test::error_of(world.checkpoints->add(kPeer, world.vote(1, 6, sha256("theirs")))).reason,
             Reason::LOG_INCONSISTENT);
 }
@@ -235,7 +235,8 @@ class ShownCheckpoint : public ::testing::Test {
     ASSERT_TRUE(world_.checkpoints->add(by, world_.vote(by, size, root_)));
   }
   std::uint64_t shown(std::int64_t later_ms = 0) {
-    const Checkpoints::Shown shown = world_.checkpoints->shown(NodeClock::now() + std::chrono::milliseconds(later_ms));
+    const Checkpoints::Served shown =
+        world_.checkpoints->served(NodeClock::now() + std::chrono::milliseconds(later_ms));
     EXPECT_EQ(shown.validators.digest(), world_.validators.digest());
     return shown.note.size.value;
   }
@@ -329,7 +330,7 @@ TEST(Checkpoints, SignatureFloodDoesNotEvictOtherSigners) {
   const Digest root = sha256("root");
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(1, 5, root)));
   constexpr std::uint64_t kFarAhead = 1'000'000;
-  for (std::uint64_t i = 0; i < 2 * kCheckpointsCollected; ++i) {
+  for (std::uint64_t i = 0; i < 2 * kCheckpointVotesPerSignerMax; ++i) {
     ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(3, kFarAhead + i, root)));
     ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(3, 5, sha256("lie " + std::to_string(i)))));
   }
@@ -351,7 +352,7 @@ TEST(Checkpoints, BogusSizesDoNotDelayRealCheckpoints) {
       for (std::uint64_t i = 0; i < count; ++i)
         ASSERT_TRUE(world.checkpoints->add(byzantine_peer, world.vote(byzantine_peer, kFarAhead + i, root)));
   };
-  corruption(kCheckpointsCollected);
+  corruption(kCheckpointVotesPerSignerMax);
   for (std::uint64_t size = 5; size <= 8; ++size) world.checkpoints->sign(LogSize{size}, root, world.keys[0]);
   for (std::size_t by = 1; by + 1 < kHonest; ++by)
     for (std::uint64_t size = 5; size <= 8; ++size) ASSERT_TRUE(world.checkpoints->add(by, world.vote(by, size, root)));
@@ -423,7 +424,7 @@ TEST_F(NextEpoch, ASignatureByAKeyThatOnlyTheNewSetKnowsCounts) {
   add(4, 11);
   add(2, 11);
   EXPECT_TRUE(world_.published.empty());
-  world_.checkpoints->know(LogSize{11}, root_);
+  world_.checkpoints->add_local_root(LogSize{11}, root_);
   begin();
   EXPECT_TRUE(world_.published.empty());
   add(3, 11);
@@ -433,7 +434,7 @@ TEST_F(NextEpoch, ASignatureByAKeyThatOnlyTheNewSetKnowsCounts) {
 
 TEST_F(NextEpoch, PublishesOnlyTheNewestReadyPrefix) {
   for (const std::uint64_t size : {11, 12}) {
-    world_.checkpoints->know(LogSize{size}, root_);
+    world_.checkpoints->add_local_root(LogSize{size}, root_);
     add(2, size);
     add(3, size);
     add(4, size, kPeer + size);

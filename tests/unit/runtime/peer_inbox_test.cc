@@ -67,7 +67,7 @@ TEST_F(PeerInboxTest, SkipsVerificationOfALocallySubmittedEnvelope) {
   const std::string signed_bytes = network_.issue("BW", "EC", 1);
   const auto envelope = open_envelope(signed_bytes, network_.genesis().chain_id);
   ASSERT_TRUE(envelope);
-  inbox_.know(*envelope);
+  inbox_.add_verified_envelope(*envelope);
   receive(0, signed_bytes);
   EXPECT_EQ(taken_, std::vector{*envelope});
   EXPECT_EQ(verified_, 0U);
@@ -127,7 +127,7 @@ TEST_F(BusyWorkersTest, EvenSmallCertificatesGoToTheWorkers) {
 TEST_F(BusyWorkersTest, VoteFloodOverflowsToTheWorkers) {
   constexpr std::size_t kVotes = 100;
   for (std::size_t i = 0; i < kVotes; ++i) receive_bad_vote(0);
-  EXPECT_EQ(refused_[0], kInlineInARowMax);
+  EXPECT_EQ(refused_[0], kConsecutiveInlineMax);
   receive_bad_vote(1);
   EXPECT_EQ(refused_[1], 1U) << "another peer's vote waited";
   workers_.run();
@@ -141,15 +141,15 @@ TEST(VerifiedEnvelopeCache, HoldsWeakPointersAndEvictsTheOldest) {
     return std::make_shared<const OpenedEnvelope>("", sha256(std::to_string(number)), PublicKey{},
                                                   std::make_unique<v1::Envelope>());
   };
-  KnownEnvelopes known;
+  VerifiedEnvelopeCache known;
   std::vector<EnvelopePtr> held;
-  for (std::size_t number = 0; number < kKnownEnvelopesMax; ++number) {
+  for (std::size_t number = 0; number < kVerifiedEnvelopesMax; ++number) {
     held.push_back(make(number));
     known.add(held.back());
   }
   EXPECT_EQ(known.find(held.front()->id()), held.front());
-  known.add(make(kKnownEnvelopesMax));
-  EXPECT_EQ(known.find(sha256(std::to_string(kKnownEnvelopesMax))), nullptr) << "nobody holds it";
+  known.add(make(kVerifiedEnvelopesMax));
+  EXPECT_EQ(known.find(sha256(std::to_string(kVerifiedEnvelopesMax))), nullptr) << "nobody holds it";
   EXPECT_EQ(known.find(held.front()->id()), nullptr);
   EXPECT_EQ(known.find(held.back()->id()), held.back());
 }

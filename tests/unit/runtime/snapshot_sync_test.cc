@@ -446,8 +446,8 @@ TEST_F(SnapshotSyncTest, AbandonsAPeerThatTricklesChunks) {
   const auto begun = NodeClock::now();
   ASSERT_TRUE(run());
   const auto took = NodeClock::now() - begun;
-  EXPECT_GE(took, std::chrono::milliseconds(kSnapshotSoleMs));
-  EXPECT_LT(took, std::chrono::milliseconds(kSnapshotSoleMs + 60'000));
+  EXPECT_GE(took, std::chrono::milliseconds(kSoleOfferTimeoutMs));
+  EXPECT_LT(took, std::chrono::milliseconds(kSoleOfferTimeoutMs + 60'000));
   EXPECT_TRUE(punished_.empty());
   expect_same_store();
 }

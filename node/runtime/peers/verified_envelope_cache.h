@@ -14,10 +14,10 @@
 namespace kimberlite::runtime {
 
 /// Maximum number of cached ids. When the cache is full, the older half is dropped.
-inline constexpr std::size_t kKnownEnvelopesMax = 32'768;
+inline constexpr std::size_t kVerifiedEnvelopesMax = 32'768;
 
 /// The cache holds weak pointers. An envelope that is no longer in the pool or a block must be verified again.
-class KnownEnvelopes {
+class VerifiedEnvelopeCache {
  public:
   /// Adds an envelope. REQUIRES: its signature has been verified.
   void add(const EnvelopePtr& envelope);

@@ -14,7 +14,7 @@
 namespace kimberlite::runtime {
 
 template <typename Item>
-class Lanes {
+class FairQueue {
  public:
   /// Posts a task to the executor.
   using Post = std::function<void(std::function<void()>)>;
@@ -22,10 +22,10 @@ class Lanes {
   using Work = std::function<bool(std::size_t source, Item& item)>;
   /// `lane_max` limits the items per source, including the one in progress. Set it for sources that have no other
   /// bound.
-  Lanes(Post post, Work work, std::size_t lane_max = std::numeric_limits<std::size_t>::max())
+  FairQueue(Post post, Work work, std::size_t lane_max = std::numeric_limits<std::size_t>::max())
       : post_(std::move(post)), work_(std::move(work)), lane_max_(lane_max) {}
-  Lanes(const Lanes&) = delete;
-  Lanes& operator=(const Lanes&) = delete;
+  FairQueue(const FairQueue&) = delete;
+  FairQueue& operator=(const FairQueue&) = delete;
 
   /// Appends an item to its source's lane. Returns false and drops the item if the lane is full. REQUIRES: this queue
   /// outlives the posted tasks.
@@ -42,7 +42,7 @@ class Lanes {
   }
 
   /// Returns true if an item of this source is queued or in progress.
-  bool waits(std::size_t source) const {
+  bool has_pending(std::size_t source) const {
     const std::lock_guard lock(mutex_);
     return lanes_.contains(source);
   }

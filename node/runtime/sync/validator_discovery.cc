@@ -1,4 +1,4 @@
-#include "node/runtime/sync/todays_keys.h"
+#include "node/runtime/sync/validator_discovery.h"
 
 #include <boost/asio/post.hpp>
 #include <chrono>
@@ -19,28 +19,29 @@ std::string epoch_links_request(std::size_t first_epoch) {
 
 }  // namespace
 
-TodaysKeys::TodaysKeys(const GenesisDocument& genesis, const SecretKey& key, std::string software, Found found)
+ValidatorDiscovery::ValidatorDiscovery(const GenesisDocument& genesis, const SecretKey& key, std::string software,
+                                       Found found)
     : genesis_(genesis), key_(key), found_(std::move(found)), inquiry_(genesis.chain_id, std::move(software)) {}
 
-TodaysKeys::~TodaysKeys() {
+ValidatorDiscovery::~ValidatorDiscovery() {
   inquiry_.cancel();
   thread_.join();
 }
 
-void TodaysKeys::look(const std::vector<std::string>& addresses) {
+void ValidatorDiscovery::poll(const std::vector<std::string>& addresses) {
   if (addresses.empty()) return last_attempt_at_.reset();
   const auto now = NodeClock::now();
   if (!last_attempt_at_) last_attempt_at_ = now;
-  if (busy_ || now - *last_attempt_at_ < std::chrono::milliseconds(kInquiryEveryMs)) return;
+  if (busy_ || now - *last_attempt_at_ < std::chrono::milliseconds(kDiscoveryIntervalMs)) return;
   last_attempt_at_ = now;
   busy_ = true;
   boost::asio::post(thread_, [this, address = addresses[attempts_++ % addresses.size()]] {
-    walk(address);
+    fetch_epoch_chain(address);
     busy_ = false;
   });
 }
 
-void TodaysKeys::walk(const std::string& address) {
+void ValidatorDiscovery::fetch_epoch_chain(const std::string& address) {
   EpochSets known{{genesis_.validators}, {}, {}};
   Result<void> walked;
   const auto response = inquiry_.send_request(

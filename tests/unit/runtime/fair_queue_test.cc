@@ -1,5 +1,5 @@
 // Tests of FairQueue: FIFO order within a source, round-robin between sources, and items that need several turns.
-#include "node/runtime/peers/lanes.h"
+#include "node/runtime/peers/fair_queue.h"
 
 #include <gtest/gtest.h>
 
@@ -15,7 +15,7 @@ struct Later {
   void run_all() {
     for (; !posted.empty(); posted.pop_front()) posted.front()();
   }
-  Lanes<int>::Post post() {
+  FairQueue<int>::Post post() {
     return [this](std::function<void()> work) { posted.push_back(std::move(work)); };
   }
 };
@@ -23,7 +23,7 @@ struct Later {
 TEST(FairQueue, FloodingSourceDelaysOnlyItself) {
   Later later;
   std::string done;
-  Lanes<int> lanes(later.post(), [&](std::size_t source, int& item) {
+  FairQueue<int> lanes(later.post(), [&](std::size_t source, int& item) {
     done += std::to_string(source) + ":" + std::to_string(item) + " ";
     return true;
   });
@@ -38,7 +38,7 @@ TEST(FairQueue, FloodingSourceDelaysOnlyItself) {
 TEST(FairQueue, UnfinishedItemYieldsToOtherSources) {
   Later later;
   std::string done;
-  Lanes<int> lanes(later.post(), [&](std::size_t source, int& item) {
+  FairQueue<int> lanes(later.post(), [&](std::size_t source, int& item) {
     done += std::to_string(source) + ":" + std::to_string(item) + " ";
     return --item <= 0;
   });
@@ -52,7 +52,7 @@ TEST(FairQueue, UnfinishedItemYieldsToOtherSources) {
 TEST(FairQueue, DrainedLaneAcceptsNewItems) {
   Later later;
   int sum = 0;
-  Lanes<int> lanes(later.post(), [&](std::size_t, int& item) {
+  FairQueue<int> lanes(later.post(), [&](std::size_t, int& item) {
     sum += item;
     return true;
   });
@@ -66,7 +66,7 @@ TEST(FairQueue, DrainedLaneAcceptsNewItems) {
 TEST(FairQueue, FullLaneRejectsOnlyItsOwnSource) {
   Later later;
   std::string done;
-  Lanes<int> lanes(
+  FairQueue<int> lanes(
       later.post(),
       [&](std::size_t source, int& item) {
         done += std::to_string(source) + ":" + std::to_string(item) + " ";
@@ -87,7 +87,7 @@ TEST(FairQueue, FullLaneRejectsOnlyItsOwnSource) {
 TEST(FairQueue, IsEmptyOnlyAfterTheLastItemFinishes) {
   Later later;
   bool empty_at_work = true;
-  Lanes<int> lanes(later.post(), [&](std::size_t, int&) {
+  FairQueue<int> lanes(later.post(), [&](std::size_t, int&) {
     empty_at_work = lanes.empty();
     return true;
   });

@@ -19,25 +19,25 @@
 namespace kimberlite::runtime {
 
 /// Minimum interval between discovery attempts.
-inline constexpr std::int64_t kInquiryEveryMs = 5'000;
+inline constexpr std::int64_t kDiscoveryIntervalMs = 5'000;
 
-class TodaysKeys {
+class ValidatorDiscovery {
  public:
   using Found = std::function<void(const EpochSets& epochs)>;
 
   /// `genesis` and `key` must outlive this object. `software` is the version string for the Hello message.
-  TodaysKeys(const GenesisDocument& genesis, const SecretKey& key, std::string software, Found found);
+  ValidatorDiscovery(const GenesisDocument& genesis, const SecretKey& key, std::string software, Found found);
   /// Cancels the running attempt and waits for the thread.
-  ~TodaysKeys();
-  TodaysKeys(const TodaysKeys&) = delete;
-  TodaysKeys& operator=(const TodaysKeys&) = delete;
+  ~ValidatorDiscovery();
+  ValidatorDiscovery(const ValidatorDiscovery&) = delete;
+  ValidatorDiscovery& operator=(const ValidatorDiscovery&) = delete;
 
   /// Call this periodically with the addresses of the unreachable validators, or with an empty list. It queries the
   /// addresses in turn. The first attempt waits kDiscoveryIntervalMs, because most peers reconnect by themselves.
-  void look(const std::vector<std::string>& addresses);
+  void poll(const std::vector<std::string>& addresses);
 
  private:
-  void walk(const std::string& address);
+  void fetch_epoch_chain(const std::string& address);
 
   const GenesisDocument& genesis_;
   const SecretKey& key_;
