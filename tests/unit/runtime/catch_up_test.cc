@@ -54,13 +54,13 @@ BlockFrame frame_of(const ExecutedPtr& block) {
 }
 
 // A node at genesis that catches up from a single peer whose store has two blocks.
-struct Behind {
+struct LaggingNode {
   std::unique_ptr<storage::Store> open(const char* name) {
     return *storage::Store::open(
         {network.folder() / name, network.genesis().chain_id, ledger::genesis_state(network.genesis())});
   }
 
-  Behind() {
+  LaggingNode() {
     parts.connected_peers = [] { return std::vector<std::size_t>{0}; };
     parts.request_block = [this](const consensus::QuorumCertificate&, std::size_t) { respond_with_target(); };
     parts.request_range = [this](std::size_t, LogIndex from, std::uint64_t count, LogSize size) {
@@ -100,7 +100,7 @@ struct Behind {
 
 // Consensus can finalize single blocks during a catch-up, so the fetched range may start below the stored tip.
 TEST(CatchUp, SkipsBlocksFinalizedDuringTheCatchUp) {
-  Behind behind;
+  LaggingNode behind;
   behind.before_range = [&] {
     // Finalize the first block locally before the leaves arrive.
     commit(*behind.store, {*behind.execution.execute(behind.first->record_leaf, behind.first->envelopes)});
@@ -121,7 +121,7 @@ TEST(CatchUp, SkipsBlocksFinalizedDuringTheCatchUp) {
 // A peer that timed out may still deliver the target block. The duplicate must not make the catch-up report success
 // before the block is durable.
 TEST(CatchUp, IgnoresDuplicateTargetBlockWhileCommitting) {
-  Behind behind;
+  LaggingNode behind;
   boost::asio::steady_timer disk(behind.core);
   bool handed_on = false;
   bool stored = false;
@@ -153,7 +153,7 @@ TEST(CatchUp, IgnoresDuplicateTargetBlockWhileCommitting) {
 
 // A new epoch can request a catch-up while the old epoch's is still running. Each request must get its own result.
 TEST(CatchUp, QueuesARequestMadeDuringACatchUp) {
-  Behind behind;
+  LaggingNode behind;
   behind.before_range = [&] {
     behind.running->start({.kind = consensus::VoteKind::kFinalize, .epoch = Epoch{2}, .block = behind.target.digest});
   };

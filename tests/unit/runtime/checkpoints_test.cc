@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kOrigin = "kimberlite.example/checkpoints";
 constexpr std::size_t kPeer = 7;
 constexpr std::uint64_t kTime = 1'700'000'000;
-const Checkpoints::Contradicted kNobody = [](const CheckpointContradiction& pair) {
+const Checkpoints::Contradicted kExpectNoContradiction = [](const CheckpointContradiction& pair) {
   ADD_FAILURE() << pair.signer.participant << " contradicts itself";
 };
 
@@ -93,7 +93,7 @@ TEST(Checkpoints, SerializesPublicationAcrossThreads) {
     last = note;
     telling = false;
   };
-  Checkpoints checkpoints(kOrigin, {world.validators, LogSize{}, world.validators}, "", tell, kNobody);
+  Checkpoints checkpoints(kOrigin, {world.validators, LogSize{}, world.validators}, "", tell, kExpectNoContradiction);
   const Digest root = sha256("root");
   for (std::uint64_t size = 1; size <= kSizes; ++size) checkpoints.sign(LogSize{size}, root, world.keys[0]);
   std::vector<std::jthread> peers;
@@ -225,7 +225,7 @@ TEST(Checkpoints, LimitsNoteLinesWithManyValidators) {
 }
 
 /// A client that trusts only one validator's key must find that signature, even if that validator signs last.
-class ShownCheckpoint : public ::testing::Test {
+class ServedCheckpoint : public ::testing::Test {
  protected:
   void publish(std::uint64_t size, std::size_t signers) {
     world_.checkpoints->sign(LogSize{size}, root_, world_.keys[0]);
@@ -234,42 +234,42 @@ class ShownCheckpoint : public ::testing::Test {
   void add(std::size_t by, std::uint64_t size) {
     ASSERT_TRUE(world_.checkpoints->add(by, world_.vote(by, size, root_)));
   }
-  std::uint64_t shown(std::int64_t later_ms = 0) {
-    const Checkpoints::Served shown =
+  std::uint64_t served_size(std::int64_t later_ms = 0) {
+    const Checkpoints::Served served =
         world_.checkpoints->served(NodeClock::now() + std::chrono::milliseconds(later_ms));
-    EXPECT_EQ(shown.validators.digest(), world_.validators.digest());
-    return shown.note.size.value;
+    EXPECT_EQ(served.validators.digest(), world_.validators.digest());
+    return served.note.size.value;
   }
 
   World world_;
   const Digest root_ = sha256("root");
 };
 
-TEST_F(ShownCheckpoint, IsTheNewestThatAllSigned) {
-  EXPECT_EQ(shown(), 0U);
+TEST_F(ServedCheckpoint, IsTheNewestThatAllSigned) {
+  EXPECT_EQ(served_size(), 0U);
   publish(5, 3);
-  EXPECT_EQ(shown(), 5U) << "there is no other";
+  EXPECT_EQ(served_size(), 5U) << "there is no other";
   add(3, 5);
   publish(6, 3);
   EXPECT_EQ(world_.checkpoints->newest().size, LogSize{6});
-  EXPECT_EQ(shown(), 5U);
+  EXPECT_EQ(served_size(), 5U);
   publish(7, 3);
   add(3, 6);
-  EXPECT_EQ(shown(), 6U) << "the last signature may come when there is a newer checkpoint";
+  EXPECT_EQ(served_size(), 6U) << "the last signature may come when there is a newer checkpoint";
   add(3, 7);
-  EXPECT_EQ(shown(), 7U);
+  EXPECT_EQ(served_size(), 7U);
 }
 
-TEST_F(ShownCheckpoint, FallsBackToTheNewestIfAValidatorIsOffline) {
+TEST_F(ServedCheckpoint, FallsBackToTheNewestIfAValidatorIsOffline) {
   publish(5, 4);
   publish(6, 3);
-  EXPECT_EQ(shown(), 5U);
-  EXPECT_EQ(shown(kCompletePreferredMs), 6U);
-  EXPECT_EQ(shown(), 6U) << "nobody is shown a smaller log than before";
+  EXPECT_EQ(served_size(), 5U);
+  EXPECT_EQ(served_size(kCompletePreferredMs), 6U);
+  EXPECT_EQ(served_size(), 6U) << "nobody is shown a smaller log than before";
   publish(7, 3);
-  EXPECT_EQ(shown(), 7U);
+  EXPECT_EQ(served_size(), 7U);
   publish(8, 4);
-  EXPECT_EQ(shown(), 8U);
+  EXPECT_EQ(served_size(), 8U);
 }
 
 TEST(Checkpoints, IgnoresUnknownKeysAndRejectsForgeries) {
@@ -291,21 +291,21 @@ TEST(Checkpoints, IgnoresUnknownKeysAndRejectsForgeries) {
 TEST(Checkpoints, NotifiesWaitersOnceTheirSizeIsCovered) {
   World world;
   const Digest root = sha256("root");
-  std::vector<std::uint64_t> heard;
+  std::vector<std::uint64_t> received;
   const auto wait = [&](std::uint64_t size) {
     return world.checkpoints->when_covered(LogSize{size},
-                                           [&](const Checkpoints::Note& note) { heard.push_back(note.size.value); });
+                                           [&](const Checkpoints::Note& note) { received.push_back(note.size.value); });
   };
   EXPECT_TRUE(wait(4));
   EXPECT_TRUE(wait(9));
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(1, 5, root)));
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(2, 5, root)));
-  EXPECT_EQ(heard, std::vector<std::uint64_t>{5});
+  EXPECT_EQ(received, std::vector<std::uint64_t>{5});
   EXPECT_TRUE(wait(5));
-  EXPECT_EQ(heard.size(), 2U);
+  EXPECT_EQ(received.size(), 2U);
   world.checkpoints->close();
-  EXPECT_EQ(heard, (std::vector<std::uint64_t>{5, 5, 0}));
+  EXPECT_EQ(received, (std::vector<std::uint64_t>{5, 5, 0}));
   EXPECT_FALSE(wait(10));
 }
 
@@ -316,11 +316,12 @@ TEST(Checkpoints, StoredNoteSurvivesARestart) {
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(1, 5, root)));
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(2, 5, root)));
   const CheckpointSigners signers{world.validators, LogSize{}, world.validators};
-  const Checkpoints again(kOrigin, signers, world.published.back(), [](const std::string&) {}, kNobody);
+  const Checkpoints again(kOrigin, signers, world.published.back(), [](const std::string&) {}, kExpectNoContradiction);
   EXPECT_EQ(again.newest().size.value, 5U);
   EXPECT_EQ(again.newest().bytes, world.checkpoints->newest().bytes);
   EXPECT_EQ(again.newest().cosigned, world.checkpoints->newest().cosigned);
-  const Checkpoints damaged(kOrigin, signers, world.published.back().substr(1), [](const std::string&) {}, kNobody);
+  const Checkpoints damaged(
+      kOrigin, signers, world.published.back().substr(1), [](const std::string&) {}, kExpectNoContradiction);
   EXPECT_TRUE(damaged.newest().bytes.empty());
 }
 
@@ -471,7 +472,7 @@ TEST_F(NextEpoch, AStoredNoteOfTheClosingPrefixSurvivesARestart) {
   add(3, 10);
   ASSERT_EQ(world_.published.size(), 1U);
   const CheckpointSigners signers{world_.validators, LogSize{10}, next_};
-  const Checkpoints again(kOrigin, signers, world_.published.back(), [](const std::string&) {}, kNobody);
+  const Checkpoints again(kOrigin, signers, world_.published.back(), [](const std::string&) {}, kExpectNoContradiction);
   EXPECT_EQ(again.newest().size.value, 10U);
 }
 

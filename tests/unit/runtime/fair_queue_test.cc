@@ -9,7 +9,7 @@ namespace kimberlite::runtime {
 namespace {
 
 /// An executor that runs posted tasks only when the test calls run_all().
-struct Later {
+struct ManualExecutor {
   std::deque<std::function<void()>> posted;
 
   void run_all() {
@@ -21,7 +21,7 @@ struct Later {
 };
 
 TEST(FairQueue, FloodingSourceDelaysOnlyItself) {
-  Later later;
+  ManualExecutor later;
   std::string done;
   FairQueue<int> lanes(later.post(), [&](std::size_t source, int& item) {
     done += std::to_string(source) + ":" + std::to_string(item) + " ";
@@ -36,7 +36,7 @@ TEST(FairQueue, FloodingSourceDelaysOnlyItself) {
 }
 
 TEST(FairQueue, UnfinishedItemYieldsToOtherSources) {
-  Later later;
+  ManualExecutor later;
   std::string done;
   FairQueue<int> lanes(later.post(), [&](std::size_t source, int& item) {
     done += std::to_string(source) + ":" + std::to_string(item) + " ";
@@ -50,7 +50,7 @@ TEST(FairQueue, UnfinishedItemYieldsToOtherSources) {
 }
 
 TEST(FairQueue, DrainedLaneAcceptsNewItems) {
-  Later later;
+  ManualExecutor later;
   int sum = 0;
   FairQueue<int> lanes(later.post(), [&](std::size_t, int& item) {
     sum += item;
@@ -64,7 +64,7 @@ TEST(FairQueue, DrainedLaneAcceptsNewItems) {
 }
 
 TEST(FairQueue, FullLaneRejectsOnlyItsOwnSource) {
-  Later later;
+  ManualExecutor later;
   std::string done;
   FairQueue<int> lanes(
       later.post(),
@@ -85,7 +85,7 @@ TEST(FairQueue, FullLaneRejectsOnlyItsOwnSource) {
 }
 
 TEST(FairQueue, IsEmptyOnlyAfterTheLastItemFinishes) {
-  Later later;
+  ManualExecutor later;
   bool empty_at_work = true;
   FairQueue<int> lanes(later.post(), [&](std::size_t, int&) {
     empty_at_work = lanes.empty();

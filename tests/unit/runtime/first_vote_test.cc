@@ -29,7 +29,7 @@ std::string network_of(std::size_t others, std::uint64_t number) {
   return network;
 }
 
-std::vector<Height> told_by(const std::string& network) {
+std::vector<Height> heights_reported_by(const std::string& network) {
   std::vector<Height> told;
   for (const char role : network)
     if (role != 'a') told.push_back(role == 'h' ? kHonest : role == 'l' ? Height{} : kHuge);
@@ -45,9 +45,9 @@ void check_all_networks(std::size_t validators) {
     const auto honest = static_cast<std::size_t>(std::ranges::count(network, 'h'));
     const auto absent = static_cast<std::size_t>(std::ranges::count(network, 'a'));
     if (others - honest - absent > max_faulty(validators)) continue;
-    ASSERT_FALSE(has_caught_up(validators, kOneLess, told_by(network))) << network;
+    ASSERT_FALSE(has_caught_up(validators, kOneLess, heights_reported_by(network))) << network;
     if (others - honest > max_faulty(validators)) continue;
-    ASSERT_TRUE(has_caught_up(validators, kHonest, told_by(network))) << network;
+    ASSERT_TRUE(has_caught_up(validators, kHonest, heights_reported_by(network))) << network;
   }
 }
 

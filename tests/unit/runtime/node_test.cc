@@ -220,12 +220,12 @@ TEST(Node, HeartbeatBlocksAppearWithoutEvents) {
 }
 
 // Stops a node that has voted, lets `tamper` modify its vote journal, and expects it to restart as a follower.
-void expect_follower(TestNetwork& network, const std::function<void(const std::filesystem::path&)>& spoil) {
+void expect_follower(TestNetwork& network, const std::function<void(const std::filesystem::path&)>& tamper) {
   network.start_all();
   ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", 1)).outcome, Outcome::kFinal);
   network.stop("IN");
   const auto key = read_key_file(network.configuration("IN").key_file);
-  spoil(journal_path(network.configuration("IN").data_dir, key->public_key()));
+  tamper(journal_path(network.configuration("IN").data_dir, key->public_key()));
   network.start("IN");
   const auto status = network.node("IN").status();
   EXPECT_FALSE(status.core.votes);
@@ -377,9 +377,9 @@ TEST(Node, ADeletedLogIsNoticedAndItsBlocksComeBack) {
   ASSERT_TRUE(std::filesystem::remove(newest));
   testing::internal::CaptureStderr();
   network.start("AE");
-  const std::string said = testing::internal::GetCapturedStderr();
-  EXPECT_NE(said.find("store_cut_short"), std::string::npos) << said;
-  EXPECT_NE(said.find("had_reached=" + std::to_string(height.value)), std::string::npos) << said;
+  const std::string log_output = testing::internal::GetCapturedStderr();
+  EXPECT_NE(log_output.find("store_cut_short"), std::string::npos) << log_output;
+  EXPECT_NE(log_output.find("had_reached=" + std::to_string(height.value)), std::string::npos) << log_output;
   ASSERT_TRUE(network.wait_equal(height.value)) << describe(network);
   submit_until_proposed_by(network, "AE", number);
   EXPECT_TRUE(network.node("AE").status().core.votes) << "its journal is whole";

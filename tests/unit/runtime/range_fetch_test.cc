@@ -9,7 +9,7 @@
 #include <map>
 
 #include "proto/merkle_log.h"
-#include "tests/unit/runtime/leaping_time.h"
+#include "tests/unit/runtime/fast_forward_time.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -116,7 +116,7 @@ class RangeFetchTest : public ::testing::Test {
                               LogSize) { requests.push_back({peer, first, count}); },
             .punish = [this](std::size_t peer, const Error& why) { punished[peer] = why.reason; },
             .connected_peers = [this] { return peers; },
-            .ready = [this] { ++told_ready; }};
+            .ready = [this] { ++ready_calls; }};
   }
   boost::asio::io_context core_;
 
@@ -126,7 +126,7 @@ class RangeFetchTest : public ::testing::Test {
   std::vector<Request> requests;
   std::map<std::size_t, Reason> punished;
   std::vector<std::string> taken;
-  int told_ready = 0;
+  int ready_calls = 0;
   int request_count = 0;
   RangeFetch fetch;
 };
@@ -142,7 +142,7 @@ TEST_F(RangeFetchTest, FetchesInParallelAndReturnsLeavesInOrder) {
   });
   expect_all();
   EXPECT_EQ(most, 3 * kSegmentsPerPeerMax);
-  EXPECT_GT(told_ready, 0);
+  EXPECT_GT(ready_calls, 0);
   EXPECT_TRUE(punished.empty());
 }
 
@@ -185,10 +185,10 @@ TEST_F(RangeFetchTest, BoundsTheSegmentsBufferedBehindAMissingOne) {
   expect_all();
 }
 
-using Spoil = std::function<void(LogRangeFrame&)>;
+using Tamper = std::function<void(LogRangeFrame&)>;
 struct RangeCorruption {
   const char* name;
-  Spoil spoil;
+  Tamper tamper;
 };
 
 TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
@@ -215,7 +215,7 @@ TEST_F(RangeFetchTest, DetectsEachCorruptResponseAndKeepsValidSegments) {
     respond_to_all([&](const Request& request) {
       ++asked[request.first.value];
       auto answer = log.response(request.first, request.count);
-      if (request.peer == kByzantinePeer && request.first.value > 0) corruption.spoil(answer);
+      if (request.peer == kByzantinePeer && request.first.value > 0) corruption.tamper(answer);
       return answer;
     });
     expect_all();
@@ -245,7 +245,7 @@ TEST_F(RangeFetchTest, BacksOffFromAnUnresponsivePeer) {
 
 // Every response takes longer than the initial timeout, and must be accepted anyway.
 TEST_F(RangeFetchTest, AcceptsLateResponses) {
-  const LeapingTime time;
+  const FastForwardTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11});
   ASSERT_TRUE(respond_after_delay([] { return std::chrono::milliseconds(3'000); }));
   expect_all();
@@ -254,7 +254,7 @@ TEST_F(RangeFetchTest, AcceptsLateResponses) {
 }
 
 TEST_F(RangeFetchTest, AcceptsALateResponseAfterRetryingWithAnotherPeer) {
-  const LeapingTime time;
+  const FastForwardTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const auto first = std::exchange(requests, {});
   run_until_requested();
@@ -277,7 +277,7 @@ TEST_F(RangeFetchTest, AcceptsALateResponseAfterRetryingWithAnotherPeer) {
 TEST_F(RangeFetchTest, UnresponsivePeersDoNotStallTheDownload) {
   for (const std::size_t silent : {1U, 7U, 28U}) {
     SCOPED_TRACE(silent);
-    const LeapingTime time;
+    const FastForwardTime time;
     peers.clear();
     taken.clear();
     for (std::size_t peer = 0; peer < 3 * silent; ++peer) peers.push_back(peer);
@@ -291,7 +291,7 @@ TEST_F(RangeFetchTest, UnresponsivePeersDoNotStallTheDownload) {
 }
 
 TEST_F(RangeFetchTest, LatePartialResponseDoesNotInvalidateAFullOne) {
-  const LeapingTime time;
+  const FastForwardTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const Request late = requests.front();
   requests.clear();
@@ -307,7 +307,7 @@ TEST_F(RangeFetchTest, LatePartialResponseDoesNotInvalidateAFullOne) {
 
 // A timely response with a single leaf must not invalidate another peer's late but complete response.
 TEST_F(RangeFetchTest, TimelyPartialResponseDoesNotInvalidateALateFullOne) {
-  const LeapingTime time;
+  const FastForwardTime time;
   start({0, 1, 2, 3, 4, 5, 6, 7});
   const Request late = requests.front();
   requests.clear();
@@ -325,7 +325,7 @@ TEST_F(RangeFetchTest, TimelyPartialResponseDoesNotInvalidateALateFullOne) {
 
 // All responses share one slow link, so they arrive one after another.
 TEST_F(RangeFetchTest, AvoidsDuplicateRequestsOnASlowLink) {
-  const LeapingTime time;
+  const FastForwardTime time;
   constexpr std::chrono::milliseconds kOneAnswer{5'000};
   start({0, 1, 2});
   NodeClock::time_point link_free_at = NodeClock::now();

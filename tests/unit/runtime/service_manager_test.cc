@@ -25,9 +25,9 @@ TEST(ServiceManager, SendsEachNotificationAsOneDatagram) {
   setenv("NOTIFY_SOCKET", path.c_str(), 1);
   EXPECT_TRUE(is_supervised());
   notify_service_manager("READY=1\nSTATUS=ready");
-  std::array<char, 100> heard{};
-  const auto bytes = recv(listener, heard.data(), heard.size(), MSG_DONTWAIT);
-  EXPECT_EQ(std::string(heard.data(), bytes > 0 ? bytes : 0), "READY=1\nSTATUS=ready");
+  std::array<char, 100> received{};
+  const auto bytes = recv(listener, received.data(), received.size(), MSG_DONTWAIT);
+  EXPECT_EQ(std::string(received.data(), bytes > 0 ? bytes : 0), "READY=1\nSTATUS=ready");
   unsetenv("NOTIFY_SOCKET");
   EXPECT_FALSE(is_supervised());
   notify_service_manager("nobody listens");

@@ -17,7 +17,7 @@
 #include "node/runtime/sync/state_snapshots.h"
 #include "proto/base/assert.h"
 #include "storage/state_snapshot.h"
-#include "tests/unit/runtime/leaping_time.h"
+#include "tests/unit/runtime/fast_forward_time.h"
 #include "tests/unit/runtime/test_network.h"
 #include "tests/world/must.h"
 
@@ -28,9 +28,9 @@ constexpr std::uint64_t kEvery = 4;
 constexpr std::size_t kSmallChunk = 512;
 
 /// A network that has run through an epoch change and then stopped. One node's store supplies all peers' responses.
-class EndedNetwork {
+class StoppedNetwork {
  public:
-  EndedNetwork() : network_(kFour) {
+  StoppedNetwork() : network_(kFour) {
     for (const auto& code : kFour) network_.configuration(code).snapshot_every_blocks = 0;
     network_.start_all();
     for (std::uint64_t number = 1; number <= 6; ++number) issue(number);
@@ -81,9 +81,9 @@ class EndedNetwork {
 /// Each test joins from scratch. All tests share one source network, because creating it takes longer than joining it.
 class SnapshotSyncTest : public ::testing::Test {
  protected:
-  static void SetUpTestSuite() { network_ = std::make_unique<EndedNetwork>(); }
+  static void SetUpTestSuite() { network_ = std::make_unique<StoppedNetwork>(); }
   static void TearDownTestSuite() { network_.reset(); }
-  SnapshotSyncTest() : workers_(1), store_(&network_->store()), offered_(snapshots_in("offered")) { begin_anew(); }
+  SnapshotSyncTest() : workers_(1), store_(&network_->store()), offered_(snapshots_in("offered")) { reset(); }
 
   std::unique_ptr<StateSnapshots> snapshots_in(const std::string& folder) {
     return std::make_unique<StateSnapshots>(network_->folder() / folder, kEvery, *store_, workers_.get_executor());
@@ -108,7 +108,7 @@ class SnapshotSyncTest : public ::testing::Test {
                 }});
   }
   // Deletes everything downloaded, clears the penalties, and recreates the sync.
-  void begin_anew() {
+  void reset() {
     std::filesystem::remove_all(network_->folder() / "made");
     std::filesystem::remove_all(network_->folder() / "made.import");
     begin();
@@ -131,7 +131,7 @@ class SnapshotSyncTest : public ::testing::Test {
     }
     auto message = std::make_shared<v1::PeerMessage>();
     ASSERT_TRUE(message->ParseFromString(bytes));
-    if (spoil_ && !spoil_(peer, *message)) return;
+    if (tamper_ && !tamper_(peer, *message)) return;
     const auto delay = delay_ ? delay_(*message) : NodeClock::duration{};
     const auto timer = std::make_shared<Timer>(core_, NodeClock::now() + delay);
     timer->async_wait([this, peer, message, timer](const auto&) { sync_->receive(peer, *message); });
@@ -175,7 +175,7 @@ class SnapshotSyncTest : public ::testing::Test {
     EXPECT_EQ((*made)->finalization(), store_->finalization());
   }
 
-  static inline std::unique_ptr<EndedNetwork> network_;
+  static inline std::unique_ptr<StoppedNetwork> network_;
   boost::asio::thread_pool workers_;
   const storage::Store* store_;
   std::unique_ptr<StateSnapshots> offered_;
@@ -184,7 +184,7 @@ class SnapshotSyncTest : public ::testing::Test {
   boost::asio::io_context core_;
   std::unique_ptr<SnapshotSync> sync_;
   std::vector<std::size_t> connected_ = {0, 1, 2};
-  std::function<bool(std::size_t peer, v1::PeerMessage&)> spoil_;     // returns false to drop the response
+  std::function<bool(std::size_t peer, v1::PeerMessage&)> tamper_;    // returns false to drop the response
   std::function<NodeClock::duration(const v1::PeerMessage&)> delay_;  // returns the response's latency
   std::map<std::size_t, Reason> punished_;
   std::map<int, int> requests_by_kind_;
@@ -253,9 +253,9 @@ TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
   };
   for (const auto& [name, corruption] : corruptions) {
     SCOPED_TRACE(name);
-    begin_anew();
+    reset();
     std::optional<std::size_t> byzantine_peer;  // the first peer whose message was corrupted
-    spoil_ = [&corruption, &byzantine_peer](std::size_t peer, v1::PeerMessage& message) {
+    tamper_ = [&corruption, &byzantine_peer](std::size_t peer, v1::PeerMessage& message) {
       if (byzantine_peer.value_or(peer) == peer && corruption(message)) byzantine_peer = peer;
       return true;
     };
@@ -277,8 +277,8 @@ TEST_F(SnapshotSyncTest, CorruptManifestIsNotBlamedOnOtherPeers) {
   };
   for (const auto& [name, corruption] : corruptions) {
     SCOPED_TRACE(name);
-    begin_anew();
-    spoil_ = [&corruption](std::size_t peer, v1::PeerMessage& message) {
+    reset();
+    tamper_ = [&corruption](std::size_t peer, v1::PeerMessage& message) {
       if (peer == 0 && message.has_snapshot_offer()) corruption(*message.mutable_snapshot_offer());
       return true;
     };
@@ -303,7 +303,7 @@ TEST_F(SnapshotSyncTest, RejectsASnapshotAtAnEpochBoundary) {
 // On a slow link, responses queue up and each arrives after its timeout.
 TEST_F(SnapshotSyncTest, AcceptsLateResponses) {
   constexpr std::int64_t kOneAnswerMs = 3'000;
-  LeapingTime time;
+  FastForwardTime time;
   NodeClock::time_point link_free_at = NodeClock::now();
   delay_ = [&](const v1::PeerMessage& message) -> NodeClock::duration {
     if (!message.has_state_chunk() && !message.has_log_range()) return {};
@@ -320,9 +320,9 @@ TEST_F(SnapshotSyncTest, AcceptsLateResponses) {
 
 // Each chunk is sent only once, by the first peer that is asked for it, and arrives after the timeout.
 TEST_F(SnapshotSyncTest, AcceptsAChunkAfterItsTimeout) {
-  LeapingTime time;
+  FastForwardTime time;
   std::set<std::uint32_t> given;
-  spoil_ = [&given](std::size_t, v1::PeerMessage& message) {
+  tamper_ = [&given](std::size_t, v1::PeerMessage& message) {
     return !message.has_state_chunk() || given.insert(message.state_chunk().chunk()).second;
   };
   delay_ = [](const v1::PeerMessage& message) -> NodeClock::duration {
@@ -337,8 +337,8 @@ TEST_F(SnapshotSyncTest, AcceptsAChunkAfterItsTimeout) {
 TEST_F(SnapshotSyncTest, UnresponsivePeersDoNotStallTheDownload) {
   constexpr std::size_t kSilent = 4;
   connected_ = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12};
-  LeapingTime time;
-  spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
+  FastForwardTime time;
+  tamper_ = [](std::size_t peer, v1::PeerMessage& message) {
     return peer >= kSilent || (!message.has_epoch_links() && !message.has_state_chunk() && !message.has_log_range());
   };
   const auto begun = NodeClock::now();
@@ -350,8 +350,8 @@ TEST_F(SnapshotSyncTest, UnresponsivePeersDoNotStallTheDownload) {
 
 TEST_F(SnapshotSyncTest, DoesNotWaitForADisconnectedPeer) {
   connected_ = {0, 1, 2};
-  LeapingTime time;
-  spoil_ = [this](std::size_t peer, v1::PeerMessage& message) {
+  FastForwardTime time;
+  tamper_ = [this](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_state_chunk()) return true;
     connected_ = {1, 2};
     return false;
@@ -364,10 +364,10 @@ TEST_F(SnapshotSyncTest, DoesNotWaitForADisconnectedPeer) {
 
 // For a moment, no peer is connected.
 TEST_F(SnapshotSyncTest, ResumesEpochLinksPromptlyAfterAReconnect) {
-  LeapingTime time;
+  FastForwardTime time;
   Timer back(core_);
   bool dropped = false;
-  spoil_ = [&](std::size_t, v1::PeerMessage& message) {
+  tamper_ = [&](std::size_t, v1::PeerMessage& message) {
     if (!message.has_epoch_links() || std::exchange(dropped, true)) return true;
     connected_.clear();
     back.expires_after(std::chrono::milliseconds(600));
@@ -384,13 +384,13 @@ TEST_F(SnapshotSyncTest, ResumesEpochLinksPromptlyAfterAReconnect) {
 // Peer 0 sends a short page of links and claims that there are many more.
 TEST_F(SnapshotSyncTest, SwitchesPeersAfterAShortPageOfLinks) {
   std::map<std::size_t, int> given;
-  spoil_ = [&given](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [&given](std::size_t peer, v1::PeerMessage& message) {
     if (!message.has_epoch_links()) return true;
     ++given[peer];
     if (peer == 0) message.mutable_epoch_links()->set_epochs_ended(1'000);
     return true;
   };
-  LeapingTime time;
+  FastForwardTime time;
   ASSERT_TRUE(run());
   EXPECT_EQ(given.at(0), 1);
   expect_same_store();
@@ -399,7 +399,7 @@ TEST_F(SnapshotSyncTest, SwitchesPeersAfterAShortPageOfLinks) {
 // Links are requested from one peer at a time, starting with peer 0, so its forged link is always seen.
 TEST_F(SnapshotSyncTest, DetectsForgedLinksAndSwitchesPeers) {
   bool told = false;
-  spoil_ = [&told](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [&told](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_epoch_links()) return true;
     told = true;
     message.mutable_epoch_links()->mutable_links(0)->mutable_validators(0)->set_participant("ZZ");
@@ -414,7 +414,7 @@ TEST_F(SnapshotSyncTest, DetectsForgedLinksAndSwitchesPeers) {
 
 // Without immediate verification, a peer could exhaust memory or send links forever.
 TEST_F(SnapshotSyncTest, StopsAtTheFirstForgedLink) {
-  spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_epoch_links()) return true;
     v1::EpochLink link;
     link.set_record_leaf(std::string(1'000'000, 'r'));
@@ -435,9 +435,9 @@ TEST_F(SnapshotSyncTest, AbandonsAPeerThatTricklesChunks) {
   constexpr std::size_t kSmallerChunk = 16;
   network_->take(*store_, "trickled", kSmallerChunk);
   offered_by_first_ = snapshots_in("trickled");
-  LeapingTime time;
+  FastForwardTime time;
   auto last = NodeClock::now();
-  spoil_ = [&](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [&](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_state_chunk()) return true;
     if (NodeClock::now() - last < std::chrono::milliseconds(kTrickleMs)) return false;
     last = NodeClock::now();
@@ -454,9 +454,9 @@ TEST_F(SnapshotSyncTest, AbandonsAPeerThatTricklesChunks) {
 
 // Peer 0 offers a snapshot that no other peer has, and responds to each further request with a different offer.
 TEST_F(SnapshotSyncTest, AbandonsAPeerThatKeepsChangingItsOffer) {
-  LeapingTime time;
+  FastForwardTime time;
   std::uint64_t ahead = 0;
-  spoil_ = [&](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [&](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || (!message.has_snapshot_offer() && !message.has_epoch_links())) return true;
     if (!message.ParseFromString(offered_->offer())) return false;
     auto header = decode_block_leaf(message.snapshot_offer().record_leaf());
@@ -472,9 +472,9 @@ TEST_F(SnapshotSyncTest, AbandonsAPeerThatKeepsChangingItsOffer) {
 
 // Honest peers can replace their snapshot while a node is joining.
 TEST_F(SnapshotSyncTest, FollowsPeersToANewerSnapshot) {
-  LeapingTime time;
+  FastForwardTime time;
   auto newer = std::exchange(offered_, snapshots_in("older"));
-  spoil_ = [&](std::size_t, v1::PeerMessage& message) {
+  tamper_ = [&](std::size_t, v1::PeerMessage& message) {
     if (newer && message.has_state_chunk()) offered_ = std::move(newer);
     return true;
   };
@@ -486,8 +486,8 @@ TEST_F(SnapshotSyncTest, FollowsPeersToANewerSnapshot) {
 // Two peers offer the same block of a nonexistent epoch, which avoids the sole-offer timeout. They send valid links but
 // claim that more follow, so the same links are verified repeatedly.
 TEST_F(SnapshotSyncTest, RepeatedLinksDoNotCountAsProgress) {
-  LeapingTime time;
-  spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
+  FastForwardTime time;
+  tamper_ = [](std::size_t peer, v1::PeerMessage& message) {
     if (peer == 2) return true;
     if (message.has_epoch_links()) message.mutable_epoch_links()->set_epochs_ended(1'000);
     if (!message.has_snapshot_offer()) return true;
@@ -505,9 +505,9 @@ TEST_F(SnapshotSyncTest, RepeatedLinksDoNotCountAsProgress) {
 // One peer offers a newer snapshot than the others and sends no chunks. A log downloaded for that snapshot would be too
 // long for the others' offer.
 TEST_F(SnapshotSyncTest, FetchesTheLogOnlyAfterAllChunks) {
-  LeapingTime time;
+  FastForwardTime time;
   offered_by_first_ = std::exchange(offered_, snapshots_in("older"));
-  spoil_ = [this](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [this](std::size_t peer, v1::PeerMessage& message) {
     if (message.has_log_range()) EXPECT_TRUE(import_->missing().empty());
     return peer != 0 || !message.has_state_chunk();
   };
@@ -519,11 +519,11 @@ TEST_F(SnapshotSyncTest, FetchesTheLogOnlyAfterAllChunks) {
 // A complete set of chunks must not be dropped for another peer's snapshot just because the log is slow to arrive.
 TEST_F(SnapshotSyncTest, KeepsCompleteChunksWhileWaitingForTheLog) {
   constexpr std::int64_t kWithoutLogMs = 3 * kSnapshotStuckMs;
-  LeapingTime time;
+  FastForwardTime time;
   offered_by_first_ = std::exchange(offered_, snapshots_in("older"));
   std::map<std::uint32_t, int> given;
   std::optional<NodeClock::time_point> log_asked_at;
-  spoil_ = [&](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [&](std::size_t peer, v1::PeerMessage& message) {
     if (message.has_log_range()) {
       if (!log_asked_at) log_asked_at = NodeClock::now();
       return NodeClock::now() - *log_asked_at >= std::chrono::milliseconds(kWithoutLogMs);
@@ -551,7 +551,7 @@ TEST_F(SnapshotSyncTest, RefetchesALogThatIsLongerThanAllOffers) {
 }
 
 TEST_F(SnapshotSyncTest, SkipsUnresponsivePeers) {
-  spoil_ = [](std::size_t peer, v1::PeerMessage& message) {
+  tamper_ = [](std::size_t peer, v1::PeerMessage& message) {
     return peer != 0 || message.has_snapshot_offer();  // peer 0 makes an offer and then stops responding
   };
   ASSERT_TRUE(run());
@@ -561,20 +561,20 @@ TEST_F(SnapshotSyncTest, SkipsUnresponsivePeers) {
 
 TEST_F(SnapshotSyncTest, ResumesAfterACrashWithoutRefetching) {
   std::size_t chunks = 0;
-  spoil_ = [&chunks](std::size_t, v1::PeerMessage& message) { return !message.has_state_chunk() || ++chunks <= 10; };
+  tamper_ = [&chunks](std::size_t, v1::PeerMessage& message) { return !message.has_state_chunk() || ++chunks <= 10; };
   run_until([&] { return chunks > 10; });
   ASSERT_FALSE(result_);
   const auto missing = import_->missing().size();
   ASSERT_GT(missing, 0U);
   requests_by_kind_.clear();
-  spoil_ = [](std::size_t, v1::PeerMessage& message) { return !message.has_log_range(); };
+  tamper_ = [](std::size_t, v1::PeerMessage& message) { return !message.has_log_range(); };
   begin();
   run_until([&] { return import_->missing().empty(); });
   ASSERT_FALSE(result_);
   ASSERT_TRUE(import_->missing().empty());
   EXPECT_EQ(static_cast<std::size_t>(requests_by_kind_[v1::PeerMessage::kStateChunkRequest]), missing);
   requests_by_kind_.clear();
-  spoil_ = nullptr;
+  tamper_ = nullptr;
   begin();
   ASSERT_TRUE(run());
   EXPECT_EQ(requests_by_kind_[v1::PeerMessage::kStateChunkRequest], 0);
@@ -582,10 +582,10 @@ TEST_F(SnapshotSyncTest, ResumesAfterACrashWithoutRefetching) {
 }
 
 TEST_F(SnapshotSyncTest, WithoutAnOfferItWaits) {
-  spoil_ = [](std::size_t, v1::PeerMessage& message) { return !message.has_snapshot_offer(); };
+  tamper_ = [](std::size_t, v1::PeerMessage& message) { return !message.has_snapshot_offer(); };
   EXPECT_FALSE(run(1'500));
   EXPECT_FALSE(result_);
-  spoil_ = nullptr;
+  tamper_ = nullptr;
   EXPECT_TRUE(run());
 }
 

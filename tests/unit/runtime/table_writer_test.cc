@@ -339,9 +339,9 @@ TEST_F(TableWriterTest, RebuildsAFileWithUnexpectedMetadata) {
 }
 
 /// If the test runs as root, switches to an unprivileged user while this object exists, so that file permissions apply.
-class WithoutRights {
+class UnprivilegedUser {
  public:
-  explicit WithoutRights(const std::filesystem::path& folder) : root_(::geteuid() == 0) {
+  explicit UnprivilegedUser(const std::filesystem::path& folder) : root_(::geteuid() == 0) {
     constexpr uid_t kOther = 65'534;
     if (!root_) return;
     // Let the unprivileged user traverse the test run's private temporary folder.
@@ -353,11 +353,11 @@ class WithoutRights {
     EXPECT_EQ(::chown(folder.c_str(), kOther, 0), 0);
     EXPECT_EQ(::seteuid(kOther), 0);
   }
-  ~WithoutRights() {
+  ~UnprivilegedUser() {
     if (root_) EXPECT_EQ(::seteuid(0), 0);
   }
-  WithoutRights(const WithoutRights&) = delete;
-  WithoutRights& operator=(const WithoutRights&) = delete;
+  UnprivilegedUser(const UnprivilegedUser&) = delete;
+  UnprivilegedUser& operator=(const UnprivilegedUser&) = delete;
 
  private:
   bool root_;
@@ -394,7 +394,7 @@ std::vector<std::pair<std::string, std::function<void(const std::filesystem::pat
 }
 
 TEST_F(TableWriterTest, RebuildsDamagedTables) {
-  const WithoutRights rights(folder_.path());
+  const UnprivilegedUser rights(folder_.path());
   for (const bool running : {false, true}) {
     for (const auto& [name, damage] : damages()) {
       const std::string when = name + (running ? " while the node runs" : " before its start");
@@ -411,10 +411,10 @@ TEST_F(TableWriterTest, RebuildsDamagedTables) {
           return read && *read == fresh_;
         })) << when;
       }
-      const std::string said = testing::internal::GetCapturedStderr();
-      const std::size_t first = said.find("tables_damaged");
-      EXPECT_NE(first, std::string::npos) << when << ": " << said;
-      EXPECT_EQ(said.find("tables_damaged", first + 1), std::string::npos) << when << ": " << said;
+      const std::string log_output = testing::internal::GetCapturedStderr();
+      const std::size_t first = log_output.find("tables_damaged");
+      EXPECT_NE(first, std::string::npos) << when << ": " << log_output;
+      EXPECT_EQ(log_output.find("tables_damaged", first + 1), std::string::npos) << when << ": " << log_output;
     }
   }
 }
@@ -457,7 +457,7 @@ std::vector<std::string> refusals(TableWriter& node) {
 }
 
 TEST_F(TableWriterTest, RecreatesADamagedRefusalsFileAndKeepsTheTables) {
-  const WithoutRights rights(folder_.path());
+  const UnprivilegedUser rights(folder_.path());
   change(kMark);
   const auto envelope = open_envelope(network_->issue("BW", "IN", 1), network_->genesis().chain_id);
   // Each call rejects the same envelope on a new day. The table keeps only the first rejection, so the new day appears
@@ -475,8 +475,8 @@ TEST_F(TableWriterTest, RecreatesADamagedRefusalsFileAndKeepsTheTables) {
     damage(file);
     testing::internal::CaptureStderr();
     EXPECT_TRUE(refuse(*writer())) << name;
-    const std::string said = testing::internal::GetCapturedStderr();
-    EXPECT_NE(said.find("what this node refused so far"), std::string::npos) << name << ": " << said;
+    const std::string log_output = testing::internal::GetCapturedStderr();
+    EXPECT_NE(log_output.find("what this node refused so far"), std::string::npos) << name << ": " << log_output;
   }
   EXPECT_EQ(marked(), 2U);
 }

@@ -1,4 +1,4 @@
-#include "tests/unit/runtime/core_bench.h"
+#include "tests/unit/runtime/core_harness.h"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +11,7 @@ namespace kimberlite::runtime {
 
 using consensus::ValidatorIndex;
 
-CoreBench::CoreBench(std::uint64_t undecided_bytes_max)
+CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max)
     : order_(network_.genesis().chain_id, validators().size()), self_(order_.leader(View{2})) {
   for (const Validator& validator : validators().all())
     keys_.push_back(*read_key_file(network_.configuration(validator.participant).key_file));
@@ -54,45 +54,45 @@ CoreBench::CoreBench(std::uint64_t undecided_bytes_max)
   EXPECT_TRUE(core().status().votes);
 }
 
-ValidatorIndex CoreBench::bystander() const {
+ValidatorIndex CoreHarness::bystander() const {
   ValidatorIndex peer = 0;
   while (peer == self_ || peer == leader(View{1})) ++peer;
   return peer;
 }
 
-void CoreBench::settle() {
+void CoreHarness::settle() {
   for (process_->poll(); !tasks_.empty(); process_->poll())
     for (auto tasks = std::exchange(tasks_, {}); !tasks.empty(); tasks.pop_front()) tasks.front()();
 }
 
-void CoreBench::say(ValidatorIndex peer, const v1::PeerMessage& message) {
+void CoreHarness::send_from(ValidatorIndex peer, const v1::PeerMessage& message) {
   process_->receive(keys_[peer].public_key(), std::make_shared<const std::string>(message.SerializeAsString()));
   settle();
 }
 
-bool CoreBench::pass_until(const std::function<bool()>& condition) {
+bool CoreHarness::advance_until(const std::function<bool()>& condition) {
   constexpr std::int64_t kStepMs = 50;
   for (std::int64_t passed = 0; passed < 100 * kDeltaMs && !condition(); passed += kStepMs) {
-    time_.pass(kStepMs);
+    time_.advance(kStepMs);
     settle();
   }
   return condition();
 }
 
-ExecutedPtr CoreBench::build(const BlockTemplate& what, const std::vector<EnvelopePtr>& envelopes) const {
+ExecutedPtr CoreHarness::build(const BlockTemplate& what, const std::vector<EnvelopePtr>& envelopes) const {
   Execution builder(network_.genesis().chain_id, validators().digest(), store_->snapshot());
   auto block = builder.build(builder.newest(), what, envelopes, true,
                              [](const EnvelopePtr&, const ledger::Refusal& why) { ADD_FAILURE() << why.message; });
   return block;
 }
 
-consensus::Vote CoreBench::vote(consensus::VoteKind kind, View view, const Digest& block, ValidatorIndex by) const {
+consensus::Vote CoreHarness::vote(consensus::VoteKind kind, View view, const Digest& block, ValidatorIndex by) const {
   consensus::Vote vote{kind, Epoch{1}, view, block, by, {}};
   vote.signature = consensus::Ed25519VoteSigner(network_.genesis().chain_id, keys_[by]).sign(vote);
   return vote;
 }
 
-v1::PeerMessage CoreBench::proposal(const BlockHeader& header, const std::vector<EnvelopePtr>& envelopes) const {
+v1::PeerMessage CoreHarness::proposal(const BlockHeader& header, const std::vector<EnvelopePtr>& envelopes) const {
   v1::PeerMessage message;
   auto& out = *message.mutable_proposal();
   out.set_record_leaf(encode_block_leaf(header));
@@ -102,7 +102,8 @@ v1::PeerMessage CoreBench::proposal(const BlockHeader& header, const std::vector
   return message;
 }
 
-v1::PeerMessage CoreBench::certificate(consensus::VoteKind kind, View view, const Digest& block, Height height) const {
+v1::PeerMessage CoreHarness::certificate(consensus::VoteKind kind, View view, const Digest& block,
+                                         Height height) const {
   consensus::QuorumCertificate certificate{kind, Epoch{1}, view, block, height, {}, {}};
   for (ValidatorIndex peer = 0; peer < keys_.size(); ++peer) {
     if (peer == self_) continue;
@@ -114,20 +115,20 @@ v1::PeerMessage CoreBench::certificate(consensus::VoteKind kind, View view, cons
   return message;
 }
 
-std::optional<std::pair<ValidatorIndex, v1::PeerMessage>> CoreBench::heard(v1::PeerMessage::KindCase kind) const {
+std::optional<std::pair<ValidatorIndex, v1::PeerMessage>> CoreHarness::last_sent(v1::PeerMessage::KindCase kind) const {
   const auto newest = std::find_if(sent_.rbegin(), sent_.rend(),
                                    [kind](const auto& message) { return message.second.kind_case() == kind; });
   return newest == sent_.rend() ? std::nullopt : std::optional(*newest);
 }
 
-bool CoreBench::voted_for(const Digest& block) const {
+bool CoreHarness::voted_for(const Digest& block) const {
   return std::ranges::any_of(sent_, [&](const auto& message) {
     const v1::Vote& vote = message.second.vote().vote();
     return vote.kind() == v1::VOTE_KIND_NOTARIZE && vote.block() == block.view();
   });
 }
 
-std::uint64_t CoreBench::refused(Reason reason) {
+std::uint64_t CoreHarness::refused(Reason reason) {
   const std::string sample =
       "kimberlite_peer_messages_refused_total{reason=\"" + std::string(reason_name(reason)) + "\"} ";
   const std::string page = process_->metrics().text({});

@@ -10,12 +10,12 @@ namespace kimberlite::runtime {
 
 /// While this object exists, the steady clock jumps to the next timer instead of waiting for it. REQUIRES: no node is
 /// running.
-class LeapingTime final : public SimulatedTime {
+class FastForwardTime final : public SimulatedTime {
  public:
-  LeapingTime() { simulated_time = this; }
-  ~LeapingTime() override { simulated_time = nullptr; }
-  LeapingTime(const LeapingTime&) = delete;
-  LeapingTime& operator=(const LeapingTime&) = delete;
+  FastForwardTime() { simulated_time = this; }
+  ~FastForwardTime() override { simulated_time = nullptr; }
+  FastForwardTime(const FastForwardTime&) = delete;
+  FastForwardTime& operator=(const FastForwardTime&) = delete;
 
   [[nodiscard]] std::chrono::steady_clock::time_point steady_now() const override { return now_; }
   [[nodiscard]] TimeMs wall_now_ms() const override { return TimeMs{1}; }

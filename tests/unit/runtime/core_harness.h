@@ -23,17 +23,17 @@
 namespace kimberlite::runtime {
 
 /// A simulated clock that moves only when the test advances it. REQUIRES: no other node is running.
-class StandingTime final : public SimulatedTime {
+class ManualTime final : public SimulatedTime {
  public:
-  StandingTime() { simulated_time = this; }
-  ~StandingTime() override { simulated_time = nullptr; }
-  StandingTime(const StandingTime&) = delete;
-  StandingTime& operator=(const StandingTime&) = delete;
+  ManualTime() { simulated_time = this; }
+  ~ManualTime() override { simulated_time = nullptr; }
+  ManualTime(const ManualTime&) = delete;
+  ManualTime& operator=(const ManualTime&) = delete;
 
   [[nodiscard]] std::chrono::steady_clock::time_point steady_now() const override { return steady_; }
   [[nodiscard]] TimeMs wall_now_ms() const override { return wall_; }
   void sleeps(std::chrono::steady_clock::duration /*wait*/) override {}
-  void pass(std::int64_t ms) {
+  void advance(std::int64_t ms) {
     steady_ += std::chrono::milliseconds(ms);
     wall_.value += ms;
   }
@@ -45,12 +45,12 @@ class StandingTime final : public SimulatedTime {
           .count()};
 };
 
-class CoreBench {
+class CoreHarness {
  public:
   static constexpr std::int64_t kDeltaMs = 1'000;
 
   /// Starts the node as a voting validator at genesis, in view 1, which another validator leads.
-  explicit CoreBench(std::uint64_t undecided_bytes_max = kUndecidedBytesMax);
+  explicit CoreHarness(std::uint64_t undecided_bytes_max = kUndecidedBytesMax);
 
   [[nodiscard]] Core& core() { return process_->core(); }
   [[nodiscard]] TestNetwork& network() { return network_; }
@@ -60,9 +60,9 @@ class CoreBench {
   [[nodiscard]] consensus::ValidatorIndex bystander() const;
 
   /// Delivers a message from a peer, and runs the node until it is idle.
-  void say(consensus::ValidatorIndex peer, const v1::PeerMessage& message);
+  void send_from(consensus::ValidatorIndex peer, const v1::PeerMessage& message);
   /// Advances the clock until the condition holds. Returns false if it does not hold within 100 times kDeltaMs.
-  bool pass_until(const std::function<bool()>& condition);
+  bool advance_until(const std::function<bool()>& condition);
 
   /// Builds a block on the node's stored state, without sending it to the node.
   ExecutedPtr build(const BlockTemplate& what, const std::vector<EnvelopePtr>& envelopes) const;
@@ -73,7 +73,7 @@ class CoreBench {
                                             Height height = {}) const;
 
   /// Returns the recipient and content of the node's last message of this kind, or nullopt if it has sent none.
-  [[nodiscard]] std::optional<std::pair<consensus::ValidatorIndex, v1::PeerMessage>> heard(
+  [[nodiscard]] std::optional<std::pair<consensus::ValidatorIndex, v1::PeerMessage>> last_sent(
       v1::PeerMessage::KindCase kind) const;
   [[nodiscard]] bool voted_for(const Digest& block) const;
   /// Returns the metric's count of peer messages rejected for this reason.
@@ -87,7 +87,7 @@ class CoreBench {
                                      consensus::ValidatorIndex by) const;
   void settle();
 
-  StandingTime time_;
+  ManualTime time_;
   TestNetwork network_{kFour};
   consensus::LeaderOrder order_;
   consensus::ValidatorIndex self_;
