@@ -83,42 +83,42 @@ Result<AccessToken> ReadAccess::verify_token(const std::string& text) const {
   return token;
 }
 
-Result<Reader> ReadAccess::token_holder(const std::string& text, const Moment& moment) const {
+Result<Reader> ReadAccess::token_holder(const std::string& text, const AccessContext& context) const {
   TRY_ASSIGN(const auto token, verify_token(text));
   if (token.node != rules_.node)
     return refuse("it is for the node of " + token.node + ", this is that of " + rules_.node);
-  if (token.until <= moment.now)
+  if (token.until <= context.now)
     return refuse("it ended at " + format_time(token.until) + ", this node's clock stands at " +
-                  format_time(moment.now));
-  if (token.until.value > moment.now.value + kAccessTokenLifetimeMs + kClocksDifferMs)
+                  format_time(context.now));
+  if (token.until.value > context.now.value + kAccessTokenLifetimeMs + kClockSkewMs)
     return refuse("it holds until " + format_time(token.until) +
                   ", and at most 15 minutes are allowed: look at this machine's clock");
-  auto reader = holder_of_key(token.key, token.party, moment.state, moment.block_time);
+  auto reader = holder_of_key(token.key, token.party, context.state, context.block_time);
   if (!reader) return reader;
-  reader->until = token.until;
+  reader->expires_at = token.until;
   const bool is_government = reader->scope == AccessScope::kEverything || reader->scope == AccessScope::kOwnApplication;
-  reader->is_at_home = is_government && token.party == rules_.node;
+  reader->is_local = is_government && token.party == rules_.node;
   return reader;
 }
 
-Reader ReadAccess::anonymous_reader(const Caller& caller, const Moment& moment) const {
+Reader ReadAccess::anonymous_reader(const Caller& caller, const AccessContext& context) const {
   const bool reads = std::ranges::any_of(rules_.readers, [&](const ReaderAddresses& readers) {
-    return readers.contains(caller.address) && (!caller.forwarded || readers.takes_proxies());
+    return readers.contains(caller.address) && (!caller.forwarded || readers.trusts_proxies());
   });
   if (!reads) return {};
-  const bool by_own_name = caller.host.empty() || rules_.names.contains(caller.host, moment.state, rules_.node);
-  if (!by_own_name) return Reader{.unknown_name = caller.host};
-  const bool is_here = !caller.forwarded && ReaderAddresses::programs_here().contains(caller.address);
-  return Reader{.scope = AccessScope::kEverything, .is_at_home = is_here};
+  const bool by_own_name = caller.host.empty() || rules_.names.contains(caller.host, context.state, rules_.node);
+  if (!by_own_name) return Reader{.unrecognized_host = caller.host};
+  const bool is_here = !caller.forwarded && ReaderAddresses::local_programs().contains(caller.address);
+  return Reader{.scope = AccessScope::kEverything, .is_local = is_here};
 }
 
-Result<Reader> ReadAccess::reader(const Caller& caller, const Moment& moment) const {
+Result<Reader> ReadAccess::authenticate(const Caller& caller, const AccessContext& context) const {
   // An invalid token is rejected even if the caller would have been allowed to read without a token.
   Result<Reader> reader =
-      caller.access_token.empty() ? anonymous_reader(caller, moment) : token_holder(caller.access_token, moment);
+      caller.access_token.empty() ? anonymous_reader(caller, context) : token_holder(caller.access_token, context);
   if (!reader || !rules_.is_public) return reader;
   reader->scope = AccessScope::kEverything;
-  reader->until = {};
+  reader->expires_at = {};
   return reader;
 }
 

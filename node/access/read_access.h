@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/access/own_names.h"
+#include "node/access/own_host_names.h"
 #include "node/access/reader.h"
 #include "node/access/reader_addresses.h"
 #include "proto/access_token.h"
@@ -23,7 +23,7 @@
 namespace kimberlite::access {
 
 /// How far a client's clock may be ahead of the node's clock.
-inline constexpr std::int64_t kClocksDifferMs = 2LL * 60 * 1'000;
+inline constexpr std::int64_t kClockSkewMs = 2LL * 60 * 1'000;
 /// The capacity of the cache of verified access tokens. The cache is cleared when it is full.
 inline constexpr std::size_t kVerifiedTokensMax = 1'024;
 
@@ -36,7 +36,7 @@ struct Caller {
 };
 
 /// The ledger state and the times against which a request is authenticated.
-struct Moment {
+struct AccessContext {
   const StateReader& state;
   TimeMs block_time;  ///< The time of the block that produced `state`.
   TimeMs now;         ///< The current time on this machine.
@@ -49,19 +49,19 @@ class ReadAccess {
     Digest chain_id;
     std::string node;  ///< The code of the participant that runs this node.
     std::vector<ReaderAddresses> readers;
-    OwnNames names;
+    OwnHostNames names;
   };
   explicit ReadAccess(Rules rules) : rules_(std::move(rules)) {}
 
   /// Returns the caller's identity and access scope. A caller without a token is identified by its address, provided
   /// that it used one of this node's host names. Fails with PASS_REFUSED if the token is invalid, has expired, is for
   /// another network or node, or is signed by a key without read access.
-  [[nodiscard]] Result<Reader> reader(const Caller& caller, const Moment& moment) const;
+  [[nodiscard]] Result<Reader> authenticate(const Caller& caller, const AccessContext& context) const;
 
  private:
   [[nodiscard]] Result<AccessToken> verify_token(const std::string& token) const;
-  [[nodiscard]] Result<Reader> token_holder(const std::string& token, const Moment& moment) const;
-  [[nodiscard]] Reader anonymous_reader(const Caller& caller, const Moment& moment) const;
+  [[nodiscard]] Result<Reader> token_holder(const std::string& token, const AccessContext& context) const;
+  [[nodiscard]] Reader anonymous_reader(const Caller& caller, const AccessContext& context) const;
 
   const Rules rules_;
   mutable std::mutex mutex_;

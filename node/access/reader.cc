@@ -36,13 +36,13 @@ bool holds(const std::string& value, const Reader& reader) {
 }
 
 /// Returns true if the record is a licence or trade note that the reading trader holds.
-bool is_held(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
+bool is_held_by_trader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
   if (kind == nullptr || !value) return false;
   if (kind->type == v1::LicenceRecord::descriptor()) return holds<v1::LicenceRecord>(*value, reader);
   return kind->type == v1::TradeNoteRecord::descriptor() && holds<v1::TradeNoteRecord>(*value, reader);
 }
 
-bool names(const v1::CertificateRecord& certificate, const Reader& reader) {
+bool names_trader(const v1::CertificateRecord& certificate, const Reader& reader) {
   return (certificate.exporter() == reader.participant && certificate.exporter_trader() == reader.trader) ||
          (certificate.importer() == reader.participant && certificate.importer_trader() == reader.trader);
 }
@@ -55,16 +55,16 @@ bool is_review_of_reader(const RecordKind* kind, const std::optional<std::string
 
 /// Returns true if the review's report is still open for signatures and comments, and the reading observer is not on
 /// the review team.
-bool is_discussed_without(const v1::ReviewRecord& review, const Reader& reader) {
+bool is_unpublished_for(const v1::ReviewRecord& review, const Reader& reader) {
   return review.state() == v1::REVIEW_STATE_REPORTED &&
          std::ranges::find(review.observers(), reader.participant) == review.observers().end();
 }
 
 /// Returns true if messages of this type have a dollar field, directly or in a nested message.
-bool tells_dollars(const google::protobuf::Descriptor& type) {
+bool has_dollar_fields(const google::protobuf::Descriptor& type) {
   for (int index = 0; index < type.field_count(); ++index) {
     const google::protobuf::FieldDescriptor& field = *type.field(index);
-    if (is_dollar_field(field) || (field.message_type() != nullptr && tells_dollars(*field.message_type())))
+    if (is_dollar_field(field) || (field.message_type() != nullptr && has_dollar_fields(*field.message_type())))
       return true;
   }
   return false;
@@ -91,20 +91,20 @@ Result<void> may_observe(const Reader& reader, std::string_view key, const Recor
                          const std::optional<std::string>& value) {
   if (kind == nullptr || kind->type != v1::ReviewRecord::descriptor() || !value) return {};
   v1::ReviewRecord review;
-  if (!review.ParseFromString(*value) || !is_discussed_without(review, reader)) return {};
-  return not_for(reader, key, "a participant or a member of the team until the report is published");
+  if (!review.ParseFromString(*value) || !is_unpublished_for(review, reader)) return {};
+  return access_denied(reader, key, "a participant or a member of the team until the report is published");
 }
 
 }  // namespace
 
-std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std::string_view whose) {
+std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose) {
   std::string message = "the log is for its members: read it with the key of " + std::string(whose) +
                         " (--read-as CODE), or from an address that the node's operator names (access.readers)";
   if (reader.scope == AccessScope::kOwnApplication)
     message +=
         ". " + reader.participant + " is not admitted yet, so its key reads only its application and its reviews";
-  if (!reader.unknown_name.empty())
-    message += ". This node does not know the name " + quoted_excerpt(reader.unknown_name) +
+  if (!reader.unrecognized_host.empty())
+    message += ". This node does not know the name " + quoted_excerpt(reader.unrecognized_host) +
                " for itself: ask it by its address, or have its operator set listen.public_address";
   return fail(Reason::NOT_A_PARTICIPANT, std::string(what), std::move(message));
 }
@@ -115,22 +115,23 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   // Any client may look up the owner of a public key that it already has.
   if (kind != nullptr && kind->type == v1::KeyRecord::descriptor()) return {};
   if (reader.scope == AccessScope::kWithoutDollars) {
-    const bool whole = kind == nullptr || !value || !tells_dollars(*kind->type);
-    return whole ? may_observe(reader, key, kind, value) : not_for(reader, key, "a participant");
+    const bool whole = kind == nullptr || !value || !has_dollar_fields(*kind->type);
+    return whole ? may_observe(reader, key, kind, value) : access_denied(reader, key, "a participant");
   }
   if (reader.scope == AccessScope::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
-  if (reader.scope == AccessScope::kOwnParcels && is_held(kind, value, reader)) return {};
-  if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind)) return not_for(reader, key, "a participant");
+  if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
+  if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind))
+    return access_denied(reader, key, "a participant");
   v1::CertificateRecord certificate;
-  if (!value || !certificate.ParseFromString(*value) || names(certificate, reader)) return {};
-  return not_for(reader, key, "a participant, or of a trader that the certificate names");
+  if (!value || !certificate.ParseFromString(*value) || names_trader(certificate, reader)) return {};
+  return access_denied(reader, key, "a participant, or of a trader that the certificate names");
 }
 
-Result<std::optional<std::string>> shown_record(const Reader& reader, std::string_view key,
-                                                std::optional<std::string> value) {
+Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
+                                                   std::optional<std::string> value) {
   const RecordKind* kind = record_kind_of_key(key);
   const bool cleared = reader.scope == AccessScope::kWithoutDollars && kind != nullptr && !kind->option->open() &&
-                       value && tells_dollars(*kind->type);
+                       value && has_dollar_fields(*kind->type);
   if (!cleared) {
     const Result<void> may = may_read_record(reader, key, value);
     return may ? Result<std::optional<std::string>>(std::move(value)) : std::unexpected(may.error());
@@ -145,18 +146,18 @@ Result<void> may_dry_run(const Reader& reader, std::string_view key) {
   if (reader.scope == AccessScope::kEverything) return {};
   if (!reader.key) return may_read_log(reader);
   if (reader.key->hex() == key) return {};
-  return not_for(reader, "key", "whoever would sign this");
+  return access_denied(reader, "key", "whoever would sign this");
 }
 
 Result<void> may_list_records(const Reader& reader, std::string_view prefix) {
   const RecordKind* kind = record_kind_of_key(prefix);
   if (reader.scope == AccessScope::kEverything || is_open(kind)) return {};
   if (reader.scope == AccessScope::kWithoutDollars && kind != nullptr) return {};
-  return not_for(reader, prefix, "a participant");
+  return access_denied(reader, prefix, "a participant");
 }
 
 Result<void> may_read_log(const Reader& reader) {
-  return reader.scope == AccessScope::kEverything ? Result<void>() : not_for(reader, "log", "a participant");
+  return reader.scope == AccessScope::kEverything ? Result<void>() : access_denied(reader, "log", "a participant");
 }
 
 }  // namespace kimberlite::access

@@ -28,26 +28,26 @@ struct Reader {
   std::string participant = {};  ///< The participant that registered a trader, or the code of an observer or applicant.
   std::string trader = {};       ///< The pseudonym of a trader.
   std::optional<PublicKey> key = {};  ///< The key that the reader authenticated with, if any.
-  TimeMs until = {};                  ///< When the access token expires, or 0 if access does not expire.
+  TimeMs expires_at = {};             ///< When the access token expires, or 0 if access does not expire.
   /// The requested host name, if access by address was denied because the node does not recognize that name.
-  std::string unknown_name = {};
+  std::string unrecognized_host = {};
   /// True for an office of the node's own participant, and for a program on the node's machine.
-  bool is_at_home = false;
+  bool is_local = false;
 };
 
 /// Checks whether a reader may make a request. Fails with NOT_A_PARTICIPANT, naming the kind of key required.
-using Check = std::function<Result<void>(const Reader&)>;
+using AccessCheck = std::function<Result<void>(const Reader&)>;
 
 /// Returns a NOT_A_PARTICIPANT error, which explains that reading `what` requires the key of `whose`.
-std::unexpected<Error> not_for(const Reader& reader, std::string_view what, std::string_view whose);
+std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose);
 
 /// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it
 /// does not exist. Fails with NOT_A_PARTICIPANT.
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value);
 /// Returns the record as the reader may see it, which for observers is without dollar amounts. Fails with
 /// NOT_A_PARTICIPANT if the reader may not see the record at all.
-Result<std::optional<std::string>> shown_record(const Reader& reader, std::string_view key,
-                                                std::optional<std::string> value);
+Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
+                                                   std::optional<std::string> value);
 /// Checks that the reader may dry-run an event signed by `key`, given in hex. Members may use any key, because they can
 /// read everything. Other readers may use only their own key.
 Result<void> may_dry_run(const Reader& reader, std::string_view key);

@@ -19,7 +19,7 @@ constexpr unsigned short kBitsOfV6 = 128;
 constexpr unsigned short kBitsBeforeV4 = 96;  // The prefix length of an IPv4-mapped IPv6 address.
 
 /// Converts an address to IPv6, mapping IPv4, so that addresses from any kind of socket can be compared.
-ip::address_v6 normal(const ip::address& address) {
+ip::address_v6 normalized_address(const ip::address& address) {
   if (address.is_v4()) return ip::make_address_v6(ip::v4_mapped, address.to_v4());
   const auto bytes = address.to_v6().to_bytes();
   return ip::address_v6(bytes);  // Drops the scope id of a link-local address.
@@ -34,7 +34,7 @@ std::optional<ip::address_v6> address_of(const sockaddr* socket) {
   if (socket->sa_family == AF_INET) {
     sockaddr_in v4{};
     std::memcpy(&v4, socket, sizeof v4);
-    return normal(ip::address_v4(ntohl(v4.sin_addr.s_addr)));
+    return normalized_address(ip::address_v4(ntohl(v4.sin_addr.s_addr)));
   }
   if (socket->sa_family != AF_INET6) return std::nullopt;
   sockaddr_in6 v6{};
@@ -72,19 +72,20 @@ std::optional<ReaderAddresses> ReaderAddresses::parse(std::string_view text) {
     const auto [end, wrong] = std::from_chars(digits.data(), digits.data() + digits.size(), bits);
     if (wrong != std::errc() || end != digits.data() + digits.size() || bits > kBitsOfV6 - before) return std::nullopt;
   }
-  out.network_ = ip::make_network_v6(normal(address), static_cast<unsigned short>(before + bits)).canonical();
-  out.takes_proxies_ = before + bits == kBitsOfV6;
+  out.network_ =
+      ip::make_network_v6(normalized_address(address), static_cast<unsigned short>(before + bits)).canonical();
+  out.trusts_proxies_ = before + bits == kBitsOfV6;
   return out;
 }
 
-ReaderAddresses ReaderAddresses::programs_here() {
+ReaderAddresses ReaderAddresses::local_programs() {
   ReaderAddresses out;
-  out.takes_proxies_ = false;
+  out.trusts_proxies_ = false;
   return out;
 }
 
 bool ReaderAddresses::contains(const ip::address& address) const {
-  const ip::address_v6 one = normal(address);
+  const ip::address_v6 one = normalized_address(address);
   if (!network_) return is_of_this_machine(one);
   return ip::make_network_v6(one, network_->prefix_length()).canonical() == *network_;
 }

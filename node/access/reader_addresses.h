@@ -15,16 +15,16 @@ class ReaderAddresses {
   /// for any other text.
   static std::optional<ReaderAddresses> parse(std::string_view text);
   /// Returns the default range: the programs on this machine, excluding proxies, which would admit remote clients.
-  static ReaderAddresses programs_here();
+  static ReaderAddresses local_programs();
 
   [[nodiscard]] bool contains(const boost::asio::ip::address& address) const;
   /// Returns true if requests that a proxy in this range forwards are trusted too. That requires the operator to have
   /// configured a single address or "local", rather than a network.
-  [[nodiscard]] bool takes_proxies() const { return takes_proxies_; }
+  [[nodiscard]] bool trusts_proxies() const { return trusts_proxies_; }
 
  private:
   std::optional<boost::asio::ip::network_v6> network_;  // Empty for this machine. IPv4 is stored as IPv4-mapped IPv6.
-  bool takes_proxies_ = true;
+  bool trusts_proxies_ = true;
 };
 
 }  // namespace kimberlite::access

@@ -30,8 +30,8 @@ bool may_read_subject(const Reader& signer, const StateReader& state, const v1::
 
 }  // namespace
 
-ledger::Refusal told_refusal(const StateReader& state, TimeMs block_time, const OpenedEnvelope& envelope,
-                             ledger::Refusal refusal) {
+ledger::Refusal redacted_refusal(const StateReader& state, TimeMs block_time, const OpenedEnvelope& envelope,
+                                 ledger::Refusal refusal) {
   const v1::Envelope& content = envelope.envelope();
   const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
   if (!network || network->log_readers() == v1::LOG_READERS_PUBLIC) return refusal;

@@ -99,7 +99,7 @@ grpc::ServerUnaryReactor* LedgerService::GetState(grpc::CallbackServerContext* c
   const auto snapshot = node_.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
-    TRY_ASSIGN(auto shown, shown_record(reader, request->key(), snapshot->get(request->key())));
+    TRY_ASSIGN(auto shown, redacted_record(reader, request->key(), snapshot->get(request->key())));
     value = std::move(shown);
     return {};
   };
@@ -132,7 +132,7 @@ grpc::ServerUnaryReactor* LedgerService::ListState(grpc::CallbackServerContext* 
   const auto page = next_page(items, size);
   if (page.size() < items.size()) response->set_next_page_token(page.back().key);
   for (auto& item : page) {
-    auto shown = shown_record(*reader, item.key, std::move(item.value));
+    auto shown = redacted_record(*reader, item.key, std::move(item.value));
     if (!shown || !*shown) continue;
     auto& out = *response->add_items();
     out.set_key(std::move(item.key));

@@ -19,7 +19,7 @@ Result<void> StreamAuthorizer::may_read() {
   if (token_has_expired()) return token_expired_error();
   const auto reader = authorize_(caller_, access::may_read_log);
   if (!reader) return token_has_expired() ? token_expired_error() : std::unexpected(reader.error());
-  token_expiry_ = reader->until;
+  token_expiry_ = reader->expires_at;
   // Drop a token that the client did not need, so that its expiry does not end the stream.
   if (token_expiry_.value == 0) caller_.access_token.clear();
   return {};

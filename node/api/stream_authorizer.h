@@ -12,7 +12,7 @@ namespace kimberlite::api {
 
 class StreamAuthorizer {
  public:
-  using Authorize = std::function<Result<access::Reader>(const access::Caller&, const access::Check&)>;
+  using Authorize = std::function<Result<access::Reader>(const access::Caller&, const access::AccessCheck&)>;
 
   /// `authorize` authenticates a caller and applies an access check, like `runtime::Node::reader`.
   StreamAuthorizer(access::Caller caller, Authorize authorize)

@@ -108,10 +108,10 @@ Result<void> may_query(const Reader& reader, const Query& query) {
     // open_rows_as() fails with NOT_FOUND and suggests similar names, which helps more than a request for another key.
     return {};
   }
-  return not_for(reader, "table",
-                 reader.scope == AccessScope::kOwnParcels
-                     ? "a participant or observer"
-                     : "a participant or observer, or of a trader for his own parcels");
+  return access_denied(reader, "table",
+                       reader.scope == AccessScope::kOwnParcels
+                           ? "a participant or observer"
+                           : "a participant or observer, or of a trader for his own parcels");
 }
 
 Result<void> apply_row_filter(Database& database, const Reader& reader) {

@@ -51,7 +51,8 @@ struct HttpBackend {
   /// Returns the genesis document.
   std::function<std::string()> genesis;
   /// Authenticates the caller and applies the access check, like `runtime::Node::authorize`.
-  std::function<Result<access::Reader>(const access::Caller& caller, const access::Check& check_access)> authorize;
+  std::function<Result<access::Reader>(const access::Caller& caller, const access::AccessCheck& check_access)>
+      authorize;
   /// Returns the path of the SQLite file with the node's tables (node/tables/).
   std::function<std::filesystem::path()> tables;
   /// Returns the path of the SQLite file that records the envelopes that this node refused.

@@ -91,7 +91,7 @@ class VisibleState : public StateReader {
  public:
   VisibleState(const StateReader& state, const access::Reader& reader) : state_(state), reader_(reader) {}
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
-    auto shown = access::shown_record(reader_, key, state_.get(key));
+    auto shown = access::redacted_record(reader_, key, state_.get(key));
     return shown ? *std::move(shown) : std::nullopt;
   }
 
@@ -127,7 +127,8 @@ class DryRunState : public StateReader {
     const OpenedEnvelope opened({}, Digest{}, key, std::move(envelope));
     auto applied = ledger::apply_envelope(*this, place_, opened);
     if (!applied) {
-      const auto visible_refusal = access::told_refusal(*this, snapshot_.tip().block_time_ms, opened, applied.error());
+      const auto visible_refusal =
+          access::redacted_refusal(*this, snapshot_.tip().block_time_ms, opened, applied.error());
       return fail(visible_refusal.reason, json_field_path(visible_refusal.field), visible_refusal.message);
     }
     for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));

@@ -159,7 +159,7 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   std::optional<std::string> value;
   const auto check_access = [&](const access::Reader& reader) -> Result<void> {
     if (!hex.empty()) TRY(access::may_dry_run(reader, hex));
-    TRY_ASSIGN(auto shown, access::shown_record(reader, record, snapshot->get(record)));
+    TRY_ASSIGN(auto shown, access::redacted_record(reader, record, snapshot->get(record)));
     value = std::move(shown);
     return {};
   };

@@ -51,7 +51,7 @@ ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request,
   const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
   const auto check_access = [&](const access::Reader& reader) -> Result<void> {
-    TRY_ASSIGN(auto shown, shown_record(reader, key, snapshot->get(key)));
+    TRY_ASSIGN(auto shown, redacted_record(reader, key, snapshot->get(key)));
     value = std::move(shown);
     return {};
   };
@@ -159,7 +159,7 @@ ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request
     if (!applied) {
       if (!status.progressing()) return error_response(stale_node_error(status.why()));
       const ledger::Refusal refusal =
-          access::told_refusal(*snapshot, snapshot->tip().block_time_ms, **envelope, applied.error());
+          access::redacted_refusal(*snapshot, snapshot->tip().block_time_ms, **envelope, applied.error());
       json::object result{{"reason", reason_name(refusal.reason)},
                           {"field", printable(refusal.field)},
                           {"message", printable(refusal.message)}};
@@ -169,7 +169,7 @@ ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request
     }
     json::object records;
     for (const auto& [name, value] : applied->changes) {
-      const auto shown = shown_record(*reader, name, value);
+      const auto shown = redacted_record(*reader, name, value);
       if (!shown || !*shown) continue;
       if (const auto record = parse_state_value(name, **shown)) records[name] = record_to_json(**record);
     }

@@ -98,8 +98,8 @@ Error error_for_client(const Error& error) {
 
 ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) {
   const auto reader = backend.authorize(request.caller, [](const access::Reader& who) {
-    return who.is_at_home && who.key ? Result<void>()
-                                     : access::not_for(who, "notes", "an office of this node's participant");
+    return who.is_local && who.key ? Result<void>()
+                                   : access::access_denied(who, "notes", "an office of this node's participant");
   });
   if (!reader) return error_response(reader.error());
   auto notes = tables::Notes::open(backend.notes());

@@ -24,7 +24,7 @@ std::string participant_name(const StateReader& state, const std::string& partic
 std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, const access::Caller& caller) {
   const auto reader = backend.authorize(caller, [](const access::Reader&) { return Result<void>(); });
   if (!reader) return error_response(reader.error());
-  if (reader->is_at_home) return std::nullopt;
+  if (reader->is_local) return std::nullopt;
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
     const std::string name = participant_name(*backend.snapshot(), status.participant());
     ApiResponse response =

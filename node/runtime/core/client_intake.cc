@@ -134,7 +134,7 @@ std::uint64_t ClientIntake::revalidate(const EnvelopePtr& envelope) {
 
 ledger::Refusal ClientIntake::redact_refusal(const OpenedEnvelope& envelope, ledger::Refusal refusal) const {
   const storage::Snapshot& state = parts_.execution.final_state();
-  return access::told_refusal(state, state.tip().block_time_ms, envelope, std::move(refusal));
+  return access::redacted_refusal(state, state.tip().block_time_ms, envelope, std::move(refusal));
 }
 
 std::optional<ledger::Refusal> ClientIntake::unavailable_if_stale() const {

@@ -289,7 +289,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   // local. Local clients are therefore trusted by default only if there is no public address.
   const auto site = parse_http_url(out.public_address);
   const bool is_reached_elsewhere = site && !site->server.host.ends_with("localhost");
-  if (!is_reached_elsewhere) out.readers = {access::ReaderAddresses::programs_here()};
+  if (!is_reached_elsewhere) out.readers = {access::ReaderAddresses::local_programs()};
   reader.readers("access.readers", out.readers);
   out.peers = reader.endpoints("peers");
   out.peer_keys = reader.keys("peer_keys");

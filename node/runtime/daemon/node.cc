@@ -61,7 +61,7 @@ Error overloaded() {
   return {Reason::OVERLOADED, "calls", "as many calls wait as the node allows"};
 }
 
-access::OwnNames own_names(const Configuration& configuration) {
+access::OwnHostNames own_names(const Configuration& configuration) {
   std::vector<std::string> names;
   for (const std::string& listen : {configuration.listen_peer, configuration.listen_grpc, configuration.listen_http})
     if (const auto address = parse_host_port(listen, {})) names.push_back(address->host);
@@ -212,10 +212,10 @@ class RunningNode final : public Node {
     reported_ready_.reset();
   }
 
-  Result<access::Reader> reader(const access::Caller& caller, const access::Check& may) override {
+  Result<access::Reader> reader(const access::Caller& caller, const access::AccessCheck& may) override {
     if (auto why = halt_error()) return std::unexpected(*std::move(why));
     const auto state = snapshot();
-    auto reader = read_access_.reader(caller, {*state, state->tip().block_time_ms, wall_now_ms()});
+    auto reader = read_access_.authenticate(caller, {*state, state->tip().block_time_ms, wall_now_ms()});
     if (reader)
       if (const Result<void> allowed = may(*reader); !allowed) reader = std::unexpected(allowed.error());
     if (!reader) engine_->metrics().read_refused();

@@ -92,7 +92,7 @@ class Node {
   /// Authenticates the caller and applies the access check `may`. Every port calls this before it returns log entries
   /// or state. Denials are counted in the metrics. Fails with the errors of `may`, with PASS_REFUSED for an invalid
   /// access token, or with UNAVAILABLE once a recovery conflict has halted the node.
-  virtual Result<access::Reader> reader(const access::Caller& caller, const access::Check& may) = 0;
+  virtual Result<access::Reader> reader(const access::Caller& caller, const access::AccessCheck& may) = 0;
   virtual std::shared_ptr<const storage::Snapshot> snapshot() const = 0;
   /// Returns the path of the SQLite file with the query tables (node/tables/).
   virtual std::filesystem::path tables() const = 0;

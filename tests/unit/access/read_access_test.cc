@@ -40,8 +40,8 @@ class ReadAccessTest : public testing::Test {
   [[nodiscard]] Result<Reader> reader(const Caller& caller, std::vector<ReaderAddresses> readers,
                                       bool is_public = false, TimeMs now = kNow) const {
     const ReadAccess access(
-        {is_public, world_chain_id(), "BW", std::move(readers), OwnNames({"ledger.example", "0.0.0.0"}, "")});
-    return access.reader(caller, {world_.state(), world_.now(), now});
+        {is_public, world_chain_id(), "BW", std::move(readers), OwnHostNames({"ledger.example", "0.0.0.0"}, "")});
+    return access.authenticate(caller, {world_.state(), world_.now(), now});
   }
   void expect_refused(const std::string& token, const std::string& why) const {
     for (const bool is_public : {false, true}) {
@@ -76,7 +76,7 @@ TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   accept(world_, office_key("BW"), production(world_, kNumber, "EC"));
   const Reader applicant = reader(make_token(root("KE"))).value();
   EXPECT_EQ(applicant.scope, AccessScope::kOwnApplication);
-  const auto reads = [&](const std::string& key) { return shown_record(applicant, key, world_.state().get(key)); };
+  const auto reads = [&](const std::string& key) { return redacted_record(applicant, key, world_.state().get(key)); };
   EXPECT_TRUE(reads("application/KE"));
   EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE is not admitted yet"));
   EXPECT_FALSE(may_read_log(applicant));
@@ -121,8 +121,8 @@ TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
   const auto scope = [&](const ReaderAddresses& readers, const std::string& address, bool forwarded) {
     return reader({.address = boost::asio::ip::make_address(address), .forwarded = forwarded}, {readers})->scope;
   };
-  EXPECT_EQ(scope(ReaderAddresses::programs_here(), "127.0.0.1", false), AccessScope::kEverything);
-  EXPECT_EQ(scope(ReaderAddresses::programs_here(), "127.0.0.1", true), AccessScope::kOpenRecords);
+  EXPECT_EQ(scope(ReaderAddresses::local_programs(), "127.0.0.1", false), AccessScope::kEverything);
+  EXPECT_EQ(scope(ReaderAddresses::local_programs(), "127.0.0.1", true), AccessScope::kOpenRecords);
   for (const char* named : {"local", "127.0.0.1", "::1"}) {
     const std::string address = named == std::string("::1") ? "::1" : "127.0.0.1";
     EXPECT_EQ(scope(ReaderAddresses::parse(named).value(), address, true), AccessScope::kEverything) << named;
@@ -134,7 +134,7 @@ TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
 
 TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
   const auto asked_as = [&](const std::string& host, const std::string& token_text = "") {
-    return reader({boost::asio::ip::make_address("127.0.0.1"), token_text, host}, {ReaderAddresses::programs_here()})
+    return reader({boost::asio::ip::make_address("127.0.0.1"), token_text, host}, {ReaderAddresses::local_programs()})
         .value();
   };
   for (const char* own : {"127.0.0.1", "192.0.2.7", "::1", "localhost", "LocalHost.", "ledger.example", ""})
@@ -156,15 +156,15 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
 TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
   for (const bool is_public : {false, true}) {
     for (const test::Signer& own : {root("BW"), office_key("BW")})
-      EXPECT_TRUE(reader(make_token(own), is_public)->is_at_home);
+      EXPECT_TRUE(reader(make_token(own), is_public)->is_local);
     for (const test::Signer& other : {root("EC"), office_key("EC"), trader("BW"), observer("WDC")})
-      EXPECT_FALSE(reader(make_token(other), is_public)->is_at_home);
+      EXPECT_FALSE(reader(make_token(other), is_public)->is_local);
     const auto calls = [&](const std::string& address, const std::string& host = "", bool forwarded = false) {
       const Caller caller{
           .address = boost::asio::ip::make_address(address), .access_token = "", .host = host, .forwarded = forwarded};
       return reader(caller, {ReaderAddresses::parse("local").value(), ReaderAddresses::parse("10.0.0.0/8").value()},
                     is_public)
-          ->is_at_home;
+          ->is_local;
     };
     EXPECT_TRUE(calls("127.0.0.1"));
     EXPECT_FALSE(calls("127.0.0.1", "rebound.example"));
@@ -175,9 +175,9 @@ TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
 
 TEST_F(ReadAccessTest, TokenSetsTheReadersExpiry) {
   const std::string token = make_token(root("BW"));
-  EXPECT_EQ(reader(token)->until.value, kNow.value + kAccessTokenLifetimeMs);
+  EXPECT_EQ(reader(token)->expires_at.value, kNow.value + kAccessTokenLifetimeMs);
   EXPECT_EQ(reader(token)->key, root("BW").key->public_key());
-  EXPECT_EQ(reader(token, true)->until.value, 0) << "where everybody reads it does not matter";
+  EXPECT_EQ(reader(token, true)->expires_at.value, 0) << "where everybody reads it does not matter";
 }
 
 TEST_F(ReadAccessTest, RejectsInvalidTokenWithItsCause) {
@@ -232,14 +232,14 @@ TEST(ReaderTest, ObserversReadRecordsWithoutTheirDollars) {
   certificate.add_hs_lines()->set_value_cents(987'654);
   certificate.mutable_acknowledgement()->set_value_cents(987'654);
   const std::string whole = certificate.SerializeAsString();
-  const auto token = shown_record({AccessScope::kWithoutDollars, "WDC"}, "certificate/BW-0000001", whole);
+  const auto token = redacted_record({AccessScope::kWithoutDollars, "WDC"}, "certificate/BW-0000001", whole);
   ASSERT_TRUE(token && *token);
   v1::CertificateRecord read;
   ASSERT_TRUE(read.ParseFromString(**token));
   EXPECT_EQ(read.weight_centicarats(), 12'345);
   EXPECT_EQ(read.ShortDebugString().find("987654"), std::string::npos) << read.ShortDebugString();
-  EXPECT_EQ(*shown_record({AccessScope::kEverything}, "certificate/BW-0000001", whole), whole);
-  EXPECT_FALSE(shown_record({AccessScope::kOwnParcels, "IN", "T9"}, "certificate/BW-0000001", whole));
+  EXPECT_EQ(*redacted_record({AccessScope::kEverything}, "certificate/BW-0000001", whole), whole);
+  EXPECT_FALSE(redacted_record({AccessScope::kOwnParcels, "IN", "T9"}, "certificate/BW-0000001", whole));
   EXPECT_FALSE(may_read_record({AccessScope::kWithoutDollars, "WDC"}, "certificate/BW-0000001", whole))
       << "a proof needs the whole record";
 }

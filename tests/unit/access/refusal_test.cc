@@ -26,31 +26,31 @@ class RefusalTest : public testing::Test {
     accept(world_, office_key("BW"), production(world_, kNumber, "EC"), ship(kNumber));
   }
 
-  ledger::Refusal told(const test::Signer& signer, const v1::Event& event) {
+  ledger::Refusal refusal_for(const test::Signer& signer, const v1::Event& event) {
     auto content = std::make_unique<v1::Envelope>();
     content->set_participant(signer.party);
     *content->add_events() = event;
     const OpenedEnvelope envelope("", Digest{}, signer.public_key(), std::move(content));
     const Outcome outcome = world_.submit(signer, event);
     EXPECT_TRUE(outcome.refusal);
-    return told_refusal(world_.state(), world_.now(), envelope, outcome.refusal.value_or(ledger::Refusal{}));
+    return redacted_refusal(world_.state(), world_.now(), envelope, outcome.refusal.value_or(ledger::Refusal{}));
   }
 
   World world_ = new_world();
 };
 
 TEST_F(RefusalTest, HidesPartiesOfAnotherTradersCertificate) {
-  const ledger::Refusal refusal = told(trader("AE"), acknowledge(kNumber));
+  const ledger::Refusal refusal = refusal_for(trader("AE"), acknowledge(kNumber));
   EXPECT_EQ(refusal.reason, Reason::NOT_THE_IMPORTER);
   EXPECT_THAT(refusal.field, HasSubstr("number"));
   EXPECT_THAT(refusal.message, Not(HasSubstr("EC")));
-  EXPECT_THAT(told(trader("AE"), void_certificate(kNumber)).message, Not(HasSubstr("BW")));
+  EXPECT_THAT(refusal_for(trader("AE"), void_certificate(kNumber)).message, Not(HasSubstr("BW")));
 }
 
 TEST_F(RefusalTest, AFormerParticipantLearnsNothingAboutACertificate) {
-  EXPECT_THAT(told(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, root("AE"), withdraw());
-  EXPECT_THAT(told(office_key("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
+  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
 }
 
 TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
@@ -63,14 +63,15 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
     review.set_participant(reviewed);
     world_.state().put("review/RM-1", review);
     const v1::Event comment = AnyEvent(R"({"action":"review.comment","id":"RM-1","text":"We disagree."})").event;
-    EXPECT_EQ(told(root("KE"), comment).message.contains("those who may read"), reviewed != "KE");
+    EXPECT_EQ(refusal_for(root("KE"), comment).message.contains("those who may read"), reviewed != "KE");
   }
 }
 
 TEST_F(RefusalTest, KeepsMessageIfSignerMayReadTheRecord) {
-  EXPECT_THAT(told(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, trader("EC"), acknowledge(kNumber));
-  EXPECT_THAT(told(trader("EC"), acknowledge(kNumber)).message, HasSubstr("acknowledged this certificate before"));
+  EXPECT_THAT(refusal_for(trader("EC"), acknowledge(kNumber)).message,
+              HasSubstr("acknowledged this certificate before"));
 }
 
 class PublicRefusalTest : public RefusalTest {
@@ -79,7 +80,7 @@ class PublicRefusalTest : public RefusalTest {
 };
 
 TEST_F(PublicRefusalTest, KeepsMessageOnAPublicLog) {
-  EXPECT_THAT(told(trader("AE"), acknowledge(kNumber)).message, HasSubstr("EC"));
+  EXPECT_THAT(refusal_for(trader("AE"), acknowledge(kNumber)).message, HasSubstr("EC"));
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ using testing::Not;
 class HttpNotesTest : public testing::Test {
  protected:
   void SetUp() override {
-    backend_.authorize = [this](const auto&, const access::Check& may) -> Result<access::Reader> {
+    backend_.authorize = [this](const auto&, const access::AccessCheck& may) -> Result<access::Reader> {
       const Result<void> allowed = may(reader_);
       return allowed ? Result<access::Reader>(reader_) : std::unexpected(allowed.error());
     };
@@ -35,7 +35,7 @@ class HttpNotesTest : public testing::Test {
   HttpBackend backend_ = log_.backend();
   access::Reader reader_{.scope = access::AccessScope::kEverything,
                          .key = PublicKey::from_bytes(std::string(PublicKey::kSize, 'k')),
-                         .is_at_home = true};
+                         .is_local = true};
 };
 
 TEST_F(HttpNotesTest, StoresReturnsAndRemovesNotes) {
@@ -53,10 +53,10 @@ TEST_F(HttpNotesTest, StoresReturnsAndRemovesNotes) {
 }
 
 TEST_F(HttpNotesTest, RequiresAKeyOfTheNodesOwnParticipant) {
-  reader_.is_at_home = false;
+  reader_.is_local = false;
   EXPECT_EQ(get("BW-0002601").status, 403U);
   EXPECT_EQ(post(R"({"about":"BW-0002601","text":"x"})").status, 403U);
-  reader_.is_at_home = true;
+  reader_.is_local = true;
   reader_.key.reset();
   EXPECT_EQ(get("BW-0002601").status, 403U) << "a note needs an author";
 }

@@ -168,7 +168,7 @@ TEST_F(HttpServerTest, RejectsUnexpectedBodyAndCloses) {
 HttpBackend with_reader(HttpBackend backend, std::function<Result<std::string>(std::string_view)> read,
                         bool at_home = true) {
   backend.authorize = [at_home](const auto&, const auto&) {
-    return access::Reader{.scope = access::AccessScope::kEverything, .is_at_home = at_home};
+    return access::Reader{.scope = access::AccessScope::kEverything, .is_local = at_home};
   };
   backend.status = [] {
     v1::GetStatusResponse status;

@@ -102,12 +102,12 @@ TEST(Configuration, PublicAddressDisablesLocalReadersByDefault) {
     return read->readers;
   };
   ASSERT_EQ(readers("").size(), 1U);
-  EXPECT_FALSE(readers("")[0].takes_proxies());
+  EXPECT_FALSE(readers("")[0].trusts_proxies());
   const std::string address = "public_address = \"https://ledger.example\"\n";
   EXPECT_TRUE(readers(address).empty());
   const auto named = readers(address + "[access]\nreaders = [\"local\"]\n");
   ASSERT_EQ(named.size(), 1U);
-  EXPECT_TRUE(named[0].takes_proxies());
+  EXPECT_TRUE(named[0].trusts_proxies());
   for (const char* wrong : {"ledger.example", "https://ledger.example/path", "ftp://ledger.example"}) {
     const Error read =
         test::error_of(parse_configuration("[listen]\npublic_address = \"" + std::string(wrong) + "\"\n", "/srv"));

@@ -1,4 +1,4 @@
-#include "node/access/own_names.h"
+#include "node/access/own_host_names.h"
 
 #include <netdb.h>
 #include <openssl/pem.h>
@@ -25,7 +25,7 @@ namespace ip = boost::asio::ip;
 
 constexpr std::string_view kThisMachine = "localhost";
 
-std::string normal(std::string_view host) {
+std::string normalized_host(std::string_view host) {
   if (host.ends_with('.')) host.remove_suffix(1);
   std::string name(host);
   std::ranges::transform(name, name.begin(),
@@ -69,7 +69,7 @@ std::vector<std::string> names_of_machine() {
   return names;
 }
 
-bool stands_in(const std::filesystem::path& certificate, const std::string& host) {
+bool certificate_has_host(const std::filesystem::path& certificate, const std::string& host) {
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::fopen(certificate.c_str(), "r"), std::fclose);
   if (!file) return false;
   const std::unique_ptr<X509, decltype(&X509_free)> read(PEM_read_X509(file.get(), nullptr, nullptr, nullptr),
@@ -81,28 +81,28 @@ template <typename Entries>
 bool names_host(const Entries& nodes, const std::string& participant, const std::string& host) {
   return std::ranges::any_of(nodes, [&](const v1::ValidatorEntry& node) {
     const auto address = parse_http_authority(node.node_address());
-    return node.participant() == participant && address && normal(address->host) == host;
+    return node.participant() == participant && address && normalized_host(address->host) == host;
   });
 }
 
 }  // namespace
 
-OwnNames::OwnNames(const std::vector<std::string>& settings, std::filesystem::path certificate)
+OwnHostNames::OwnHostNames(const std::vector<std::string>& settings, std::filesystem::path certificate)
     : certificate_(std::move(certificate)) {
   names_.emplace(kThisMachine);
-  for (const std::string& name : settings) names_.insert(normal(name));
-  for (const std::string& name : names_of_machine()) names_.insert(normal(name));
+  for (const std::string& name : settings) names_.insert(normalized_host(name));
+  for (const std::string& name : names_of_machine()) names_.insert(normalized_host(name));
 }
 
-bool OwnNames::contains(std::string_view host, const StateReader& state, const std::string& participant) const {
-  const std::string name = normal(host);
+bool OwnHostNames::contains(std::string_view host, const StateReader& state, const std::string& participant) const {
+  const std::string name = normalized_host(host);
   if (is_address(name) || names_.contains(name)) return true;
   const ledger::Transaction records(state);
   const auto validators = records.find<v1::ValidatorsRecord>();
   const auto candidates = records.find<v1::CandidatesRecord>();
   if (validators && names_host(validators->validators(), participant, name)) return true;
   if (candidates && names_host(candidates->nodes(), participant, name)) return true;
-  return !certificate_.empty() && stands_in(certificate_, name);
+  return !certificate_.empty() && certificate_has_host(certificate_, name);
 }
 
 }  // namespace kimberlite::access

@@ -12,11 +12,11 @@
 
 namespace kimberlite::access {
 
-class OwnNames {
+class OwnHostNames {
  public:
   /// `settings` are the hosts from the node's configuration, and may include IP addresses. `certificate` is the path of
   /// the TLS certificate in PEM format, or empty. The machine's host name and its names in the hosts file are added.
-  OwnNames(const std::vector<std::string>& settings, std::filesystem::path certificate);
+  OwnHostNames(const std::vector<std::string>& settings, std::filesystem::path certificate);
 
   /// Returns true if `host`, given without a port, is an IP address or a name of this machine or node. The node's names
   /// come from the settings, the TLS certificate, and the node addresses of `participant` in `state`. Letter case and a
