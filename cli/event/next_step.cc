@@ -47,7 +47,7 @@ std::string next_step(const v1::CertificateRecord& certificate) {
   std::string text = certificate.number() + ": " + guidance::fill_placeholders(assessment.text, assessment);
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0) text += " That was " + format_hundredths(less) + " ct short.";
-  for (const guidance::Next& step : guidance::next_steps(certificate))
+  for (const guidance::DueStep& step : guidance::next_steps(certificate))
     text += " Next: " + step.party + ", " + command_of(*step.event) + " (" + step.event->option->help() + ").";
   return text;
 }

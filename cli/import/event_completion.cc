@@ -25,7 +25,7 @@ EventCompletion::EventCompletion(LedgerBackend& backend, UsualFiguresLookup usua
 
 Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                                             const boost::json::object& typed, std::optional<std::int32_t> written) {
-  const guidance::Office office{.holder = signer.holder, .day = local_civil_day(), .written = written};
+  const guidance::Office office{.holder = signer.holder, .day = local_civil_day(), .recorded_day = written};
   return read(signer.party, [&](const StateReader& state) {
     return guidance::complete(state, ledger_time, office, event, typed).event;
   });

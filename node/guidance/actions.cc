@@ -14,7 +14,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/empty_field.h"
-#include "node/guidance/stand_ins.h"
+#include "node/guidance/placeholders.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/envelope.h"
@@ -99,7 +99,7 @@ class ActionFinder {
   [[nodiscard]] bool could_be_accepted(const EventContent& event, const json::object& in_key) const {
     const std::unique_ptr<google::protobuf::Message> tried(event.message->New());
     tried->CopyFrom(*event.message);
-    put_stand_ins(*tried, now_);
+    fill_with_placeholders(*tried, now_);
     const auto outcome = dry_run(make_event(*tried));
     if (outcome) return true;
     // The signer can fix an error in any field except those that come from the record's key.
@@ -141,9 +141,9 @@ json::object fields_in_key(const EventKind& event, std::string_view record) {
   return record.empty() ? fields : json::object();
 }
 
-std::vector<Next> next_steps(const v1::CertificateRecord& certificate) {
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate) {
   const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(certificate.state());
-  std::vector<Next> steps;
+  std::vector<DueStep> steps;
   for (const v1::NextStep& step : state->options().GetExtension(v1::means).next()) {
     const EventKind& event = *event_kind_named(step.event());
     if (event.option->signed_by() != v1::EventOption::OWN_KEY) {
@@ -163,7 +163,7 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
                                ? load<v1::CertificateRecord>(state, record)
                                : std::nullopt;
-  const std::vector<Next> steps = certificate ? next_steps(*certificate) : std::vector<Next>();
+  const std::vector<DueStep> steps = certificate ? next_steps(*certificate) : std::vector<DueStep>();
   std::vector<Action> actions;
   std::vector<Action> others;
   if (const std::string motions = ledger::key_of<v1::MotionRecord>(); record.starts_with(motions))
@@ -171,7 +171,7 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
   for (const EventKind& event : event_kinds()) {
     const json::object in_key = fields_in_key(event, record);
     if (in_key.empty() || !fits_state(event, certificate)) continue;
-    const bool is_next = std::ranges::find(steps, &event, &Next::event) != steps.end();
+    const bool is_next = std::ranges::find(steps, &event, &DueStep::event) != steps.end();
     if (auto action = finder.action_for(event, in_key)) (is_next ? actions : others).push_back(*std::move(action));
   }
   std::ranges::move(others, std::back_inserter(actions));

@@ -24,7 +24,7 @@ struct Action {
 };
 
 /// A step that is due next on a certificate.
-struct Next {
+struct DueStep {
   const EventKind* event{};
   std::string party;  ///< The party that must act.
   std::string duty;   ///< The name of the duty in the view `duties`.
@@ -37,7 +37,7 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
                                const PublicKey& key);
 
 /// Returns the steps that are due in the certificate's state. The result is empty if no party has to act.
-std::vector<Next> next_steps(const v1::CertificateRecord& certificate);
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate);
 
 /// Returns the event fields that can be read from a record's state key. For cert.ship and "certificate/BW-0002601", it
 /// returns {"number": "BW-0002601"}. The result is empty if the event does not apply to this kind of record.

@@ -71,7 +71,7 @@ class Completion {
   }
 
   std::int32_t issue_day() {
-    if (office_.written) return *office_.written;
+    if (office_.recorded_day) return *office_.recorded_day;
     const std::int32_t ledger_day = day_of(ledger_time_);
     return std::abs(std::int64_t{office_.day} - ledger_day) <= parameters().issue_date_slack_days() ? office_.day
                                                                                                     : ledger_day;

@@ -16,9 +16,9 @@ namespace kimberlite::guidance {
 
 /// The signer of an event, and its local date.
 struct Office {
-  std::string holder;                        ///< The name of the office or trader. Empty for a party's own key.
-  std::int32_t day{};                        ///< The signer's local date, in days since 1970-01-01.
-  std::optional<std::int32_t> written = {};  ///< The date given in an imported file. It overrides `day`.
+  std::string holder;                             ///< The name of the office or trader. Empty for a party's own key.
+  std::int32_t day{};                             ///< The signer's local date, in days since 1970-01-01.
+  std::optional<std::int32_t> recorded_day = {};  ///< The date given in an imported file. It overrides `day`.
 };
 
 struct Completed {

@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::string_view kReceipt = "receipt.confirm";
 /// The events whose fields are all stored in the certificate's record.
-constexpr std::array<std::string_view, 4> kKept{"cert.issue", "cert.ship", "cert.arrive", kReceipt};
+constexpr std::array<std::string_view, 4> kComparableEvents{"cert.issue", "cert.ship", "cert.arrive", kReceipt};
 
 /// Returns the name of the certificate field that stores an event field. Received figures have fields of their own.
 std::string name_in_record(std::string_view event, const std::string& name) {
@@ -31,17 +31,17 @@ std::string name_in_record(std::string_view event, const std::string& name) {
 
 bool is_on_ledger(const StateReader& state, const v1::Event& event) {
   const auto content = open_event(event);
-  if (!content || std::ranges::find(kKept, content->kind->name) == kKept.end()) return false;
+  if (!content || std::ranges::find(kComparableEvents, content->kind->name) == kComparableEvents.end()) return false;
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event_certificate_number(event));
   if (!certificate || std::ranges::find(certificate->history(), content->kind->name, &v1::HistoryLine::event) ==
                           certificate->history().end())
     return false;
-  const auto said = message_to_json(*content->message);
+  const auto event_fields = message_to_json(*content->message);
   const auto record = message_to_json(*certificate);
   for (int index = 0; index < content->kind->type->field_count(); ++index) {
     const auto& field = *content->kind->type->field(index);
     const std::string name = json_name(field);
-    const auto* value = said.if_contains(name);
+    const auto* value = event_fields.if_contains(name);
     if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
       value = record.if_contains(name);
     if (value == nullptr) continue;

@@ -173,7 +173,7 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   json::array next;
   v1::CertificateRecord certificate;
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
-    for (const guidance::Next& step : guidance::next_steps(certificate))
+    for (const guidance::DueStep& step : guidance::next_steps(certificate))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   // This call has its own concurrency limit, so that browsing cannot block submissions.
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {

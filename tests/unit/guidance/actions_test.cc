@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/stand_ins.h"
+#include "node/guidance/placeholders.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/event.h"
 #include "proto/forms.h"
@@ -46,7 +46,7 @@ TEST(Placeholders, PassTheSchemasFormatChecks) {
     if (kind.option->on().empty()) continue;  // Events that create a record are never dry-run.
     const std::unique_ptr<google::protobuf::Message> event(
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type)->New());
-    put_stand_ins(*event, TimeMs{1'172'750'400'000});
+    fill_with_placeholders(*event, TimeMs{1'172'750'400'000});
     const Result<void> forms = check_forms(*event);
     EXPECT_TRUE(forms) << kind.name << ": " << forms.error().to_string();
   }
@@ -125,7 +125,7 @@ TEST(NextSteps, NameThePartyThatMustAct) {
   World world(small_genesis(newest_supported_rules_version()));
   const auto steps = [&](v1::CertificateState state) {
     std::string text;
-    for (const Next& step : next_steps(world.state().certificate(certificate_in(world, state))))
+    for (const DueStep& step : next_steps(world.state().certificate(certificate_in(world, state))))
       text += step.party + " " + std::string(step.event->name) + " (" + step.duty + ") ";
     return text;
   };

@@ -11,6 +11,6 @@ class Message;
 namespace kimberlite::guidance {
 
 /// Puts a well-formed value into each empty field that is required or is free text. Times and dates are set to `now`.
-void put_stand_ins(google::protobuf::Message& message, TimeMs now);
+void fill_with_placeholders(google::protobuf::Message& message, TimeMs now);
 
 }  // namespace kimberlite::guidance

@@ -1,4 +1,4 @@
-#include "node/guidance/stand_ins.h"
+#include "node/guidance/placeholders.h"
 
 #include <google/protobuf/message.h>
 
@@ -21,7 +21,7 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using Form = v1::FieldOption;
 
-std::string text_of(const Form& option) {
+std::string placeholder_text(const Form& option) {
   if (option.choices_size() > 0) return option.choices(0);
   switch (option.form()) {
     case Form::PUBLIC_KEY:
@@ -48,16 +48,16 @@ std::string text_of(const Form& option) {
   }
 }
 
-void put(Message& message, const FieldDescriptor& field, TimeMs now) {
+void set_placeholder(Message& message, const FieldDescriptor& field, TimeMs now) {
   const auto& reflection = *message.GetReflection();
   const Form& option = field_option(field);
   const bool list = field.is_repeated();
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_STRING:
-      return list ? reflection.AddString(&message, &field, text_of(option))
-                  : reflection.SetString(&message, &field, text_of(option));
+      return list ? reflection.AddString(&message, &field, placeholder_text(option))
+                  : reflection.SetString(&message, &field, placeholder_text(option));
     case FieldDescriptor::CPPTYPE_MESSAGE:
-      return put_stand_ins(
+      return fill_with_placeholders(
           list ? *reflection.AddMessage(&message, &field) : *reflection.MutableMessage(&message, &field), now);
     case FieldDescriptor::CPPTYPE_ENUM:
       return list ? reflection.AddEnumValue(&message, &field, 1) : reflection.SetEnumValue(&message, &field, 1);
@@ -74,7 +74,7 @@ void put(Message& message, const FieldDescriptor& field, TimeMs now) {
 
 }  // namespace
 
-void put_stand_ins(Message& message, TimeMs now) {
+void fill_with_placeholders(Message& message, TimeMs now) {
   const auto& type = *message.GetDescriptor();
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);
@@ -82,7 +82,7 @@ void put_stand_ins(Message& message, TimeMs now) {
     // Fill optional free text too, because a rule may accept a `cause` in place of another requirement.
     const bool plain_text = option.form() == Form::ANY && field.cpp_type() == FieldDescriptor::CPPTYPE_STRING;
     if (is_empty(message, field) && (plain_text || (option.form() != Form::ANY && !option.optional())))
-      put(message, field, now);
+      set_placeholder(message, field, now);
   }
 }
 
