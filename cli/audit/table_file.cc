@@ -13,7 +13,7 @@ Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& 
   std::error_code status;
   if (std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(), "this file exists, and is not overwritten; name another one");
-  TRY_ASSIGN(auto tables, tables::LedgerTables::make_at_once(file, genesis.chain_id));
+  TRY_ASSIGN(auto tables, tables::LedgerTables::create_for_bulk_load(file, genesis.chain_id));
   const TimeMs begin{genesis.genesis->genesis_time_ms()};
   TRY(tables.add_genesis(ledger::genesis_state(genesis), begin));
   return std::unique_ptr<TableFile>(new TableFile(file, std::move(tables)));

@@ -22,7 +22,7 @@ namespace kimberlite::tables {
 namespace {
 
 using google::protobuf::FieldDescriptor;
-using Holds = TableColumn::Holds;
+using ValueKind = TableColumn::ValueKind;
 
 /// A column that a view computes has no schema field, so its name determines what kind of value it holds.
 constexpr std::string_view kTimes[] = {"at", "due", "ended", "until", "visited", "planned"};
@@ -53,12 +53,13 @@ const FieldDescriptor* field_of(const std::string& source) {
   return found == kFields.end() ? nullptr : found->second;
 }
 
-Holds holds_of(const std::string& name, const FieldDescriptor* field, std::string_view type) {
-  if (field != nullptr && (shape_of(*field) == Shape::kDate || shape_of(*field) == Shape::kTime)) return Holds::kTimes;
-  if (is_listed(kTimes, name)) return Holds::kTimes;
-  if (has_parties(name)) return Holds::kParties;
+ValueKind value_kind_of(const std::string& name, const FieldDescriptor* field, std::string_view type) {
+  if (field != nullptr && (shape_of(*field) == Shape::kDate || shape_of(*field) == Shape::kTime))
+    return ValueKind::kTimes;
+  if (is_listed(kTimes, name)) return ValueKind::kTimes;
+  if (has_parties(name)) return ValueKind::kParties;
   const bool amount = std::ranges::any_of(kAmounts, [&](std::string_view unit) { return name.ends_with(unit); });
-  return amount || type.starts_with("INT") ? Holds::kNumbers : Holds::kTexts;
+  return amount || type.starts_with("INT") ? ValueKind::kNumbers : ValueKind::kTexts;
 }
 
 std::string listed(const auto& names) {
@@ -92,7 +93,7 @@ bool is_whole_number(std::string_view text) {
 
 /// Validates a complete or partial time such as "2026-12-23", and returns it without a trailing "Z", for use as a
 /// prefix. Returns an empty string if the text is invalid.
-std::string_view beginning_of_time(std::string_view text) {
+std::string_view time_prefix(std::string_view text) {
   constexpr std::string_view kRest = "0000-01-01T00:00:00";
   constexpr std::size_t kLengths[] = {4, 7, 10, 13, 16, 19, 23};
   if (text.ends_with('Z')) text.remove_suffix(1);
@@ -102,7 +103,7 @@ std::string_view beginning_of_time(std::string_view text) {
   return parse_time(whole + "Z") ? text : std::string_view();
 }
 
-std::unexpected<Error> refused(const Condition& condition, const std::string& allowed) {
+std::unexpected<Error> impossible_value(const Condition& condition, const std::string& allowed) {
   return fail(Reason::BAD_REQUEST, condition.column,
               quoted_excerpt(condition.value) + " can stand in no row: " + allowed);
 }
@@ -137,14 +138,14 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
     TableColumn column{.name = rows.name(at), .typed = !types->text(0).empty()};
     if (visibility.column_access(table, column.name) == ColumnAccess::kAbsent) continue;
     const FieldDescriptor* field = field_of(rows.source(at));
-    column.holds = holds_of(column.name, field, types->text(0));
-    column.words = field == nullptr ? nullptr : field->enum_type();
+    column.value_kind = value_kind_of(column.name, field, types->text(0));
+    column.enum_type = field == nullptr ? nullptr : field->enum_type();
     columns.push_back(std::move(column));
   }
   TRY(more);
   for (more = keys->step(); more && *more; more = keys->step()) {
     const auto column = std::ranges::find(columns, keys->text(0), &TableColumn::name);
-    if (column != columns.end()) column->key_place = static_cast<int>(keys->number(1));
+    if (column != columns.end()) column->key_position = static_cast<int>(keys->number(1));
   }
   return more ? Result<std::vector<TableColumn>>(std::move(columns)) : std::unexpected(more.error());
 }
@@ -167,47 +168,49 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
   const std::string value = "?" + std::to_string(parameter);
   const std::string_view sign = condition.kind == Kind::kFrom ? " >= " : condition.kind == Kind::kTo ? " <= " : " = ";
   const std::string compared = name + std::string(sign);
-  if (column.holds == Holds::kTimes) {
-    const std::string_view begins = beginning_of_time(condition.value);
-    if (begins.empty()) return refused(condition, "days and times are written 2007-01-31 and 2007-01-31T12:00:00Z");
+  if (column.value_kind == ValueKind::kTimes) {
+    const std::string_view begins = time_prefix(condition.value);
+    if (begins.empty())
+      return impossible_value(condition, "days and times are written 2007-01-31 and 2007-01-31T12:00:00Z");
     std::string sql = compared + value;
     if (condition.kind == Kind::kTo) sql += " || '~'";
     if (condition.kind == Kind::kEquals) sql = name + " BETWEEN " + value + " AND " + value + " || '~'";
     return Comparison{std::move(sql), std::string(begins)};
   }
-  if (column.holds == Holds::kNumbers && !is_whole_number(condition.value))
-    return refused(condition, column.name + " has whole numbers, such as 1050 for 10.50 carats or dollars");
-  if (column.words != nullptr && condition.kind == Kind::kEquals) {
-    const auto* word = enum_value_named(*column.words, condition.value);
+  if (column.value_kind == ValueKind::kNumbers && !is_whole_number(condition.value))
+    return impossible_value(condition, column.name + " has whole numbers, such as 1050 for 10.50 carats or dollars");
+  if (column.enum_type != nullptr && condition.kind == Kind::kEquals) {
+    const auto* word = enum_value_named(*column.enum_type, condition.value);
     if (word != nullptr && word->number() != 0) return Comparison{compared + value, value_name(*word)};
     std::vector<std::string> words;
-    for (int index = 0; index < column.words->value_count(); ++index)
-      if (column.words->value(index)->number() != 0) words.push_back(value_name(*column.words->value(index)));
-    return refused(condition, column.name + " is one of " + listed(words));
+    for (int index = 0; index < column.enum_type->value_count(); ++index)
+      if (column.enum_type->value(index)->number() != 0) words.push_back(value_name(*column.enum_type->value(index)));
+    return impossible_value(condition, column.name + " is one of " + listed(words));
   }
   if (column.typed) return Comparison{compared + value, condition.value};
   const std::string numbers = is_number(condition.value) ? compared + "CAST(" + value + " AS NUMERIC)" : "0";
   return Comparison{"iif(typeof(" + name + ") = 'text', " + compared + value + ", " + numbers + ")", condition.value};
 }
 
-Result<void> explain_nothing(Database& database, const std::string& table, const TableColumn& column,
-                             const Condition& condition) {
-  const bool asks_roll = column.holds == Holds::kParties && condition.kind == Condition::Kind::kEquals;
+Result<void> explain_empty_result(Database& database, const std::string& table, const TableColumn& column,
+                                  const Condition& condition) {
+  const bool checks_membership = column.value_kind == ValueKind::kParties && condition.kind == Condition::Kind::kEquals;
   // Check the type only for range conditions, because fetching a single row can require computing the whole view.
   const bool is_range = condition.kind != Condition::Kind::kEquals;
-  const bool asks_type = is_range && column.holds == Holds::kTexts && !column.typed && !is_number(condition.value);
-  if ((!asks_roll && !asks_type) || condition.value == kAll) return {};
-  TRY_ASSIGN(auto found, database.prepare(asks_roll ? "SELECT 1 FROM participants WHERE key = ?1 UNION ALL "
-                                                      "SELECT 1 FROM observers WHERE key = ?1 UNION ALL "
-                                                      "SELECT 1 FROM applications WHERE key = ?1"
-                                                    : "SELECT 1 WHERE 'text' = coalesce((SELECT typeof(\"" +
-                                                          column.name + "\") FROM \"" + table + "\" WHERE \"" +
-                                                          column.name + "\" IS NOT NULL LIMIT 1), 'text')"));
-  if (asks_roll) found.bind(0, std::string_view(condition.value));
+  const bool checks_type =
+      is_range && column.value_kind == ValueKind::kTexts && !column.typed && !is_number(condition.value);
+  if ((!checks_membership && !checks_type) || condition.value == kAll) return {};
+  TRY_ASSIGN(auto found, database.prepare(checks_membership ? "SELECT 1 FROM participants WHERE key = ?1 UNION ALL "
+                                                              "SELECT 1 FROM observers WHERE key = ?1 UNION ALL "
+                                                              "SELECT 1 FROM applications WHERE key = ?1"
+                                                            : "SELECT 1 WHERE 'text' = coalesce((SELECT typeof(\"" +
+                                                                  column.name + "\") FROM \"" + table + "\" WHERE \"" +
+                                                                  column.name + "\" IS NOT NULL LIMIT 1), 'text')"));
+  if (checks_membership) found.bind(0, std::string_view(condition.value));
   TRY_ASSIGN(const auto row, found.step());
   if (row) return {};
-  return refused(condition, asks_roll ? "no such code is on the roll, which /v1/participants lists"
-                                      : condition.column + " has numbers");
+  return impossible_value(condition, checks_membership ? "no such code is on the roll, which /v1/participants lists"
+                                                       : condition.column + " has numbers");
 }
 
 }  // namespace kimberlite::tables

@@ -16,10 +16,10 @@ namespace kimberlite::tables {
 
 struct TableColumn {
   std::string name;
-  enum class Holds { kTexts, kNumbers, kTimes, kParties } holds{};
-  bool typed{};     ///< True if the column has a declared type, to which SQLite converts compared values.
-  int key_place{};  ///< The position in the primary key, starting at 1, or 0 if the column is not in the key.
-  const google::protobuf::EnumDescriptor* words{};  ///< The enum whose value names the column holds, or null.
+  enum class ValueKind { kTexts, kNumbers, kTimes, kParties } value_kind{};
+  bool typed{};        ///< True if the column has a declared type, to which SQLite converts compared values.
+  int key_position{};  ///< The position in the primary key, starting at 1, or 0 if the column is not in the key.
+  const google::protobuf::EnumDescriptor* enum_type{};  ///< The enum whose value names the column holds, or null.
 };
 
 /// Returns the columns of `table` that `visibility` includes. Fails with NOT_FOUND if the table does not exist or is
@@ -42,8 +42,8 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
 
 /// Checks whether a mistake in `condition` explains an empty result. Fails with BAD_REQUEST if the condition names an
 /// unknown participant, or compares a numeric column with text.
-Result<void> explain_nothing(Database& database, const std::string& table, const TableColumn& column,
-                             const Condition& condition);
+Result<void> explain_empty_result(Database& database, const std::string& table, const TableColumn& column,
+                                  const Condition& condition);
 
 /// Returns true if the column holds the codes of participants, observers or offices.
 bool has_parties(std::string_view column);

@@ -24,7 +24,7 @@ namespace kimberlite::tables {
 namespace {
 
 /// Increment this when a release fills existing columns with different values. Nodes then rebuild all older files.
-constexpr std::int64_t kFilling = 0;
+constexpr std::int64_t kContentVersion = 0;
 
 /// Temporary storage is in memory because each statement that fires triggers has its own undo journal, which on disk
 /// would dominate the cost. The 32 MiB cache holds the tables that triggers maintain. With the default of 2 MiB, most
@@ -34,20 +34,20 @@ constexpr const char* kSettings =
     "PRAGMA journal_size_limit = 16000000";
 
 /// Settings for a bulk load. They give up durability, because an interrupted load starts over.
-constexpr const char* kSettingsAtOnce =
+constexpr const char* kBulkLoadSettings =
     "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE; "
     "PRAGMA cache_size = -65536";
 
-constexpr std::string_view kOwnRow = "tables";
+constexpr std::string_view kMetadataTable = "tables";
 constexpr std::string_view kAllEvents = "events";
 
 }  // namespace
 
 LedgerTables::LedgerTables(Database database, const Digest& chain_id, Names only)
-    : database_(std::move(database)), chain_id_(chain_id), only_(std::move(only)), parts_(all_parts()) {
+    : database_(std::move(database)), chain_id_(chain_id), only_(std::move(only)), schema_(expected_schema()) {
   if (!only_.empty())
-    std::erase_if(parts_, [this](const Part& part) {
-      return part.kind != "table" || (part.name != kOwnRow && !only_.contains(part.name));
+    std::erase_if(schema_, [this](const SchemaObject& object) {
+      return object.kind != "table" || (object.name != kMetadataTable && !only_.contains(object.name));
     });
 }
 
@@ -57,14 +57,14 @@ Result<LedgerTables> LedgerTables::load(const std::filesystem::path& file, const
   TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
   LedgerTables tables(std::move(database), chain_id, std::move(only));
   TRY(tables.database_.run(kSettings));
-  TRY(tables.read_row());
-  TRY(tables.compare());
+  TRY(tables.read_metadata());
+  TRY(tables.find_outdated_tables());
   return tables;
 }
 
 Result<LedgerTables> LedgerTables::open(const std::filesystem::path& file, const Digest& chain_id, Names only) {
   Result<LedgerTables> found = load(file, chain_id, only);
-  const bool other = found ? !found->as_made_
+  const bool other = found ? !found->schema_matches_
                            : found.error().reason == Reason::NOT_FOUND || found.error().reason == Reason::STORE_CORRUPT;
   if (other) {
     // Deleting the file loses nothing, because the tables can be rebuilt from the log.
@@ -73,45 +73,45 @@ Result<LedgerTables> LedgerTables::open(const std::filesystem::path& file, const
     TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
     found = LedgerTables(std::move(database), chain_id, std::move(only));
     TRY(found->database_.run(kSettings));
-    TRY(found->in_transaction([&] { return found->renew(); }));
+    TRY(found->in_transaction([&] { return found->migrate_schema(); }));
   }
   if (found) TRY(found->prepare());
   return found;
 }
 
-Result<LedgerTables> LedgerTables::make_at_once(const std::filesystem::path& file, const Digest& chain_id) {
+Result<LedgerTables> LedgerTables::create_for_bulk_load(const std::filesystem::path& file, const Digest& chain_id) {
   TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
   LedgerTables tables(std::move(database), chain_id, {});
-  TRY(tables.database_.run(kSettingsAtOnce));
-  Parts bare = tables.parts_;
-  std::erase_if(bare, [](const Part& part) { return part.kind != "table"; });
-  TRY(make_parts(tables.database_, bare));
+  TRY(tables.database_.run(kBulkLoadSettings));
+  SchemaObjects bare = tables.schema_;
+  std::erase_if(bare, [](const SchemaObject& object) { return object.kind != "table"; });
+  TRY(apply_schema(tables.database_, bare));
   TRY(tables.prepare());
   return tables;
 }
 
-Result<LedgerTables> LedgerTables::take_over(const std::filesystem::path& file, const Digest& chain_id,
-                                             std::function<bool()> give_up) {
+Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path& file, const Digest& chain_id,
+                                                    std::function<bool()> cancel) {
   Result<LedgerTables> found = load(file, chain_id, {});
   if (!found) return found;
   if (found->clock_ == TimeMs{}) return fail(Reason::NOT_FOUND, file.string(), "nothing was added yet");
-  found->database_.give_up_when(std::move(give_up));
+  found->database_.cancel_when(std::move(cancel));
   if (!found->outdated_.empty()) return found;
-  if (!found->as_made_) TRY(found->in_transaction([&] { return found->renew(); }));
+  if (!found->schema_matches_) TRY(found->in_transaction([&] { return found->migrate_schema(); }));
   TRY(found->prepare());
   return found;
 }
 
-Result<void> LedgerTables::read_row() {
+Result<void> LedgerTables::read_metadata() {
   const auto none = fail(Reason::NOT_FOUND, "tables", "there are none of this network");
   // Reading the schema detects corruption. A later failure then means that `tables` is missing or has other columns.
-  TRY(parts_of(database_));
+  TRY(read_schema(database_));
   auto row = database_.prepare(
       "SELECT chain_id, user_version, version, height, log_size, clock_ms, replay FROM tables, pragma_user_version");
   if (!row) return none;
   TRY_ASSIGN(const auto found, row->step());
-  if (!found || row->text(0) != chain_id_.hex() || row->number(1) != kFilling) return none;
-  as_made_ = row->text(2) == parts_version();
+  if (!found || row->text(0) != chain_id_.hex() || row->number(1) != kContentVersion) return none;
+  schema_matches_ = row->text(2) == schema_fingerprint();
   position_ = {Height{static_cast<std::uint64_t>(row->number(3))}, LogSize{static_cast<std::uint64_t>(row->number(4))}};
   clock_ = TimeMs{row->number(5)};
   replay_ = row->number(6) != 0;
@@ -119,13 +119,13 @@ Result<void> LedgerTables::read_row() {
 }
 
 // Finds the tables that need refilling. A table whose CREATE statement is unchanged is assumed to have the right rows.
-Result<void> LedgerTables::compare() {
-  TRY_ASSIGN(const auto found, parts_of(database_));
-  as_made_ = as_made_ && std::ranges::is_permutation(parts_, found);
-  if (as_made_) return {};
+Result<void> LedgerTables::find_outdated_tables() {
+  TRY_ASSIGN(const auto found, read_schema(database_));
+  schema_matches_ = schema_matches_ && std::ranges::is_permutation(schema_, found);
+  if (schema_matches_) return {};
   Names changed;
-  for (const Part& part : parts_)
-    if (std::ranges::find(found, part) == found.end()) changed.insert(part.name);
+  for (const SchemaObject& object : schema_)
+    if (std::ranges::find(found, object) == found.end()) changed.insert(object.name);
   const auto note = [&](const std::vector<MessageTable>& tables) {
     for (const MessageTable& table : tables)
       if (changed.contains(table.name)) outdated_.insert(table.name);
@@ -149,32 +149,32 @@ Result<void> LedgerTables::compare() {
 
 // Updates the schema, and then recomputes every table that triggers maintain, because any changed object may affect
 // them.
-Result<void> LedgerTables::renew() {
-  TRY(make_parts(database_, parts_));
-  for (const Part& part : parts_) {
+Result<void> LedgerTables::migrate_schema() {
+  TRY(apply_schema(database_, schema_));
+  for (const SchemaObject& object : schema_) {
     constexpr std::string_view kCounted = "_counted";
-    if (part.kind != "view" || !part.name.ends_with(kCounted)) continue;
-    const std::string kept = part.name.substr(0, part.name.size() - kCounted.size());
+    if (object.kind != "view" || !object.name.ends_with(kCounted)) continue;
+    const std::string kept = object.name.substr(0, object.name.size() - kCounted.size());
     TRY(database_.run("DELETE FROM " + kept));
-    TRY(database_.run("INSERT INTO " + kept + " SELECT * FROM " + part.name));
+    TRY(database_.run("INSERT INTO " + kept + " SELECT * FROM " + object.name));
   }
-  return database_.run("PRAGMA user_version = " + std::to_string(kFilling) +
-                       "; DELETE FROM tables; INSERT INTO tables (version, chain_id) VALUES ('" + parts_version() +
+  return database_.run("PRAGMA user_version = " + std::to_string(kContentVersion) +
+                       "; DELETE FROM tables; INSERT INTO tables (version, chain_id) VALUES ('" + schema_fingerprint() +
                        "', '" + chain_id_.hex() + "')");
 }
 
 // Without triggers, a load of all records is faster. migrate_schema() restores them and recomputes their tables once.
 Result<void> LedgerTables::drop_triggers() {
-  TRY_ASSIGN(const auto found, parts_of(database_));
-  for (const Part& part : found)
-    if (part.kind == "trigger") TRY(database_.run("DROP TRIGGER " + part.name));
+  TRY_ASSIGN(const auto found, read_schema(database_));
+  for (const SchemaObject& object : found)
+    if (object.kind == "trigger") TRY(database_.run("DROP TRIGGER " + object.name));
   return {};
 }
 
-Result<void> LedgerTables::put_in_outdated() {
-  Parts quiet = parts_;
-  std::erase_if(quiet, [](const Part& part) { return part.kind == "trigger"; });
-  TRY(make_parts(database_, quiet));
+Result<void> LedgerTables::copy_refilled_tables() {
+  SchemaObjects quiet = schema_;
+  std::erase_if(quiet, [](const SchemaObject& object) { return object.kind == "trigger"; });
+  TRY(apply_schema(database_, quiet));
   for (const std::string& name : outdated_) {
     std::string statement = "INSERT INTO main.\"";
     TRY(database_.run(statement.append(name).append("\" SELECT * FROM filled.\"").append(name).append("\"")));
@@ -325,7 +325,7 @@ Result<void> LedgerTables::catch_up(const NextBlocks& next_blocks, const NextRec
                                     const std::filesystem::path& filled) {
   if (!outdated_.empty()) TRY(database_.attach(filled, "filled"));
   const Result<void> done = in_transaction([&]() -> Result<void> {
-    if (!outdated_.empty()) TRY(put_in_outdated());
+    if (!outdated_.empty()) TRY(copy_refilled_tables());
     for (auto blocks = next_blocks(); !blocks || !blocks->empty(); blocks = next_blocks()) {
       TRY(blocks);
       for (const TableBlock& block : *blocks) TRY(add_block(block));
@@ -335,7 +335,7 @@ Result<void> LedgerTables::catch_up(const NextBlocks& next_blocks, const NextRec
       TRY(records);
       for (const auto& [key, value] : *records) TRY(put_record(key, value));
     }
-    return outdated_.empty() && records_are == Records::kChanged ? Result<void>() : renew();
+    return outdated_.empty() && records_are == Records::kChanged ? Result<void>() : migrate_schema();
   });
   if (!done || outdated_.empty()) return done;
   outdated_.clear();
@@ -359,7 +359,7 @@ Result<void> LedgerTables::add_recovery(const Recovery& recovery) {
   });
 }
 
-Result<void> LedgerTables::settle() {
+Result<void> LedgerTables::finish_writing() {
   records_.clear();
   events_.clear();
   all_events_.reset();
@@ -367,7 +367,7 @@ Result<void> LedgerTables::settle() {
 }
 
 Result<void> LedgerTables::close() {
-  TRY(settle());
+  TRY(finish_writing());
   return database_.run("PRAGMA optimize");
 }
 

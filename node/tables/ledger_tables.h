@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "node/tables/message_table.h"
-#include "node/tables/parts.h"
+#include "node/tables/schema_objects.h"
 #include "node/tables/sqlite.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
@@ -53,12 +53,12 @@ class LedgerTables {
   /// Opens a file that any release wrote, and migrates it to this release's schema. If no table needs refilling, the
   /// migration runs immediately, and `cancel` can interrupt it. Otherwise see outdated(). Fails with NOT_FOUND if the
   /// file has no tables of this network, or with STORE_CORRUPT or STORE_IO.
-  static Result<LedgerTables> take_over(const std::filesystem::path& file, const Digest& chain_id,
-                                        std::function<bool()> give_up);
+  static Result<LedgerTables> open_and_migrate(const std::filesystem::path& file, const Digest& chain_id,
+                                               std::function<bool()> cancel);
   /// Creates a file for a bulk load, without journal, indexes, views or triggers. The caller must then call catch_up(),
   /// which completes the schema. Until then the file is unusable, and a crash corrupts it. REQUIRES: the file does not
   /// exist. Fails with STORE_IO.
-  static Result<LedgerTables> make_at_once(const std::filesystem::path& file, const Digest& chain_id);
+  static Result<LedgerTables> create_for_bulk_load(const std::filesystem::path& file, const Digest& chain_id);
   /// Returns the tables that must be refilled for this release. Until catch_up() receives their rows, the file stays
   /// unchanged and no block can be added.
   [[nodiscard]] const Names& outdated() const { return outdated_; }
@@ -89,7 +89,7 @@ class LedgerTables {
   Result<void> catch_up(const NextBlocks& next_blocks, const NextRecords& next_records, Records records_are,
                         const std::filesystem::path& filled = {});
   /// Stops writing, and merges the write-ahead log into the database, so that the single file can be moved.
-  Result<void> settle();
+  Result<void> finish_writing();
   /// Like finish_writing(), but also updates the statistics that SQLite's query planner uses.
   Result<void> close();
 
@@ -103,11 +103,11 @@ class LedgerTables {
 
   LedgerTables(Database database, const Digest& chain_id, Names only);
   static Result<LedgerTables> load(const std::filesystem::path& file, const Digest& chain_id, Names only);
-  Result<void> read_row();
-  Result<void> compare();
-  Result<void> renew();
+  Result<void> read_metadata();
+  Result<void> find_outdated_tables();
+  Result<void> migrate_schema();
   Result<void> drop_triggers();
-  Result<void> put_in_outdated();
+  Result<void> copy_refilled_tables();
   Result<void> prepare();
   Result<void> add_block(const TableBlock& block);
   Result<void> add_envelope(const TableBlock& block, std::uint64_t log_index, const OpenedEnvelope& envelope);
@@ -120,8 +120,8 @@ class LedgerTables {
   Database database_;
   Digest chain_id_;
   Names only_;
-  Parts parts_;     ///< The schema objects that the file should have.
-  bool as_made_{};  ///< True if the file had exactly the expected schema when it was opened.
+  SchemaObjects schema_;   ///< The schema objects that the file should have.
+  bool schema_matches_{};  ///< True if the file had exactly the expected schema when it was opened.
   Names outdated_;
   std::map<std::string, Tables, std::less<>> records_;  ///< Indexed by the prefix of the records' state keys.
   std::map<const google::protobuf::Descriptor*, Tables> events_;

@@ -25,16 +25,17 @@ std::string column_name(const FieldDescriptor& field) {
   return shape_of(field) == Shape::kHundredths ? field.name() : json_name(field);
 }
 
-void add_columns(const Descriptor& type, const std::string& prefix, const std::vector<const FieldDescriptor*>& way,
-                 std::vector<Column>& columns, std::vector<const FieldDescriptor*>& lists) {
+void add_columns(const Descriptor& type, const std::string& prefix,
+                 const std::vector<const FieldDescriptor*>& parent_path, std::vector<Column>& columns,
+                 std::vector<const FieldDescriptor*>& lists) {
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor* field = type.field(index);
     if (is_salt(*field)) continue;
     if (field->is_repeated()) {
-      if (way.empty()) lists.push_back(field);
+      if (parent_path.empty()) lists.push_back(field);
       continue;
     }
-    std::vector<const FieldDescriptor*> path = way;
+    std::vector<const FieldDescriptor*> path = parent_path;
     path.push_back(field);
     if (field->message_type() != nullptr)
       add_columns(*field->message_type(), prefix + column_name(*field) + "_", path, columns, lists);

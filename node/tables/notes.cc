@@ -22,7 +22,8 @@ Result<Notes> Notes::open(const std::filesystem::path& file) {
 
 std::string notes_file_warning(const std::filesystem::path& file) {
   const std::string subject = "the offices' notes in " + file.string();
-  if (is_barred(file)) return subject + " cannot be opened: make it a file that the node's user can read and write";
+  if (is_inaccessible(file))
+    return subject + " cannot be opened: make it a file that the node's user can read and write";
   const auto notes = Notes::open(file);
   if (notes) return {};
   const bool is_corrupt = notes.error().reason == Reason::STORE_CORRUPT;
@@ -32,9 +33,9 @@ std::string notes_file_warning(const std::filesystem::path& file) {
 
 Result<std::int64_t> Notes::add(const Note& note) {
   TRY_ASSIGN(const auto before, about(note.about));
-  if (before.size() >= kNotesOfOneMax)
+  if (before.size() >= kNotesPerSubjectMax)
     return fail(Reason::OVERLOADED, "about",
-                "there are " + std::to_string(kNotesOfOneMax) + " notes already: take one away first");
+                "there are " + std::to_string(kNotesPerSubjectMax) + " notes already: take one away first");
   TRY_ASSIGN(auto insert,
              database_.prepare(
                  "INSERT INTO notes (about, at, public_key, text, picture) VALUES (?, ?, ?, ?, ?) RETURNING id"));

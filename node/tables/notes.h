@@ -15,7 +15,7 @@
 namespace kimberlite::tables {
 
 /// The maximum number of notes on one certificate or key.
-inline constexpr std::size_t kNotesOfOneMax = 100;
+inline constexpr std::size_t kNotesPerSubjectMax = 100;
 
 struct Note {
   std::int64_t id{};

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "node/tables/audiences.h"
-#include "node/tables/parts.h"
+#include "node/tables/schema_objects.h"
 #include "node/tables/table_policy.h"
 
 namespace kimberlite::tables {
@@ -68,21 +68,22 @@ Result<Projection> projection_of(Database& database, const std::string& table, c
 
 /// Returns the statement that creates a temporary view in place of a table or view. SQLite resolves a name among the
 /// temporary views first. Returns an empty string if the reader may use the original.
-Result<std::string> filter_statement(Database& database, const Part& part, AccessScope scope) {
+Result<std::string> filter_statement(Database& database, const SchemaObject& object, AccessScope scope) {
   using Kind = RowRule::Kind;
-  const RowRule rule = row_rule(part.name, scope);
-  const bool is_view = part.kind == "view";
+  const RowRule rule = row_rule(object.name, scope);
+  const bool is_view = object.kind == "view";
   if (!has_derived_views(scope) && (rule.kind == Kind::kDenied || rule.kind == Kind::kUnfiltered)) return "";
-  if (is_view && (rule.kind == Kind::kDerived || rule.kind == Kind::kDenied)) return as_temporary_view(part.statement);
-  const std::string create = absl::StrCat("CREATE TEMP VIEW \"", part.name, "\" AS SELECT ");
+  if (is_view && (rule.kind == Kind::kDerived || rule.kind == Kind::kDenied))
+    return as_temporary_view(object.statement);
+  const std::string create = absl::StrCat("CREATE TEMP VIEW \"", object.name, "\" AS SELECT ");
   if (rule.kind == Kind::kSubstitute) return absl::StrCat(create, "* FROM ", std::string(rule.sql), ";");
 
   Projection projection;
   if (!is_view) {
-    TRY_ASSIGN(auto of_table, projection_of(database, part.name, Visibility(scope)));
+    TRY_ASSIGN(auto of_table, projection_of(database, object.name, Visibility(scope)));
     projection = std::move(of_table);
   }
-  const std::string select = absl::StrCat(create, projection.select_list, " FROM main.\"", part.name, "\"");
+  const std::string select = absl::StrCat(create, projection.select_list, " FROM main.\"", object.name, "\"");
   // The number and order of rows that are keyed by a hidden column would disclose that column's values.
   if (projection.hides_key || (rule.kind != Kind::kUnfiltered && rule.kind != Kind::kWhere))
     return select + " WHERE 0;";
@@ -117,11 +118,11 @@ Result<void> may_query(const Reader& reader, const Query& query) {
 Result<void> apply_row_filter(Database& database, const Reader& reader) {
   if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kOpenRecords) return {};
   TRY(create_reader_table(database, reader));
-  TRY_ASSIGN(const auto parts, parts_of(database));
+  TRY_ASSIGN(const auto objects, read_schema(database));
   std::string statements = "BEGIN;" + std::string(audiences::kHelperViews);
-  for (const Part& part : parts) {
-    if (part.kind != "table" && part.kind != "view") continue;
-    TRY_ASSIGN(const auto statement, filter_statement(database, part, reader.scope));
+  for (const SchemaObject& object : objects) {
+    if (object.kind != "table" && object.kind != "view") continue;
+    TRY_ASSIGN(const auto statement, filter_statement(database, object, reader.scope));
     statements += statement;
   }
   return database.run(statements + "COMMIT");

@@ -118,26 +118,26 @@ Result<Statement> all_tables(Database& database, const Visibility& visibility) {
 }
 
 /// Returns how each column of `statement`, which computes the result of `question`, appears to the reader.
-std::vector<ColumnAccess> result_access(const Statement& statement, const Query& query, bool is_list,
+std::vector<ColumnAccess> result_access(const Statement& statement, const Query& query, bool is_virtual,
                                         const Visibility& visibility) {
   std::vector<ColumnAccess> all;
   for (int column = 0; column < statement.columns(); ++column) {
     const ColumnAccess declared = visibility.column_access(query.table, statement.name(column));
-    // Only a `List` can select an undeclared column of the data. In other statements such a column is synthetic, like
-    // the row count of a sum.
-    all.push_back(declared == ColumnAccess::kAbsent && !is_list ? ColumnAccess::kVisible : declared);
+    // Only a `VirtualTable` can select an undeclared column of the data. In other statements such a column is
+    // synthetic, like the row count of a sum.
+    all.push_back(declared == ColumnAccess::kAbsent && !is_virtual ? ColumnAccess::kVisible : declared);
   }
   return all;
 }
 
 /// A virtual table: a fixed statement that computes rows from the value of one condition.
-struct List {
+struct VirtualTable {
   std::string_view name;
-  std::string_view takes;  ///< The name of the condition that supplies the value.
+  std::string_view argument;  ///< The name of the condition that supplies the value.
   std::string_view what;
   Result<Statement> (*rows)(Database& database, const std::string& value);
 };
-constexpr List kLists[] = {
+constexpr VirtualTable kVirtualTables[] = {
     {kTrace, "number", "the number of a certificate", trace},
     {kCheck, "number", "the number of a certificate", check},
     {kSearch, "text", "a text to look for", search},
@@ -155,7 +155,7 @@ struct SqlBuilder {
   const Query& query;
   std::vector<TableColumn> columns;
   std::vector<std::variant<std::string, std::int64_t>> values = {};  ///< The values to bind to the parameters.
-  std::vector<std::size_t> place = {};  ///< The columns that identify a row's position for paging.
+  std::vector<std::size_t> cursor_columns = {};  ///< The columns that identify a row's position for paging.
 
   [[nodiscard]] std::string name(std::size_t column) const { return "\"" + columns[column].name + "\""; }
 };
@@ -191,35 +191,36 @@ Result<std::string> order_of(SqlBuilder& builder) {
   std::string text;
   if (!order.empty()) {
     TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, order.substr(descending ? 1 : 0)));
-    builder.place.push_back(column - builder.columns.data());
-    text = " ORDER BY " + builder.name(builder.place.back()) + std::string(direction) + " NULLS LAST";
+    builder.cursor_columns.push_back(column - builder.columns.data());
+    text = " ORDER BY " + builder.name(builder.cursor_columns.back()) + std::string(direction) + " NULLS LAST";
   } else if (!builder.query.conditions.empty()) {
     return text;  // Leave the order to SQLite, so that it can use the best index.
   }
   std::vector<std::size_t> keys;
   for (std::size_t column = 0; column < builder.columns.size(); ++column)
-    if (builder.columns[column].key_place > 0) keys.push_back(column);
-  if (keys.empty()) builder.place.clear();
-  std::ranges::sort(keys, {}, [&](std::size_t column) { return builder.columns[column].key_place; });
+    if (builder.columns[column].key_position > 0) keys.push_back(column);
+  if (keys.empty()) builder.cursor_columns.clear();
+  std::ranges::sort(keys, {}, [&](std::size_t column) { return builder.columns[column].key_position; });
   for (const std::size_t key : keys) {
     text.append(text.empty() ? " ORDER BY " : ", ").append(builder.name(key)).append(direction);
-    builder.place.push_back(key);
+    builder.cursor_columns.push_back(key);
   }
   return text;
 }
 
 /// Returns the condition that selects the rows after the cursor `after`. The unary plus before a column stops SQLite
 /// from using this condition to choose an index, which would force it to sort rows that are already in order.
-Result<std::string> behind(SqlBuilder& builder) {
+Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   boost::system::error_code error;
   const boost::json::value after = boost::json::parse(builder.query.after, error);
-  if (error || !after.is_array() || after.as_array().size() != builder.place.size() || builder.place.empty())
+  if (error || !after.is_array() || after.as_array().size() != builder.cursor_columns.size() ||
+      builder.cursor_columns.empty())
     return fail(Reason::BAD_REQUEST, "after", "take it from the link `next` of an answer, with the rest of the link");
   const std::string sign = builder.query.order.starts_with('-') ? " < " : " > ";
   std::string text;
-  for (std::size_t at = builder.place.size(); at-- > 0;) {
+  for (std::size_t at = builder.cursor_columns.size(); at-- > 0;) {
     const boost::json::value& value = after.as_array()[at];
-    const std::string name = "+" + builder.name(builder.place[at]);
+    const std::string name = "+" + builder.name(builder.cursor_columns[at]);
     const std::string deeper = text.empty() ? "0" : text;
     if (value.is_null()) {  // NULLs sort last.
       text = absl::StrCat("(", name, " IS NULL AND ", deeper, ")");
@@ -230,7 +231,7 @@ Result<std::string> behind(SqlBuilder& builder) {
     else
       builder.values.emplace_back(value.is_string() ? std::string(value.as_string()) : "");
     const std::string parameter = "?" + std::to_string(builder.values.size());
-    const bool is_key = builder.columns[builder.place[at]].key_place > 0;
+    const bool is_key = builder.columns[builder.cursor_columns[at]].key_position > 0;
     const std::string or_none = is_key ? "" : absl::StrCat(" OR ", name, " IS NULL");
     text = absl::StrCat("(", name, sign, parameter, or_none, " OR (", name, " = ", parameter, " AND ", deeper, "))");
     // A key is never NULL, so a plain range condition lets SQLite skip the earlier rows.
@@ -254,13 +255,13 @@ Result<std::string> statement_of(SqlBuilder& builder) {
     const auto sums = sums_of(builder, from);
     if (!sums) return sums;
     const auto order = order_of(builder);
-    builder.place.clear();
+    builder.cursor_columns.clear();
     return order ? Result<std::string>(*sums + *order) : order;
   }
   const auto order = order_of(builder);
   if (!order) return order;
   if (!builder.query.after.empty()) {
-    const auto rest = behind(builder);
+    const auto rest = after_cursor_condition(builder);
     if (!rest) return rest;
     from.append(separator).append(*rest);
   }
@@ -273,26 +274,26 @@ Result<std::string> statement_of(SqlBuilder& builder) {
 }  // namespace
 
 Result<Rows> Rows::open(Database& database, Query query, const Visibility& visibility) {
-  database.give_up_after(kQueryTimeout);
+  database.cancel_after(kQueryTimeout);
   // Stepping this statement starts a read transaction, so all later reads see the same snapshot.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
   if (!made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
-  const auto* list = std::ranges::find(kLists, query.table, &List::name);
-  const bool is_list = list != std::end(kLists);
-  const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> place = {}) -> Result<Rows> {
+  const auto* list = std::ranges::find(kVirtualTables, query.table, &VirtualTable::name);
+  const bool is_virtual = list != std::end(kVirtualTables);
+  const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> cursor_columns = {}) -> Result<Rows> {
     TRY(statement);
-    Rows all(database, std::move(query), std::move(as_of), *std::move(statement), std::move(place));
-    all.access_ = result_access(all.statement_, all.query_, is_list, visibility);
+    Rows all(database, std::move(query), std::move(as_of), *std::move(statement), std::move(cursor_columns));
+    all.access_ = result_access(all.statement_, all.query_, is_virtual, visibility);
     TRY_ASSIGN(const auto found, all.statement_.step());
-    all.waits_ = found;
+    all.has_pending_row_ = found;
     return all;
   };
-  if ((is_list || query.table.empty()) && query.limit != kAllRows) query.limit = kRowsMax;
+  if ((is_virtual || query.table.empty()) && query.limit != kAllRows) query.limit = kRowsMax;
   if (query.table.empty()) return rows(all_tables(database, visibility));
-  if (is_list) {
-    if (query.conditions.size() != 1 || query.conditions[0].column != list->takes || !query.order.empty())
-      return fail(Reason::BAD_REQUEST, std::string(list->takes),
+  if (is_virtual) {
+    if (query.conditions.size() != 1 || query.conditions[0].column != list->argument || !query.order.empty())
+      return fail(Reason::BAD_REQUEST, std::string(list->argument),
                   query.table + " takes " + std::string(list->what) + " and nothing else");
     const std::string value = query.conditions[0].value;
     return rows(list->rows(database, value));
@@ -311,23 +312,23 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   // Fetch one extra row to detect whether another page follows.
   statement->bind(next, query.limit == kAllRows ? -1 : static_cast<std::int64_t>(query.limit) + 1);
   statement->bind(next + 1, static_cast<std::int64_t>(query.offset));
-  auto all = rows(std::move(statement), std::move(builder.place));
-  if (!all || all->waits_ || all->query_.offset > 0 || !all->query_.after.empty()) return all;
+  auto all = rows(std::move(statement), std::move(builder.cursor_columns));
+  if (!all || all->has_pending_row_ || all->query_.offset > 0 || !all->query_.after.empty()) return all;
   for (const Condition& condition : all->query_.conditions)
-    TRY(explain_nothing(database, all->query_.table, **column_named(columns, all->query_.table, condition.column),
-                        condition));
+    TRY(explain_empty_result(database, all->query_.table, **column_named(columns, all->query_.table, condition.column),
+                             condition));
   return all;
 }
 
 Result<QueryResult> Rows::next(std::size_t count) {
-  database_->give_up_after(kQueryTimeout);
+  database_->cancel_after(kQueryTimeout);
   QueryResult result;
   result.height = static_cast<std::uint64_t>(as_of_.number(0));
   result.time = as_of_.text(1);
   const int columns = statement_.columns();
   for (int column = 0; column < columns; ++column)
     if (access_[column] != ColumnAccess::kAbsent) result.columns.push_back(statement_.name(column));
-  while (waits_ && result.rows.size() < count) {
+  while (has_pending_row_ && result.rows.size() < count) {
     std::vector<QueryResult::Cell>& row = result.rows.emplace_back();
     row.reserve(columns);
     for (int column = 0; column < columns; ++column) {
@@ -339,38 +340,40 @@ Result<QueryResult> Rows::next(std::size_t count) {
         row.push_back({statement_.text(column), false, statement_.is_number(column)});
     }
     TRY_ASSIGN(const auto more, statement_.step());
-    waits_ = more;
+    has_pending_row_ = more;
   }
-  result.more = waits_;
+  result.more = has_pending_row_;
   return result;
 }
 
 // Prefers a cursor to an offset, because rows that are inserted between two requests would shift an offset.
-Query Rows::following(const QueryResult& result) const {
+Query Rows::next_page_query(const QueryResult& result) const {
   Query query = query_;
   query.wait_for = 0;
-  if (place_.empty()) {
+  if (cursor_columns_.empty()) {
     query.offset += query.limit;
     return query;
   }
-  boost::json::array place;
-  for (const std::size_t column : place_) {
+  boost::json::array cursor;
+  for (const std::size_t column : cursor_columns_) {
     const QueryResult::Cell& cell = result.rows.back()[column];
     std::int64_t number = 0;
     std::from_chars(cell.text.data(), cell.text.data() + cell.text.size(), number);
-    place.push_back(cell.is_null     ? boost::json::value()
-                    : cell.is_number ? boost::json::value(number)
-                                     : boost::json::value(cell.text));
+    cursor.push_back(cell.is_null     ? boost::json::value()
+                     : cell.is_number ? boost::json::value(number)
+                                      : boost::json::value(cell.text));
   }
   query.offset = 0;
-  query.after = boost::json::serialize(place);
+  query.after = boost::json::serialize(cursor);
   return query;
 }
 
 Result<QueryResult> Rows::page() {
   auto result = next(std::min(query_.limit, kRowsMax));
-  const bool has_pages = std::ranges::find(kLists, query_.table, &List::name) == std::end(kLists) && query_.limit > 0;
-  if (result && result->more && has_pages) result->next = to_target(following(*result));
+  const bool has_pages =
+      std::ranges::find(kVirtualTables, query_.table, &VirtualTable::name) == std::end(kVirtualTables) &&
+      query_.limit > 0;
+  if (result && result->more && has_pages) result->next = to_target(next_page_query(*result));
   return result;
 }
 

@@ -30,21 +30,21 @@ class Rows {
   Result<QueryResult> page();
 
  private:
-  Rows(Database& database, Query query, Statement as_of, Statement statement, std::vector<std::size_t> place)
+  Rows(Database& database, Query query, Statement as_of, Statement statement, std::vector<std::size_t> cursor_columns)
       : database_(&database),
         query_(std::move(query)),
         as_of_(std::move(as_of)),
         statement_(std::move(statement)),
-        place_(std::move(place)) {}
-  [[nodiscard]] Query following(const QueryResult& result) const;
+        cursor_columns_(std::move(cursor_columns)) {}
+  [[nodiscard]] Query next_page_query(const QueryResult& result) const;
 
   Database* database_;
   Query query_;
   Statement as_of_;  ///< Stays unfinished to hold the read transaction, and so the snapshot, open.
   Statement statement_;
-  std::vector<std::size_t> place_;    ///< The columns that identify a row's position for paging. May be empty.
-  bool waits_{};                      ///< True if `statement_` is on a row that has not been returned yet.
-  std::vector<ColumnAccess> access_;  ///< One entry for each column of `statement_`.
+  std::vector<std::size_t> cursor_columns_;  ///< The columns that identify a row's position for paging. May be empty.
+  bool has_pending_row_{};                   ///< True if `statement_` is on a row that has not been returned yet.
+  std::vector<ColumnAccess> access_;         ///< One entry for each column of `statement_`.
 };
 
 /// Runs a query without access checks, and returns one page of rows. Fails like Rows::open().

@@ -15,12 +15,12 @@ namespace {
 /// How long a connection waits for a lock that another connection holds.
 constexpr int kBusyMs = 5'000;
 /// The number of SQLite virtual machine steps between cancellation checks. They take well under a millisecond.
-constexpr int kStepsBetweenLooks = 10'000;
+constexpr int kStepsBetweenCancelChecks = 10'000;
 /// The suffixes of the files that make up a database.
 constexpr const char* kFiles[] = {"", "-wal", "-shm"};
 
-int is_late(void* late) {
-  return (*static_cast<std::function<bool()>*>(late))() ? 1 : 0;
+int call_should_cancel(void* should_cancel) {
+  return (*static_cast<std::function<bool()>*>(should_cancel))() ? 1 : 0;
 }
 
 Error error_of(sqlite3* database, std::string_view where) {
@@ -118,7 +118,7 @@ namespace {
 /// Prevents the deletion of a database between the opening of a connection and its first read. Such a connection would
 /// map the shared-memory file of the replacement database, consider it abandoned, and truncate it under the writer.
 /// SQLite cannot detect this, because it identifies other connections in the process only by the database file.
-std::shared_mutex& removal() {
+std::shared_mutex& removal_mutex() {
   static std::shared_mutex mutex;
   return mutex;
 }
@@ -128,12 +128,12 @@ std::shared_mutex& removal() {
 Result<void> Database::attach(const std::filesystem::path& file, const std::string& name) {
   TRY_ASSIGN(auto attached, prepare("ATTACH ? AS " + name));
   attached.bind(0, std::string_view(file.native()));
-  const std::shared_lock lock(removal());
+  const std::shared_lock lock(removal_mutex());
   return attached.run();
 }
 
 Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
-  const std::shared_lock lock(removal());
+  const std::shared_lock lock(removal_mutex());
   // Memory statistics cost a lock for each allocation. They can be disabled only before SQLite is first used.
   static const int without_statistics = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
   static_cast<void>(without_statistics);
@@ -156,13 +156,13 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   return database;
 }
 
-void Database::give_up_when(std::function<bool()> late) {
-  late_ = std::make_unique<std::function<bool()>>(std::move(late));
-  sqlite3_progress_handler(database_.get(), kStepsBetweenLooks, is_late, late_.get());
+void Database::cancel_when(std::function<bool()> should_cancel) {
+  should_cancel_ = std::make_unique<std::function<bool()>>(std::move(should_cancel));
+  sqlite3_progress_handler(database_.get(), kStepsBetweenCancelChecks, call_should_cancel, should_cancel_.get());
 }
 
-void Database::give_up_after(std::chrono::milliseconds time) {
-  give_up_when([end = std::chrono::steady_clock::now() + time] { return std::chrono::steady_clock::now() > end; });
+void Database::cancel_after(std::chrono::milliseconds time) {
+  cancel_when([end = std::chrono::steady_clock::now() + time] { return std::chrono::steady_clock::now() > end; });
 }
 
 Result<void> Database::run(const std::string& statements) {
@@ -178,7 +178,7 @@ Result<Statement> Database::prepare(std::string_view statement) {
   return std::unexpected(error_of(database_.get(), "sqlite"));
 }
 
-bool is_barred(const std::filesystem::path& file) {
+bool is_inaccessible(const std::filesystem::path& file) {
   for (const char* part : kFiles) {
     const std::string name = file.string() + part;
     std::error_code ignored;
@@ -190,22 +190,22 @@ bool is_barred(const std::filesystem::path& file) {
   return false;
 }
 
-bool is_damaged(const std::filesystem::path& file, std::function<bool()> give_up) {
-  if (is_barred(file)) return true;
+bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel) {
+  if (is_inaccessible(file)) return true;
   std::error_code none;
   const auto bytes = std::filesystem::file_size(file, none);
   if (none) return false;
   if (bytes == 0) return true;
   auto database = Database::open(file, Database::Mode::kRead);
   if (!database) return database.error().reason == Reason::STORE_CORRUPT;
-  database->give_up_when(std::move(give_up));
+  database->cancel_when(std::move(cancel));
   auto check = database->prepare("PRAGMA integrity_check(1)");
   const Result<bool> found = check ? check->step() : std::unexpected(check.error());
   return found ? *found && check->text(0) != "ok" : found.error().reason == Reason::STORE_CORRUPT;
 }
 
 void remove_database(const std::filesystem::path& file) {
-  const std::unique_lock lock(removal());
+  const std::unique_lock lock(removal_mutex());
   std::error_code ignored;
   for (const char* part : kFiles) std::filesystem::remove_all(file.string() + part, ignored);
 }

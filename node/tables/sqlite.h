@@ -63,9 +63,9 @@ class Database {
 
   /// Makes running statements fail with OVERLOADED whenever `should_cancel` returns true. Replaces the previous
   /// callback.
-  void give_up_when(std::function<bool()> late);
+  void cancel_when(std::function<bool()> should_cancel);
   /// Makes running statements fail with OVERLOADED once `time` has passed, counted from this call.
-  void give_up_after(std::chrono::milliseconds time);
+  void cancel_after(std::chrono::milliseconds time);
 
   /// Runs statements that have no parameters and are separated by semicolons.
   Result<void> run(const std::string& statements);
@@ -76,17 +76,18 @@ class Database {
     void operator()(sqlite3* database) const;
   };
   explicit Database(sqlite3* database) : database_(database) {}
-  std::unique_ptr<std::function<bool()>> late_;  // On the heap, so that SQLite's pointer to it survives a move.
+  std::unique_ptr<std::function<bool()>>
+      should_cancel_;  // On the heap, so that SQLite's pointer to it survives a move.
   std::unique_ptr<sqlite3, Close> database_;
 };
 
 /// Returns true if the database file, or its WAL or shared-memory file, exists but is unusable: it is not a regular
 /// file, or this process lacks read or write permission.
-bool is_barred(const std::filesystem::path& file);
+bool is_inaccessible(const std::filesystem::path& file);
 
 /// Returns true if the database is corrupt or inaccessible, and so must be rebuilt. Reads the whole file. Returns false
 /// if the check is inconclusive, such as for a locked file, or if `cancel` interrupts it.
-bool is_damaged(const std::filesystem::path& file, std::function<bool()> give_up);
+bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel);
 
 /// Deletes the database with its WAL and shared-memory files. REQUIRES: this process has closed it.
 void remove_database(const std::filesystem::path& file);

@@ -107,7 +107,7 @@ bool study_tables(const TablesStudy& study, ReportText& text) {
       drop_triggers(*database);
       fill(*database, certificates);
     }
-    auto counted = tables::LedgerTables::take_over(files.back(), Digest(), [] { return false; });
+    auto counted = tables::LedgerTables::open_and_migrate(files.back(), Digest(), [] { return false; });
     KIMBERLITE_ASSERT(counted && counted->close(), "what triggers keep can be counted");
     header += " " + std::to_string(certificates) + " certificates |";
     rule += "---:|";

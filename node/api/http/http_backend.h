@@ -10,7 +10,7 @@
 
 #include "kimberlite/v1/service.pb.h"
 #include "node/access/read_access.h"
-#include "node/tables/waiting_tables.h"
+#include "node/tables/connection_pool.h"
 #include "proto/base/error.h"
 #include "proto/digest.h"
 #include "proto/validator_set.h"
@@ -58,7 +58,7 @@ struct HttpBackend {
   /// Returns the path of the SQLite file that records the envelopes that this node refused.
   std::function<std::filesystem::path()> refusals;
   /// Pool of connections to the tables file and the refusals file.
-  std::shared_ptr<tables::WaitingTables> table_connections = std::make_shared<tables::WaitingTables>();
+  std::shared_ptr<tables::ConnectionPool> table_connections = std::make_shared<tables::ConnectionPool>();
   /// Reports an error from the tables file or the refusals file as suspected corruption, like
   /// `runtime::Node::report_table_error`.
   std::function<void(const Error& why)> report_table_error;

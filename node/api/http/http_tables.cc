@@ -46,7 +46,7 @@ bool is_csv(const Query& query) {
 
 /// The state of a streamed CSV download, kept until its last chunk is sent.
 struct TableDownload {
-  tables::WaitingTables::Loan database;
+  tables::ConnectionPool::Lease database;
   tables::Csv csv = {};
   std::optional<tables::Rows> rows = {};
   steady_clock::time_point deadline = steady_clock::now() + std::chrono::milliseconds(kTableDownloadTimeoutMs);

@@ -128,7 +128,8 @@ void TableWriter::add(tables::RefusedEvent refused) {
 }
 
 bool TableWriter::may_be_corruption(const Error& why) const {
-  return why.reason == Reason::STORE_CORRUPT || tables::is_barred(file_) || tables::is_barred(refusals_file());
+  return why.reason == Reason::STORE_CORRUPT || tables::is_inaccessible(file_) ||
+         tables::is_inaccessible(refusals_file());
 }
 
 void TableWriter::report_read_error(const Error& why) {
@@ -253,7 +254,7 @@ Result<void> TableWriter::open() {
   std::filesystem::create_directories(file_.parent_path(), problem);
   if (!problem) std::filesystem::permissions(file_.parent_path(), std::filesystem::perms::owner_all, problem);
   if (problem) return fail(Reason::STORE_IO, file_.parent_path().string(), problem.message());
-  auto found = tables::LedgerTables::take_over(file_, genesis_.chain_id, [this] { return stopping_.load(); });
+  auto found = tables::LedgerTables::open_and_migrate(file_, genesis_.chain_id, [this] { return stopping_.load(); });
   if (found) {
     if (!found->outdated().empty()) TRY(fill(found->outdated(), found->position().height));
   } else {
@@ -274,7 +275,7 @@ Result<void> TableWriter::open() {
 // Rebuilds the named tables (all, if `names` is empty) in the scratch database, which readers never open. Progress is
 // committed in steps, so a restart resumes the rebuild.
 Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height at_least) {
-  if (tables::is_barred(filling_file())) tables::remove_database(filling_file());
+  if (tables::is_inaccessible(filling_file())) tables::remove_database(filling_file());
   TRY_ASSIGN(auto filling, tables::LedgerTables::open(filling_file(), genesis_.chain_id, names));
   if (filling.position() == tables::Position{}) {
     const TimeMs begin{genesis_.genesis->genesis_time_ms()};
@@ -297,7 +298,7 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   if (filling.have_records())
     TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),
                          tables::LedgerTables::Records::kAll));
-  return filling.settle();
+  return filling.finish_writing();
 }
 
 tables::LedgerTables::NextBlocks TableWriter::blocks_of(const storage::Snapshot& store, LogSize from,

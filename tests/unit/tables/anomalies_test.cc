@@ -35,7 +35,7 @@ class RandomLedger {
       add_block();
       if (blocks_.size() == 30 || day == kDays - 1) write();
     }
-    EXPECT_TRUE(tables_.settle());
+    EXPECT_TRUE(tables_.finish_writing());
   }
 
  private:

@@ -14,7 +14,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "proto/event.h"
 #include "proto/strict.h"
-#include "tests/unit/tables/played_tables.h"
+#include "tests/unit/tables/ledger_with_tables.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -32,23 +32,26 @@ v1::Genesis genesis() {
 }
 
 /// One step of a scenario: a signed event, or a number of days that pass.
-struct Act {
+struct ScenarioStep {
   Signer signer;
-  std::function<AnyEvent(World&)> said;
+  std::function<AnyEvent(World&)> make_event_for;
   int days{};
 
-  Act(Signer who, const char* json) : signer(std::move(who)), said([json](World&) { return AnyEvent(json); }) {}
-  Act(Signer who, const v1::Event& event) : signer(std::move(who)), said([event](World&) { return AnyEvent(event); }) {}
-  Act(Signer who, std::function<AnyEvent(World&)> of_world) : signer(std::move(who)), said(std::move(of_world)) {}
-  explicit Act(int days_that_pass) : days(days_that_pass) {}
+  ScenarioStep(Signer actor, const char* json)
+      : signer(std::move(actor)), make_event_for([json](World&) { return AnyEvent(json); }) {}
+  ScenarioStep(Signer actor, const v1::Event& event)
+      : signer(std::move(actor)), make_event_for([event](World&) { return AnyEvent(event); }) {}
+  ScenarioStep(Signer actor, std::function<AnyEvent(World&)> of_world)
+      : signer(std::move(actor)), make_event_for(std::move(of_world)) {}
+  explicit ScenarioStep(int days_that_pass) : days(days_that_pass) {}
 
   /// Performs the step. Returns the event's name, or an empty string if time passed.
-  std::string play(PlayedTables& played) const {
-    if (!said) {
+  std::string play(LedgerWithTables& played) const {
+    if (!make_event_for) {
       played.advance_days(days);
       return "";
     }
-    const AnyEvent event = said(played.world);
+    const AnyEvent event = make_event_for(played.world);
     accept(played.world, signer, event);
     return std::string(event_name(event.event));
   }
@@ -63,27 +66,27 @@ std::function<AnyEvent(World&)> dated(const char* json, std::map<std::string, in
   };
 }
 
-struct Play {
+struct DutyScenario {
   std::string party;
   std::string about;
-  std::string begins;     ///< The event that starts the duty. Empty if the passing of time starts it.
-  std::vector<Act> acts;  ///< The steps. The last one must end the duty, and no earlier one may.
+  std::string begins;              ///< The event that starts the duty. Empty if the passing of time starts it.
+  std::vector<ScenarioStep> acts;  ///< The steps. The last one must end the duty, and no earlier one may.
 };
 
 /// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
-Act issued(const std::string& number) {
+ScenarioStep issued(const std::string& number) {
   return {office_key(number.substr(0, 2)),
           [number](World& world) { return AnyEvent(production(world, number, "EC")); }};
 }
 
 /// Returns the steps of `before` followed by `acts`.
-std::vector<Act> after(std::vector<Act> before, const std::vector<Act>& acts) {
+std::vector<ScenarioStep> after(std::vector<ScenarioStep> before, const std::vector<ScenarioStep>& acts) {
   before.insert(before.end(), acts.begin(), acts.end());
   return before;
 }
 
 /// Returns the steps in which BW issues a certificate and ships it to EC.
-std::vector<Act> shipped() {
+std::vector<ScenarioStep> shipped() {
   return {issued(kNumber), {office_key("BW"), ship(kNumber)}};
 }
 
@@ -93,15 +96,15 @@ const char* const kTeam =
 const char* const kComment = R"({"action":"review.comment","id":"RV-1","text":"they are counted since May"})";
 
 /// Returns the steps that set up a review visit to ZA by BW, as leader, and IN.
-std::vector<Act> visited() {
+std::vector<ScenarioStep> visited() {
   return {{root("ZA"), dated(kInvite, {{"from_date", 10}, {"to_date", 14}})}, {root("EC"), kTeam}};
 }
 
-std::vector<Act> reported() {
+std::vector<ScenarioStep> reported() {
   const boost::json::object finding{{"section", "IV"}, {"grade", "compliant"}, {"text", "stocks are counted"}};
   const v1::Event report = with(R"({"action":"review.report","id":"RV-1"})",
                                 {{"digest", digest_of('r')}, {"findings", boost::json::array{finding}}});
-  return after(visited(), {Act(14), {root("BW"), report}});
+  return after(visited(), {ScenarioStep(14), {root("BW"), report}});
 }
 
 v1::Event signature() {
@@ -118,7 +121,7 @@ const char* const kAgree = R"({"action":"plan.agree","id":"AP-1"})";
 const char* const kDone = R"({"action":"plan.progress","id":"AP-1","step":1,"state":"done"})";
 const char* const kVerified = R"({"action":"plan.progress","id":"AP-1","step":1,"state":"verified"})";
 
-std::vector<Act> agreed() {
+std::vector<ScenarioStep> agreed() {
   return {{root("GH"), planned}, {root("EC"), kAgree}};
 }
 
@@ -150,7 +153,7 @@ v1::Event weighed(const char* state) {
 const char* const kNote = R"({"action":"indication.note","id":"CI-1","text":"we look into it"})";
 
 /// Returns a step that registers `key` for ZA's port office, valid for `days` days.
-Act delegated(const Signer& key, int days) {
+ScenarioStep delegated(const Signer& key, int days) {
   return {root("ZA"), [key, days](World& world) {
             v1::KeyRegister delegation;
             delegation.set_public_key(std::string(key.public_key().view()));
@@ -162,70 +165,74 @@ Act delegated(const Signer& key, int days) {
           }};
 }
 
-using Plays = std::map<std::string, Play>;
+using DutyScenarios = std::map<std::string, DutyScenario>;
 
-void play_certificates(Plays& all) {
+void play_certificates(DutyScenarios& all) {
   const std::string monitored = "GH-0000001";
-  const Act denied{observer("WDC"), R"({"action":"cert.deny","number":"GH-0000001","finding":"not of Ghana"})"};
-  const std::vector<Act> approved{issued(monitored), {observer("WDC"), coapprove(monitored)}};
+  const ScenarioStep denied{observer("WDC"),
+                            R"({"action":"cert.deny","number":"GH-0000001","finding":"not of Ghana"})"};
+  const std::vector<ScenarioStep> approved{issued(monitored), {observer("WDC"), coapprove(monitored)}};
   all["to approve"] = {"WDC", monitored, "cert.issue", approved};
   all["waits for an expert"] = {"GH", monitored, "cert.issue", approved};
   all["to void"] = {
       "GH", monitored, "cert.deny", {issued(monitored), denied, {office_key("GH"), void_certificate(monitored)}}};
   all["to ship"] = {"BW", kNumber, "cert.issue", shipped()};
   all["to expire"] = {
-      "BW", kNumber, "", {issued(kNumber), Act(kValidityDays + 1), {office_key("BW"), expire(kNumber)}}};
+      "BW", kNumber, "", {issued(kNumber), ScenarioStep(kValidityDays + 1), {office_key("BW"), expire(kNumber)}}};
 
-  const Act arrived{office_key("EC"), arrive(kNumber)};
-  const Act confirmed{office_key("EC"), confirm(kNumber, "EC")};
-  const Act held{office_key("EC"), hold(kNumber)};
+  const ScenarioStep arrived{office_key("EC"), arrive(kNumber)};
+  const ScenarioStep confirmed{office_key("EC"), confirm(kNumber, "EC")};
+  const ScenarioStep held{office_key("EC"), hold(kNumber)};
   all["to arrive"] = {"EC", kNumber, "cert.ship", after(shipped(), {arrived})};
   all["to confirm"] = {"EC", kNumber, "cert.arrive", after(shipped(), {arrived, confirmed})};
   all["held"] = {"EC", kNumber, "receipt.hold", after(shipped(), {held, confirmed})};
-  const Act corrected{office_key("BW"), correct(kNumber, kWeight * 95 / 100)};
+  const ScenarioStep corrected{office_key("BW"), correct(kNumber, kWeight * 95 / 100)};
   all["to correct"] = {"BW", kNumber, "receipt.hold", after(shipped(), {held, corrected})};
-  const Act part{office_key("EC"), confirm(kNumber, "EC", kWeight * 9 / 10)};
-  const Act rest{office_key("EC"), supplement(kNumber, kWeight / 10)};
+  const ScenarioStep part{office_key("EC"), confirm(kNumber, "EC", kWeight * 9 / 10)};
+  const ScenarioStep rest{office_key("EC"), supplement(kNumber, kWeight / 10)};
   all["rest to come"] = {"EC", kNumber, "receipt.confirm", after(shipped(), {part, rest})};
-  const Act refused{office_key("EC"), refuse(kNumber)};
-  const Act returned{office_key("EC"), technical_issue(kNumber, "EC-T000001")};
-  const Act closed{office_key("BW"), technical_close(kNumber, "EC-T000001")};
+  const ScenarioStep refused{office_key("EC"), refuse(kNumber)};
+  const ScenarioStep returned{office_key("EC"), technical_issue(kNumber, "EC-T000001")};
+  const ScenarioStep closed{office_key("BW"), technical_close(kNumber, "EC-T000001")};
   all["to send back"] = {"EC", kNumber, "receipt.refuse", after(shipped(), {refused, returned})};
   all["to take back"] = {"BW", kNumber, "tech.issue", after(shipped(), {refused, returned, closed})};
-  const std::vector<Act> seizure{{office_key("EC"), seize(kNumber)}, {office_key("EC"), release(kNumber)}};
+  const std::vector<ScenarioStep> seizure{{office_key("EC"), seize(kNumber)}, {office_key("EC"), release(kNumber)}};
   all["seized"] = {"EC", kNumber, "cert.seize", after(shipped(), seizure)};
 
-  const std::vector<Act> both{{office_key("EC"), close_certificate(kNumber)},
-                              {office_key("BW"), close_certificate(kNumber)}};
+  const std::vector<ScenarioStep> both{{office_key("EC"), close_certificate(kNumber)},
+                                       {office_key("BW"), close_certificate(kNumber)}};
   all["to close"] = {"BW", kNumber, "cert.close", after(shipped(), after({refused}, both))};
 
   const std::string forged = "GH-9999999";
-  const std::vector<Act> answered{{office_key("EC"), incident(forged)}, {root("GH"), kAnswerIncident}};
+  const std::vector<ScenarioStep> answered{{office_key("EC"), incident(forged)}, {root("GH"), kAnswerIncident}};
   all["incident to answer"] = {"GH", forged, "incident.report", answered};
   all["incident to close"] = {"EC", forged, "cert.close_incident", after(answered, {{root("EC"), kAnswerIncident}})};
 }
 
-void play_reports_and_reviews(Plays& all) {
+void play_reports_and_reviews(DutyScenarios& all) {
   const char* trade = R"({"action":"stats.trade","period":"2007Q1","exports":{},"imports":{}})";
   const char* production = R"({"action":"stats.production","period":"2007H1","carats":"1.00"})";
   const char* result = R"({"action":"stats.answer","id":"SQ-1","text":"goods of 2006"})";
-  all["report of trade"] = {"BW", "2007Q1", "", {issued(kNumber), Act(100), {root("BW"), trade}}};
-  all["report of production"] = {"BW", "2007H1", "", {issued(kNumber), Act(200), {root("BW"), production}}};
+  all["report of trade"] = {"BW", "2007Q1", "", {issued(kNumber), ScenarioStep(100), {root("BW"), trade}}};
+  all["report of production"] = {"BW", "2007H1", "", {issued(kNumber), ScenarioStep(200), {root("BW"), production}}};
   all["report of year"] = {
-      "BW", "2007", "", {issued(kNumber), Act(370), {root("BW"), R"({"action":"report.annual","year":2007})"}}};
+      "BW",
+      "2007",
+      "",
+      {issued(kNumber), ScenarioStep(370), {root("BW"), R"({"action":"report.annual","year":2007})"}}};
   all["question on statistics"] = {"BW", "SQ-1", "stats.query", {{root("EC"), kQuestion}, {root("BW"), result}}};
 
   const char* call = R"({"action":"review.call","id":"RM-1","kind":"monitoring","participant":"GH"})";
-  const Act called{root("EC"), dated(call, {{"from_date", 10}, {"to_date", 14}})};
-  const Act consents{root("GH"), R"({"action":"review.answer","id":"RM-1","consents":true})"};
+  const ScenarioStep called{root("EC"), dated(call, {{"from_date", 10}, {"to_date", 14}})};
+  const ScenarioStep consents{root("GH"), R"({"action":"review.answer","id":"RM-1","consents":true})"};
   all["mission to answer"] = {"GH", "RM-1", "review.call", {called, consents}};
   all["team to name"] = {"EC", "RV-1", "review.invite", visited()};
   all["review report"] = {"BW", "RV-1", "review.team", reported()};
-  const Act others{observer("WDC"), signature()};
-  const Act own{root("IN"), signature()};
-  const Act last{observer("GW"), signature()};
-  const Act commented{root("ZA"), kComment};
-  const Act published{root("BW"), R"({"action":"review.publish","id":"RV-1"})"};
+  const ScenarioStep others{observer("WDC"), signature()};
+  const ScenarioStep own{root("IN"), signature()};
+  const ScenarioStep last{observer("GW"), signature()};
+  const ScenarioStep commented{root("ZA"), kComment};
+  const ScenarioStep published{root("BW"), R"({"action":"review.publish","id":"RV-1"})"};
   all["report to sign"] = {"IN", "RV-1", "review.report", after(reported(), {others, own})};
   all["report to comment on"] = {"ZA", "RV-1", "review.report", after(reported(), {others, commented})};
   all["report to publish"] = {"BW", "RV-1", "review.report",
@@ -235,23 +242,23 @@ void play_reports_and_reviews(Plays& all) {
                                 "CI-1",
                                 "indication.raise",
                                 {{observer("GW"), indication("CI-1", "GH")}, {root("EC"), weighed("dismissed")}}};
-  const std::vector<Act> asked{{observer("GW"), indication("CI-1", "GH")}, {root("EC"), weighed("asked")}};
+  const std::vector<ScenarioStep> asked{{observer("GW"), indication("CI-1", "GH")}, {root("EC"), weighed("asked")}};
   all["indication to answer"] = {"GH", "CI-1", "indication.weigh", after(asked, {{root("GH"), kNote}})};
-  const Act done{root("GH"), kDone};
+  const ScenarioStep done{root("GH"), kDone};
   all["plan to agree"] = {"EC", "AP-1", "plan.propose", agreed()};
   all["plan step"] = {"GH", "AP-1", "plan.agree", after(agreed(), {done})};
   all["step to verify"] = {"BW", "AP-1", "plan.progress", after(agreed(), {done, {root("BW"), kVerified}})};
 }
 
-void play_decisions(Plays& all) {
-  const Act opened{root("BW"), kOpen};
-  const Act closed{root("EC"), R"({"action":"motion.close","id":"MO-1","result":"lapsed"})"};
+void play_decisions(DutyScenarios& all) {
+  const ScenarioStep opened{root("BW"), kOpen};
+  const ScenarioStep closed{root("EC"), R"({"action":"motion.close","id":"MO-1","result":"lapsed"})"};
   all["motion"] = {"ZA", "MO-1", "motion.open", {opened, {root("GH"), kObject}, {root("ZA"), kSupport}}};
-  all["motion to close"] = {"EC", "MO-1", "", {opened, Act(19), closed}};
+  all["motion to close"] = {"EC", "MO-1", "", {opened, ScenarioStep(19), closed}};
 
-  const std::vector<Act> carried_out{
+  const std::vector<ScenarioStep> carried_out{
       {root("BW"), kRecommend}, {root("ZA"), progress("accepted")}, {root("ZA"), progress("done")}};
-  const Act verified{root("EC"), progress("verified")};
+  const ScenarioStep verified{root("EC"), progress("verified")};
   all["recommendation"] = {"ZA", "R-1", "recommendation.make", carried_out};
   all["recommendation to verify"] = {"EC", "R-1", "recommendation.progress", after(carried_out, {verified})};
 
@@ -272,16 +279,17 @@ void play_decisions(Plays& all) {
                          {delegated(office_key("ZA", "ZA-PORT-OLD"), 10), delegated(key, 20),
                           delegated(office_key("ZA", "ZA-PORT-2008"), 400)}};
 
-  const Act need{root("ZA"), R"({"action":"assistance.need","id":"TA-1","kind":"training","text":"for offices"})"};
+  const ScenarioStep need{root("ZA"),
+                          R"({"action":"assistance.need","id":"TA-1","kind":"training","text":"for offices"})"};
   const char* offer = R"({"action":"assistance.offer","id":"TA-1","text":"a course","usd":"9000.00"})";
-  const Act offered{root("BW"), dated(offer, {{"until_date", 30}})};
-  const Act accepted{root("ZA"), R"({"action":"assistance.accept","id":"TA-1","donor":"BW"})"};
+  const ScenarioStep offered{root("BW"), dated(offer, {{"until_date", 30}})};
+  const ScenarioStep accepted{root("ZA"), R"({"action":"assistance.accept","id":"TA-1","donor":"BW"})"};
   all["offer to accept"] = {"ZA", "TA-1", "assistance.offer", {need, offered, accepted}};
 }
 
-const Plays& plays() {
-  static const Plays kPlays = [] {
-    Plays all;
+const DutyScenarios& duty_scenarios() {
+  static const DutyScenarios kPlays = [] {
+    DutyScenarios all;
     play_certificates(all);
     play_reports_and_reviews(all);
     play_decisions(all);
@@ -291,7 +299,7 @@ const Plays& plays() {
 }
 
 /// Returns the due date of the party's duty, or "none" if the party does not have the duty.
-std::string due(PlayedTables& played, const Play& play, const std::string& duty) {
+std::string due(LedgerWithTables& played, const DutyScenario& play, const std::string& duty) {
   const Lines rows = played.rows("SELECT due FROM today WHERE duty = '" + duty + "' AND participant = '" + play.party +
                                  "' AND about = '" + play.about + "'");
   EXPECT_LE(rows.size(), 1U) << duty;
@@ -300,25 +308,25 @@ std::string due(PlayedTables& played, const Play& play, const std::string& duty)
 
 TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   std::map<std::string, std::string> ends;
-  for (const std::string& row : PlayedTables(genesis()).rows("SELECT DISTINCT event, duty FROM duties")) {
+  for (const std::string& row : LedgerWithTables(genesis()).rows("SELECT DISTINCT event, duty FROM duties")) {
     const std::size_t blank = row.find(' ');
     EXPECT_TRUE(ends.emplace(row.substr(blank + 1), row.substr(0, blank)).second) << row << ": a second event";
   }
   EXPECT_GT(ends.size(), 30U);
-  for (const auto& [duty, play] : plays()) EXPECT_TRUE(ends.contains(duty)) << duty << " is in no table";
+  for (const auto& [duty, play] : duty_scenarios()) EXPECT_TRUE(ends.contains(duty)) << duty << " is in no table";
   for (const auto& [duty, event] : ends) {
     SCOPED_TRACE(duty);
     if (event.empty()) continue;  // A decision has no fixed event, and has a test of its own below.
-    const auto found = plays().find(duty);
-    if (found == plays().end()) {
+    const auto found = duty_scenarios().find(duty);
+    if (found == duty_scenarios().end()) {
       ADD_FAILURE() << "say here how it begins and ends";
       continue;
     }
-    const Play& play = found->second;
-    PlayedTables played(genesis());
+    const DutyScenario& play = found->second;
+    LedgerWithTables played(genesis());
     std::string until = "none";
     std::string last;
-    for (const Act& act : play.acts) {
+    for (const ScenarioStep& act : play.acts) {
       EXPECT_EQ(due(played, play, duty), until) << "after " << last;
       last = act.play(played);
       if (until != "none" || due(played, play, duty) == "none") continue;
@@ -332,78 +340,78 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
 }
 
 /// Returns "participant duty" for each open duty about one record.
-Lines who(PlayedTables& played, const std::string& about) {
+Lines duties_about(LedgerWithTables& played, const std::string& about) {
   return played.rows("SELECT participant, duty FROM today WHERE about = '" + about + "' ORDER BY participant, duty");
 }
 
-void play(PlayedTables& played, const std::vector<Act>& acts) {
-  for (const Act& act : acts) act.play(played);
+void play(LedgerWithTables& played, const std::vector<ScenarioStep>& acts) {
+  for (const ScenarioStep& act : acts) act.play(played);
 }
 
 TEST(Duties, AreNotAssignedToThePartyConcerned) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   play(played, {{root("EC"), dated(kInvite, {{"from_date", 10}, {"to_date", 14}})},
                 {observer("GW"), indication("CI-EC", "EC")},
                 {observer("GW"), indication("CI-ZA", "ZA")},
                 {observer("GW"), indication("CI-GH", "GH")}});
-  EXPECT_EQ(who(played, "RV-1"), Lines{"IN team to name"}) << "it is about the Chair";
-  EXPECT_EQ(who(played, "CI-EC"), Lines{"IN indication to weigh"});
+  EXPECT_EQ(duties_about(played, "RV-1"), Lines{"IN team to name"}) << "it is about the Chair";
+  EXPECT_EQ(duties_about(played, "CI-EC"), Lines{"IN indication to weigh"});
   play(played, {{root("EC"), appoint("WGM", "ZA")}});
-  EXPECT_EQ(who(played, "CI-GH"), Lines{"ZA indication to weigh"});
-  EXPECT_EQ(who(played, "CI-ZA"), Lines{"EC indication to weigh"}) << "it is about who leads the group";
+  EXPECT_EQ(duties_about(played, "CI-GH"), Lines{"ZA indication to weigh"});
+  EXPECT_EQ(duties_about(played, "CI-ZA"), Lines{"EC indication to weigh"}) << "it is about who leads the group";
 }
 
 TEST(Duties, EndForEachPartyThatHasActed) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   play(played, {{root("EC"), appoint("WGM", "IN")}, {root("GH"), planned}});
-  EXPECT_EQ(who(played, "AP-1"), (Lines{"EC plan to agree", "IN plan to agree"}));
+  EXPECT_EQ(duties_about(played, "AP-1"), (Lines{"EC plan to agree", "IN plan to agree"}));
   play(played, {{root("EC"), kAgree}});
-  EXPECT_EQ(who(played, "AP-1"), Lines{"IN plan to agree"});
+  EXPECT_EQ(duties_about(played, "AP-1"), Lines{"IN plan to agree"});
   play(played, {{root("EC"), appoint("WGM", "EC")}, {root("GH"), planned}});
-  EXPECT_EQ(who(played, "AP-1"), Lines{"EC plan to agree"}) << "one signature for both";
+  EXPECT_EQ(duties_about(played, "AP-1"), Lines{"EC plan to agree"}) << "one signature for both";
 
   play(played, {{root("BW"), kOpen}});
-  const std::size_t all = who(played, "MO-1").size();
+  const std::size_t all = duties_about(played, "MO-1").size();
   play(played, {{root("BW"), kSupport}, {root("GH"), kObject}});
-  EXPECT_EQ(who(played, "MO-1").size(), all - 2);
+  EXPECT_EQ(duties_about(played, "MO-1").size(), all - 2);
 }
 
 TEST(Duties, AlternateDuringAnIndicationsDialogue) {
-  PlayedTables played(genesis());
-  const Act asks{root("EC"), weighed("asked")};
-  const Act answers{root("GH"), kNote};
+  LedgerWithTables played(genesis());
+  const ScenarioStep asks{root("EC"), weighed("asked")};
+  const ScenarioStep answers{root("GH"), kNote};
   play(played, {{observer("GW"), indication("CI-1", "GH")}, answers, asks});
-  EXPECT_EQ(who(played, "CI-1"), Lines{"GH indication to answer"}) << "what it said before is no answer";
+  EXPECT_EQ(duties_about(played, "CI-1"), Lines{"GH indication to answer"}) << "what it said before is no answer";
   play(played, {answers});
-  EXPECT_EQ(who(played, "CI-1"), Lines{"EC indication to weigh"});
+  EXPECT_EQ(duties_about(played, "CI-1"), Lines{"EC indication to weigh"});
   play(played, {asks});
-  EXPECT_EQ(who(played, "CI-1"), Lines{"GH indication to answer"});
+  EXPECT_EQ(duties_about(played, "CI-1"), Lines{"GH indication to answer"});
 }
 
 TEST(Duties, OfAGroupFallToItsChair) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   play(played, {{root("EC"), appoint("WGM", "ZA")},
                 {root("BW"), with(kQuestion, {{"addressee", "WGM"}})},
                 {root("BW"), with(kRecommend, {{"owner", "WGM"}})}});
-  EXPECT_EQ(who(played, "SQ-1"), Lines{"ZA question on statistics"});
-  EXPECT_EQ(who(played, "R-1"), Lines{"ZA recommendation"});
+  EXPECT_EQ(duties_about(played, "SQ-1"), Lines{"ZA question on statistics"});
+  EXPECT_EQ(duties_about(played, "R-1"), Lines{"ZA recommendation"});
   play(played, {{root("ZA"), progress("accepted")}, {root("ZA"), progress("done")}});
-  EXPECT_EQ(who(played, "R-1"), Lines{"EC recommendation to verify"}) << "nobody verifies what it did itself";
+  EXPECT_EQ(duties_about(played, "R-1"), Lines{"EC recommendation to verify"}) << "nobody verifies what it did itself";
 }
 
 TEST(Duties, OfAMergedParticipantFallToItsSuccessor) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   play(played, {{office_key("BW"), [](World& world) { return AnyEvent(production(world, kNumber, "ZA")); }},
                 {office_key("BW"), ship(kNumber)}});
-  EXPECT_EQ(who(played, kNumber), Lines{"ZA to arrive"});
+  EXPECT_EQ(duties_about(played, kNumber), Lines{"ZA to arrive"});
   play(played, {{root("ZA"), kMerge}, {root("EC"), kMerge}});
-  EXPECT_EQ(who(played, kNumber), Lines{"EC to arrive"});
+  EXPECT_EQ(duties_about(played, kNumber), Lines{"EC to arrive"});
 }
 
 TEST(Duties, ShowSupportsGivenAndNeeded) {
   v1::Genesis of_all = genesis();
   of_all.mutable_parameters()->clear_written_quorum();
-  PlayedTables played(of_all);
+  LedgerWithTables played(of_all);
   const auto supports = [&] {
     return played.rows("SELECT remarks FROM today WHERE participant = 'ZA' AND duty = 'motion'");
   };
@@ -414,7 +422,7 @@ TEST(Duties, ShowSupportsGivenAndNeeded) {
 TEST(Duties, AssignAnAdoptedDecisionToItsAuthor) {
   v1::Genesis newer = small_genesis(3);
   newer.mutable_parameters()->set_written_quorum(0);
-  PlayedTables played(newer);
+  LedgerWithTables played(newer);
   const auto waits = [&] { return played.rows("SELECT participant, about, next FROM today WHERE event IS NULL"); };
   const auto matters = [&] { return played.rows("SELECT id, state, given, needed FROM matters"); };
   const v1::Event change = with(R"({"action":"rule.change","parameter":"validity_days","value":30,"motion":"MO-1"})",
@@ -425,7 +433,7 @@ TEST(Duties, AssignAnAdoptedDecisionToItsAuthor) {
   motion.set_event(serialize_canonical(change));
   play(played, {{root("BW"), make_event(motion)}, {root("GH"), kSupport}});
   EXPECT_EQ(matters(), Lines{"MO-1 open 1 0"});
-  play(played, {Act(10), {root("GH"), R"({"action":"motion.close","id":"MO-1","result":"adopted"})"}});
+  play(played, {ScenarioStep(10), {root("GH"), R"({"action":"motion.close","id":"MO-1","result":"adopted"})"}});
   EXPECT_EQ(waits(), Lines{"BW MO-1 Send the event that the motion allows"});
   EXPECT_EQ(matters(), Lines{"MO-1 adopted  "});
   play(played, {{root("GH"), change}});
@@ -434,21 +442,21 @@ TEST(Duties, AssignAnAdoptedDecisionToItsAuthor) {
 }
 
 TEST(Duties, TrackEachIncidentReportSeparately) {
-  PlayedTables played(small_genesis(3));
+  LedgerWithTables played(small_genesis(3));
   const std::string forged = "GH-9999999";
-  play(played, {{office_key("EC"), incident(forged)}, Act(1), {root("GH"), kAnswerIncident}, Act(1)});
-  EXPECT_EQ(who(played, forged), Lines{"EC incident to close"});
+  play(played, {{office_key("EC"), incident(forged)}, ScenarioStep(1), {root("GH"), kAnswerIncident}, ScenarioStep(1)});
+  EXPECT_EQ(duties_about(played, forged), Lines{"EC incident to close"});
   play(played, {{office_key("AE"), incident(forged)}});
-  EXPECT_EQ(who(played, forged), (Lines{"EC incident to close", "GH incident to answer"}))
+  EXPECT_EQ(duties_about(played, forged), (Lines{"EC incident to close", "GH incident to answer"}))
       << "a second paper turned up";
-  play(played, {Act(1), {root("GH"), kAnswerIncident}, {root("EC"), kAnswerIncident}});
-  EXPECT_EQ(who(played, forged), Lines{"AE incident to close"});
+  play(played, {ScenarioStep(1), {root("GH"), kAnswerIncident}, {root("EC"), kAnswerIncident}});
+  EXPECT_EQ(duties_about(played, forged), Lines{"AE incident to close"});
   play(played, {{root("AE"), kAnswerIncident}});
-  EXPECT_EQ(who(played, forged), Lines{});
+  EXPECT_EQ(duties_about(played, forged), Lines{});
 }
 
 TEST(Duties, AMissionReportsSoonerThanAVisit) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   const std::string motion = played.world.adopt("mission:GH");
   play(played, {{root("EC"),
                  [&](World& world) {
@@ -466,12 +474,12 @@ TEST(Duties, AMissionReportsSoonerThanAVisit) {
 TEST(Duties, ReportsAreOwedSinceTheLedgerBegan) {
   v1::Genesis earlier = genesis();
   earlier.set_genesis_time_ms(parse_time("2006-11-01T00:00:00Z")->value);
-  PlayedTables played(earlier);
+  LedgerWithTables played(earlier);
   const auto owed = [&] {
     return played.rows(
         "SELECT about, due, days_late, next, remarks FROM today WHERE participant = 'BW' ORDER BY due, about");
   };
-  play(played, {{root("EC"), appoint("WGS", "IN")}, Act(236)});
+  play(played, {{root("EC"), appoint("WGS", "IN")}, ScenarioStep(236)});
   const std::string report = "Report a quarter's exports and imports";
   EXPECT_EQ(owed(),
             (Lines{"2006H2 2007-02-28 117 participation committee ", "2006Q4 2007-02-28 117 participation committee ",
@@ -490,17 +498,17 @@ TEST(Duties, ReportsAreOwedSinceTheLedgerBegan) {
 }
 
 TEST(RootKeys, ListSignedEventsForThirtyDays) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   const auto uses = [&] { return played.rows("SELECT participant, action FROM root_key_uses ORDER BY at"); };
   EXPECT_EQ(uses(), Lines{});
-  play(played, {{root("EC"), appoint("WGS", "IN")}, Act(20), {root("BW"), kRecommend}});
+  play(played, {{root("EC"), appoint("WGS", "IN")}, ScenarioStep(20), {root("BW"), kRecommend}});
   EXPECT_EQ(uses(), (Lines{"EC group.appoint", "BW recommendation.make"}));
   played.advance_days(11);
   EXPECT_EQ(uses(), Lines{"BW recommendation.make"});
 }
 
 TEST(Duties, ReadOnlyTheIndexOfCertificates) {
-  PlayedTables played(genesis());
+  LedgerWithTables played(genesis());
   std::size_t read = 0;
   for (const std::string& step : played.rows("EXPLAIN QUERY PLAN SELECT * FROM certificate_duties")) {
     if (!step.contains("certificates_by_state")) continue;
@@ -516,7 +524,7 @@ TEST(Duties, HaveTextsInTheWebConsole) {
     std::ifstream file(std::string(KIMBERLITE_SOURCE_DIR) + "/node/console/words/" + name + ".ts");
     words.append(std::istreambuf_iterator<char>(file), {});
   }
-  for (std::string duty : PlayedTables(genesis()).rows("SELECT DISTINCT duty FROM duties")) {
+  for (std::string duty : LedgerWithTables(genesis()).rows("SELECT DISTINCT duty FROM duties")) {
     std::ranges::replace(duty, ' ', '_');
     const bool known = words.contains("  duty_" + duty + ":") || words.contains("  name_" + duty + ":");
     EXPECT_TRUE(known) << duty;

@@ -1,14 +1,14 @@
 // Tests each anomaly indicator on a few handmade rows: it must compute the defined value, and ignore cases just below
 // its threshold.
-#include "tests/unit/tables/counted_anew.h"
-#include "tests/unit/tables/few_records.h"
+#include "tests/unit/tables/handmade_tables.h"
+#include "tests/unit/tables/recompute_counters.h"
 
 namespace kimberlite::tables {
 namespace {
 
-class IndicatorsTest : public FewRecords {
+class IndicatorsTest : public HandmadeTablesTest {
  protected:
-  IndicatorsTest() : FewRecords("2008-07-01T00:00:00Z") {}
+  IndicatorsTest() : HandmadeTablesTest("2008-07-01T00:00:00Z") {}
 
   /// Inserts a certificate from EC to AE that was confirmed in full on the day after shipping. Returns its number.
   std::string certificate(const std::string& day, std::int64_t centicarats, std::int64_t cents) {
@@ -40,7 +40,7 @@ class IndicatorsTest : public FewRecords {
 
   /// Returns "subject period value" for each anomaly of an indicator.
   Lines found(const std::string& indicator) {
-    EXPECT_TRUE(count_anew(*database_));
+    EXPECT_TRUE(recompute_counters(*database_));
     return lines_of("SELECT subject, period, value FROM anomalies WHERE indicator = ? ORDER BY period", indicator);
   }
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "node/tables/rows.h"
-#include "tests/unit/tables/counted_anew.h"
+#include "tests/unit/tables/recompute_counters.h"
 #include "tests/unit/tables/year_tables.h"
 #include "tests/world/temporary_folder.h"
 
@@ -28,7 +28,7 @@ TEST(LargeAmounts, DoNotOverflowAnyQuery) {
   for (auto more = columns->step(); more && *more; more = columns->step())
     statements += "UPDATE \"" + columns->text(0) + "\" SET \"" + columns->text(1) + "\" = " + columns->text(2) + ";";
   Result<void> done = database.run(statements);
-  if (done) done = count_anew(database);
+  if (done) done = recompute_counters(database);
   ASSERT_TRUE(done) << done.error().to_string();
   const QueryResult tables = run_query(database, {}).value();
   for (const auto& table : tables.rows) {

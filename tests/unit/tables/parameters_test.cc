@@ -6,7 +6,7 @@
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/parameters.h"
-#include "tests/unit/tables/played_tables.h"
+#include "tests/unit/tables/ledger_with_tables.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -27,7 +27,7 @@ std::string by_rules(const World& world) {
   return text;
 }
 
-std::string by_tables(PlayedTables& played) {
+std::string by_tables(LedgerWithTables& played) {
   std::string columns;
   for (int index = 0; index < v1::Parameters::descriptor()->field_count(); ++index) {
     const std::string& name = v1::Parameters::descriptor()->field(index)->name();
@@ -49,7 +49,7 @@ void change(World& world, std::string_view parameter, std::int64_t value, int da
 }
 
 TEST(ParametersNow, MatchTheLedgerRules) {
-  PlayedTables played(small_genesis(ledger::kDefaultRulesVersion));
+  LedgerWithTables played(small_genesis(ledger::kDefaultRulesVersion));
   const std::string before = by_rules(played.world);
   EXPECT_EQ(by_tables(played), before);
   EXPECT_NE(before.find("objection_days= "), std::string::npos) << "the network says nothing of it";
@@ -76,7 +76,7 @@ TEST(ParametersNow, MatchTheLedgerRules) {
 }
 
 TEST(ParametersNow, DetermineTheReceiptDeadline) {
-  PlayedTables played(small_genesis(2));
+  LedgerWithTables played(small_genesis(2));
   accept(played.world, office_key("BW"), event_of(production(played.world, kNumber, "EC")));
   accept(played.world, office_key("BW"), ship(kNumber));
   change(played.world, "confirmation_clock_days", 45, 90);

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "node/tables/row_filter.h"
-#include "tests/unit/tables/few_records.h"
+#include "tests/unit/tables/handmade_tables.h"
 #include "tests/unit/tables/year_tables.h"
 
 namespace kimberlite::tables {
@@ -23,9 +23,9 @@ namespace {
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-class DollarSpans : public FewRecords {
+class DollarSpans : public HandmadeTablesTest {
  protected:
-  DollarSpans() : FewRecords("2009-06-01T00:00:00Z") { run("UPDATE network SET log_readers = 'members'"); }
+  DollarSpans() : HandmadeTablesTest("2009-06-01T00:00:00Z") { run("UPDATE network SET log_readers = 'members'"); }
 
   /// Ships one certificate of BW, worth 1,000 cents, to each of the importers.
   void ship(const std::string& day, const std::vector<std::string>& importers) {

@@ -213,7 +213,7 @@ TEST_F(QueryTest, CancelsAnEndlessQuery) {
   ASSERT_TRUE(
       database_->run("CREATE VIEW endless AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) "
                      "SELECT max(i) AS i FROM n"));
-  database_->give_up_after(std::chrono::milliseconds(1));
+  database_->cancel_after(std::chrono::milliseconds(1));
   auto statement = database_->prepare("SELECT * FROM endless");
   EXPECT_EQ(test::error_of(statement->step()).reason, Reason::OVERLOADED);
 }

@@ -1,14 +1,14 @@
 // Tests the temporary views over a node's own refusals.
 #include "node/tables/refusals.h"
 
-#include "tests/unit/tables/few_records.h"
+#include "tests/unit/tables/handmade_tables.h"
 
 namespace kimberlite::tables {
 namespace {
 
-class RefusalViews : public FewRecords {
+class RefusalViews : public HandmadeTablesTest {
  protected:
-  RefusalViews() : FewRecords("2007-06-30T00:00:00.000Z") {}
+  RefusalViews() : HandmadeTablesTest("2007-06-30T00:00:00.000Z") {}
 };
 
 TEST_F(RefusalViews, CountRefusalsWithoutHidingTheIncidentReports) {

@@ -12,7 +12,7 @@
 
 #include "node/tables/csv.h"
 #include "proto/base/formats.h"
-#include "tests/unit/tables/counted_anew.h"
+#include "tests/unit/tables/recompute_counters.h"
 #include "tests/unit/tables/year_tables.h"
 #include "tests/world/temporary_folder.h"
 
@@ -70,12 +70,12 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
 
   // Collect the numbers that the trader may see: its own certificates, their sources and their replacements.
   std::set<std::string> own;
-  const QueryResult his =
+  const QueryResult bought =
       query_page(whole, "certificates?importer=IN&importer_trader=" + reader.trader + "&limit=1000");
   const QueryResult sold =
       query_page(whole, "certificates?exporter=IN&exporter_trader=" + reader.trader + "&limit=1000");
-  ASSERT_GT(his.rows.size(), 3U);
-  for (const QueryResult& result : {his, sold})
+  ASSERT_GT(bought.rows.size(), 3U);
+  for (const QueryResult& result : {bought, sold})
     for (const auto& row : result.rows) {
       for (const auto& cell : row)
         if (is_certificate_number(cell.text)) own.insert(cell.text);
@@ -86,9 +86,9 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
 
   Database database = opened();
   ASSERT_TRUE(apply_row_filter(database, reader));
-  EXPECT_EQ(query_page(database, "certificates?limit=1000").rows.size(), his.rows.size() + sold.rows.size());
+  EXPECT_EQ(query_page(database, "certificates?limit=1000").rows.size(), bought.rows.size() + sold.rows.size());
   const std::set<std::string> seen = numbers_in(everything(database, reader));
-  EXPECT_GE(seen.size(), his.rows.size());
+  EXPECT_GE(seen.size(), bought.rows.size());
   std::vector<std::string> foreign;
   std::ranges::set_difference(seen, own, std::back_inserter(foreign));
   EXPECT_TRUE(foreign.empty()) << foreign.size() << " such as " << foreign.front();
@@ -116,7 +116,7 @@ std::filesystem::path repriced(const std::filesystem::path& folder) {
     statements +=
         "UPDATE \"" + columns->text(0) + "\" SET \"" + columns->text(1) + "\" = 7 * \"" + columns->text(1) + "\" + 13;";
   Result<void> done = database.run(statements);
-  if (done) done = count_anew(database);
+  if (done) done = recompute_counters(database);
   EXPECT_TRUE(done) << done.error().to_string();
   return file;
 }
@@ -131,10 +131,10 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
   ASSERT_TRUE(apply_row_filter(database, reader));
   ASSERT_TRUE(apply_row_filter(other, reader));
   // Skip the views that depend on prices by design: published reports, totals for observers, and anomalies.
-  const std::set<std::string> told{"published", "dollars", "anomalies", "anomalies_without_values"};
+  const std::set<std::string> price_dependent{"published", "dollars", "anomalies", "anomalies_without_values"};
   std::size_t differ = 0;
   for (const std::string& name : all_tables(database)) {
-    if (told.contains(name) || !may_query(reader, {.table = name})) continue;
+    if (price_dependent.contains(name) || !may_query(reader, {.table = name})) continue;
     const bool of_one = name == kCheck || name == kTrace;
     const Query parsed_query = parse_query(name + "?limit=1000" + (of_one ? "&number=BW-0002601" : "")).value();
     const auto result = open_rows_as(database, reader, parsed_query)->page();

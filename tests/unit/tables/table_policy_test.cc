@@ -11,11 +11,11 @@
 
 #include "node/access/dollar_fields.h"
 #include "node/tables/csv.h"
-#include "node/tables/parts.h"
 #include "node/tables/refusals.h"
 #include "node/tables/row_filter.h"
+#include "node/tables/schema_objects.h"
 #include "node/tables/schema_tables.h"
-#include "tests/unit/tables/few_records.h"
+#include "tests/unit/tables/handmade_tables.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -23,9 +23,9 @@ namespace {
 using access::AccessScope;
 using access::Reader;
 
-class TablePolicyTest : public FewRecords {
+class TablePolicyTest : public HandmadeTablesTest {
  protected:
-  TablePolicyTest() : FewRecords("2008-07-01T00:00:00Z") {
+  TablePolicyTest() : HandmadeTablesTest("2008-07-01T00:00:00Z") {
     run("INSERT INTO certificates (key, number, state, exporter, importer, exporter_trader, issued, "
         "weight_centicarats, value_cents) "
         "VALUES ('BW-0000001', 'BW-0000001', 'issued', 'BW', 'EC', 'T', '2007-01-01', 100, 1000)");
@@ -54,12 +54,12 @@ TEST_F(TablePolicyTest, DeclaresExactlyTheExistingTablesAndColumns) {
     const QueryResult result = run_query(*database_, parse_query(table + condition).value()).value();
     for (const std::string& column : result.columns) existing.insert(table + "." + column);
   };
-  for (const Part& part : all_parts()) {
-    if (part.kind != "table" && part.kind != "view") continue;
-    existing.insert(part.name);
-    if (part.kind == "view" && !Visibility::of_file_owner().has_table(part.name)) continue;
-    const Statement select = database_->prepare("SELECT * FROM \"" + part.name + "\"").value();
-    for (int column = 0; column < select.columns(); ++column) existing.insert(part.name + "." + select.name(column));
+  for (const SchemaObject& object : expected_schema()) {
+    if (object.kind != "table" && object.kind != "view") continue;
+    existing.insert(object.name);
+    if (object.kind == "view" && !Visibility::of_file_owner().has_table(object.name)) continue;
+    const Statement select = database_->prepare("SELECT * FROM \"" + object.name + "\"").value();
+    for (int column = 0; column < select.columns(); ++column) existing.insert(object.name + "." + select.name(column));
   }
   add_columns("check", "?number=BW-0000001");
   add_columns("trace", "?number=BW-0000001");

@@ -13,11 +13,11 @@
 
 namespace kimberlite::tables {
 
-class FewRecords : public testing::Test {
+class HandmadeTablesTest : public testing::Test {
  protected:
   using Lines = std::vector<std::string>;
 
-  explicit FewRecords(const std::string& clock) {
+  explicit HandmadeTablesTest(const std::string& clock) {
     const auto file = folder_.path() / "tables.sqlite";
     EXPECT_TRUE(LedgerTables::open(file, Digest()).value().close());
     database_.emplace(*Database::open(file, Database::Mode::kWrite));

@@ -7,7 +7,7 @@
 
 namespace kimberlite::tables {
 
-inline Result<void> count_anew(Database& database) {
+inline Result<void> recompute_counters(Database& database) {
   TRY_ASSIGN(auto kept, database.prepare("SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE type = 'view' "
                                          "AND name LIKE '%~_counted' ESCAPE "
                                          "'~'"));

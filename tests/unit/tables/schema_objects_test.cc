@@ -1,5 +1,5 @@
 // Tests that every table can be refilled, and that the schema can be migrated, when a release changes the SQL.
-#include "node/tables/parts.h"
+#include "node/tables/schema_objects.h"
 
 #include <gtest/gtest.h>
 
@@ -21,11 +21,11 @@ TEST(SchemaObjectsTest, EveryDerivedTableHasARecomputingView) {
   for (const EventKind& kind : event_kinds())
     for (const MessageTable& table : event_tables(kind)) filled.insert(table.name);
   std::set<std::string> counted;
-  for (const Part& part : all_parts())
-    if (part.kind == "view" && part.name.ends_with("_counted")) counted.insert(part.name);
+  for (const SchemaObject& object : expected_schema())
+    if (object.kind == "view" && object.name.ends_with("_counted")) counted.insert(object.name);
   std::set<std::string> kept;
-  for (const Part& part : all_parts())
-    if (part.kind == "table" && !filled.contains(part.name)) kept.insert(part.name + "_counted");
+  for (const SchemaObject& object : expected_schema())
+    if (object.kind == "table" && !filled.contains(object.name)) kept.insert(object.name + "_counted");
   EXPECT_EQ(kept, counted);
   EXPECT_TRUE(kept.contains("sums_counted"));
 }
@@ -33,23 +33,24 @@ TEST(SchemaObjectsTest, EveryDerivedTableHasARecomputingView) {
 // SQLite parses all statements when it opens a file, so one trigger with unknown syntax makes the whole file
 // unreadable. Functions in views are resolved only when the view is queried.
 TEST(SchemaObjectsTest, TriggersParseInTheOldestSupportedSqlite) {
-  for (const Part& part : all_parts())
-    if (part.kind == "trigger")
-      EXPECT_EQ(part.statement.find("ON CONFLICT DO"), std::string::npos) << part.name << ": name the key, as for 3.34";
+  for (const SchemaObject& object : expected_schema())
+    if (object.kind == "trigger")
+      EXPECT_EQ(object.statement.find("ON CONFLICT DO"), std::string::npos)
+          << object.name << ": name the key, as for 3.34";
 }
 
 TEST(SchemaObjectsTest, UnchangedTablesKeepRowsAndIndexes) {
   auto database = Database::open(":memory:", Database::Mode::kWrite);
-  const Part kept{"table", "kept", "CREATE TABLE kept (a)"};
-  const Part index{"index", "kept_by_a", "CREATE INDEX kept_by_a ON kept (a)"};
-  const Part before{"table", "changed", "CREATE TABLE changed (a)"};
-  const Part trigger{"trigger", "adds",
-                     "CREATE TRIGGER adds AFTER INSERT ON changed BEGIN INSERT INTO kept VALUES (1); END"};
-  ASSERT_TRUE(make_parts(*database, {kept, index, before, trigger}));
+  const SchemaObject kept{"table", "kept", "CREATE TABLE kept (a)"};
+  const SchemaObject index{"index", "kept_by_a", "CREATE INDEX kept_by_a ON kept (a)"};
+  const SchemaObject before{"table", "changed", "CREATE TABLE changed (a)"};
+  const SchemaObject trigger{"trigger", "adds",
+                             "CREATE TRIGGER adds AFTER INSERT ON changed BEGIN INSERT INTO kept VALUES (1); END"};
+  ASSERT_TRUE(apply_schema(*database, {kept, index, before, trigger}));
   ASSERT_TRUE(database->run("INSERT INTO changed VALUES (7)"));
-  const Parts after{kept, index, {"table", "changed", "CREATE TABLE changed (a, b)"}, trigger};
-  ASSERT_TRUE(make_parts(*database, after));
-  const auto found = parts_of(*database);
+  const SchemaObjects after{kept, index, {"table", "changed", "CREATE TABLE changed (a, b)"}, trigger};
+  ASSERT_TRUE(apply_schema(*database, after));
+  const auto found = read_schema(*database);
   ASSERT_TRUE(found);
   EXPECT_TRUE(std::ranges::is_permutation(*found, after)) << "a trigger that went with its table is back";
   auto rows = database->prepare("SELECT (SELECT count(*) FROM kept), (SELECT count(*) FROM changed)");

@@ -1,4 +1,4 @@
-#include "node/tables/parts.h"
+#include "node/tables/schema_objects.h"
 
 #include <algorithm>
 #include <utility>
@@ -37,44 +37,44 @@ std::string statements() {
 }  // namespace
 
 // Running the SQL in an in-memory database splits it into statements, in exactly the form that a file stores.
-const Parts& all_parts() {
-  static const Parts kParts = [] {
+const SchemaObjects& expected_schema() {
+  static const SchemaObjects kObjects = [] {
     auto memory = Database::open(":memory:", Database::Mode::kWrite);
     KIMBERLITE_ASSERT(memory && memory->run(statements()), "the tables and views can be made");
-    auto parts = parts_of(*memory);
-    KIMBERLITE_ASSERT(parts, "memory can be read");
-    return *std::move(parts);
+    auto objects = read_schema(*memory);
+    KIMBERLITE_ASSERT(objects, "memory can be read");
+    return *std::move(objects);
   }();
-  return kParts;
+  return kObjects;
 }
 
-const std::string& parts_version() {
+const std::string& schema_fingerprint() {
   constexpr std::size_t kDigits = 16;
   static const std::string kVersion = sha256(statements()).hex().substr(0, kDigits);
   return kVersion;
 }
 
-Result<Parts> parts_of(Database& database) {
+Result<SchemaObjects> read_schema(Database& database) {
   TRY_ASSIGN(
       auto rows,
       database.prepare(
           "SELECT type, name, sql FROM main.sqlite_schema WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite%' ORDER BY "
           "rowid"));
-  Parts parts;
+  SchemaObjects objects;
   auto more = rows.step();
-  for (; more && *more; more = rows.step()) parts.push_back({rows.text(0), rows.text(1), rows.text(2)});
-  return more ? Result<Parts>(std::move(parts)) : std::unexpected(more.error());
+  for (; more && *more; more = rows.step()) objects.push_back({rows.text(0), rows.text(1), rows.text(2)});
+  return more ? Result<SchemaObjects>(std::move(objects)) : std::unexpected(more.error());
 }
 
-Result<void> make_parts(Database& database, const Parts& wanted) {
-  TRY_ASSIGN(const auto before, parts_of(database));
+Result<void> apply_schema(Database& database, const SchemaObjects& wanted) {
+  TRY_ASSIGN(const auto before, read_schema(database));
   // IF EXISTS is needed because dropping a table also drops its indexes and triggers.
-  for (const Part& part : before)
-    if (std::ranges::find(wanted, part) == wanted.end())
-      TRY(database.run("DROP " + part.kind + " IF EXISTS main.\"" + part.name + "\""));
-  TRY_ASSIGN(const auto kept, parts_of(database));
-  for (const Part& part : wanted)
-    if (std::ranges::find(kept, part) == kept.end()) TRY(database.run(part.statement));
+  for (const SchemaObject& object : before)
+    if (std::ranges::find(wanted, object) == wanted.end())
+      TRY(database.run("DROP " + object.kind + " IF EXISTS main.\"" + object.name + "\""));
+  TRY_ASSIGN(const auto kept, read_schema(database));
+  for (const SchemaObject& object : wanted)
+    if (std::ranges::find(kept, object) == kept.end()) TRY(database.run(object.statement));
   return {};
 }
 

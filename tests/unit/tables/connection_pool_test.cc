@@ -1,5 +1,5 @@
 // Tests that a pooled connection returns the same results as a new one, and is never reused for a different reader.
-#include "node/tables/waiting_tables.h"
+#include "node/tables/connection_pool.h"
 
 #include <gtest/gtest.h>
 
@@ -20,9 +20,9 @@ namespace {
 using access::AccessScope;
 using access::Reader;
 
-class WaitingTablesTest : public ::testing::Test {
+class ConnectionPoolTest : public ::testing::Test {
  protected:
-  WaitingTablesTest() { std::filesystem::copy_file(test::year_tables(), file_); }
+  ConnectionPoolTest() { std::filesystem::copy_file(test::year_tables(), file_); }
 
   /// Returns the query's result as CSV, or the name of the reason code if it fails.
   static std::string read(Database& database, const Reader& reader, const std::string& target) {
@@ -31,7 +31,7 @@ class WaitingTablesTest : public ::testing::Test {
     return result ? to_csv(*result) : std::string(reason_name(result.error().reason));
   }
   std::string query_pooled(const Reader& reader, const std::string& target) {
-    const auto database = waiting_.borrow(file_, refusals_, reader);
+    const auto database = pool_.borrow(file_, refusals_, reader);
     return database ? read(**database, reader, target) : database.error().to_string();
   }
   std::string query_unpooled(const Reader& reader, const std::string& target) const {
@@ -44,10 +44,10 @@ class WaitingTablesTest : public ::testing::Test {
   test::TemporaryFolder folder_;
   std::filesystem::path file_ = folder_.path() / "tables.sqlite";
   std::filesystem::path refusals_ = folder_.path() / "refusals.sqlite";
-  WaitingTables waiting_;
+  ConnectionPool pool_;
 };
 
-TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
+TEST_F(ConnectionPoolTest, KeepsEachReadersRowFilter) {
   std::vector<Reader> readers{{AccessScope::kEverything}, {AccessScope::kWithoutDollars}, {AccessScope::kOpenRecords}};
   auto database = Database::open(file_, Database::Mode::kRead).value();
   const QueryResult traders = run_query(database, parse_query("certificates?importer=IN&limit=40").value()).value();
@@ -61,7 +61,7 @@ TEST_F(WaitingTablesTest, KeepsEachReadersRowFilter) {
 }
 
 // The files change when a node rebuilds corrupt tables, and when it refuses an event for the first time.
-TEST_F(WaitingTablesTest, NoticesNewAndReplacedFiles) {
+TEST_F(ConnectionPoolTest, NoticesNewAndReplacedFiles) {
   const Reader reader{AccessScope::kEverything};
   const std::string before = query_pooled(reader, "participants");
   EXPECT_EQ(query_pooled(reader, "refusals"), "NOT_FOUND");

@@ -10,24 +10,24 @@
 
 namespace kimberlite::tables {
 
-struct Part {
+struct SchemaObject {
   std::string kind;  ///< "table", "index", "view" or "trigger"
   std::string name;
   std::string statement;  ///< The CREATE statement, as SQLite stores it.
-  friend bool operator==(const Part&, const Part&) = default;
+  friend bool operator==(const SchemaObject&, const SchemaObject&) = default;
 };
 
 /// Schema objects in an order in which they can be created.
-using Parts = std::vector<Part>;
+using SchemaObjects = std::vector<SchemaObject>;
 
 /// Returns the schema objects that this release defines.
-const Parts& all_parts();
+const SchemaObjects& expected_schema();
 /// Returns a hash of this release's SQL. Any change of the text, even of a comment, changes the hash.
-const std::string& parts_version();
+const std::string& schema_fingerprint();
 
-Result<Parts> parts_of(Database& database);
+Result<SchemaObjects> read_schema(Database& database);
 
 /// Drops the objects that are not in `wanted`, and creates the missing ones. Unchanged tables keep their rows.
-Result<void> make_parts(Database& database, const Parts& wanted);
+Result<void> apply_schema(Database& database, const SchemaObjects& wanted);
 
 }  // namespace kimberlite::tables

@@ -17,9 +17,9 @@
 namespace kimberlite::tables {
 
 /// The tables use the time of `world`. Records that a test writes directly into the state do not reach the tables.
-class PlayedTables {
+class LedgerWithTables {
  public:
-  explicit PlayedTables(const v1::Genesis& genesis)
+  explicit LedgerWithTables(const v1::Genesis& genesis)
       : world(genesis),
         tables_(LedgerTables::open(file(), Digest()).value()),
         reader_(Database::open(file(), Database::Mode::kRead).value()) {
@@ -28,8 +28,8 @@ class PlayedTables {
       add({envelope}, std::make_shared<const StateChanges>(changes));
     };
   }
-  PlayedTables(const PlayedTables&) = delete;
-  PlayedTables& operator=(const PlayedTables&) = delete;
+  LedgerWithTables(const LedgerWithTables&) = delete;
+  LedgerWithTables& operator=(const LedgerWithTables&) = delete;
 
   /// Advances the clock and adds an empty block, as an idle network does.
   void advance_days(int days) {

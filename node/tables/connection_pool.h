@@ -16,23 +16,23 @@
 namespace kimberlite::tables {
 
 /// The maximum number of idle connections, and the maximum age at which a connection is reused.
-inline constexpr std::size_t kWaitingMax = 8;
+inline constexpr std::size_t kIdleConnectionsMax = 8;
 inline constexpr std::chrono::seconds kConnectionAgeMax{10};
 
-class WaitingTables {
+class ConnectionPool {
  public:
   /// A borrowed connection, which returns to the pool when destroyed. Destroy its statements and cursors first.
-  using Loan = std::unique_ptr<Database, std::function<void(Database*)>>;
+  using Lease = std::unique_ptr<Database, std::function<void(Database*)>>;
 
-  WaitingTables();
+  ConnectionPool();
   /// Returns a connection to `file` that is filtered for `reader`. For a reader with full access, the connection also
   /// includes this node's refusals from the file `refusals`. Fails like Database::open() and apply_row_filter().
-  Result<Loan> borrow(const std::filesystem::path& file, const std::filesystem::path& refusals,
-                      const access::Reader& reader);
+  Result<Lease> borrow(const std::filesystem::path& file, const std::filesystem::path& refusals,
+                       const access::Reader& reader);
 
  private:
-  struct Shelf;
-  std::shared_ptr<Shelf> shelf_;  ///< Shared with the leases, which may outlive the pool.
+  struct IdleConnections;
+  std::shared_ptr<IdleConnections> idle_;  ///< Shared with the leases, which may outlive the pool.
 };
 
 }  // namespace kimberlite::tables

@@ -1,4 +1,4 @@
-#include "node/tables/waiting_tables.h"
+#include "node/tables/connection_pool.h"
 
 #include <sys/stat.h>
 
@@ -14,28 +14,28 @@
 
 namespace kimberlite::tables {
 
-struct WaitingTables::Shelf {
+struct ConnectionPool::IdleConnections {
   using Clock = std::chrono::steady_clock;
 
   /// Identifies a file by device and inode. The inode number cannot be reused while a connection keeps the file open.
   struct FileIdentity {
     dev_t device{};
-    ino_t number{};
+    ino_t inode{};
     friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   };
 
   /// The fields of a reader that determine its row filter.
-  struct Seen {
+  struct FilterKey {
     access::AccessScope scope;
     std::string participant;
     std::string trader;
-    friend bool operator==(const Seen&, const Seen&) = default;
+    friend bool operator==(const FilterKey&, const FilterKey&) = default;
   };
 
   /// An open connection, with its row filter and the file that it refers to.
   struct Connection {
     std::unique_ptr<Database> database;
-    Seen seen;
+    FilterKey filter_key;
     FileIdentity file;
     Clock::time_point opened;
   };
@@ -46,51 +46,53 @@ struct WaitingTables::Shelf {
     return FileIdentity{found.st_dev, found.st_ino};
   }
 
-  std::optional<Connection> take(const Seen& seen, const FileIdentity& file) {
+  std::optional<Connection> take(const FilterKey& filter_key, const FileIdentity& file) {
     const std::lock_guard lock(mutex);
-    std::erase_if(waiting, [&](const Connection& one) {
+    std::erase_if(connections, [&](const Connection& one) {
       return one.file != file || Clock::now() - one.opened > kConnectionAgeMax;
     });
-    const auto found = std::ranges::find(waiting, seen, &Connection::seen);
-    if (found == waiting.end()) return std::nullopt;
+    const auto found = std::ranges::find(connections, filter_key, &Connection::filter_key);
+    if (found == connections.end()) return std::nullopt;
     std::optional<Connection> taken = std::move(*found);
-    waiting.erase(found);
+    connections.erase(found);
     return taken;
   }
 
   void put(Connection one) {
     const std::lock_guard lock(mutex);
-    if (waiting.size() == kWaitingMax) waiting.erase(waiting.begin());
-    waiting.push_back(std::move(one));
+    if (connections.size() == kIdleConnectionsMax) connections.erase(connections.begin());
+    connections.push_back(std::move(one));
   }
 
   std::mutex mutex;
-  std::vector<Connection> waiting;  ///< Ordered by idle time, longest first.
+  std::vector<Connection> connections;  ///< Ordered by idle time, longest first.
 };
 
-WaitingTables::WaitingTables() : shelf_(std::make_shared<Shelf>()) {}
+ConnectionPool::ConnectionPool() : idle_(std::make_shared<IdleConnections>()) {}
 
-Result<WaitingTables::Loan> WaitingTables::borrow(const std::filesystem::path& file,
-                                                  const std::filesystem::path& refusals, const access::Reader& reader) {
-  const Shelf::Seen seen{reader.scope, reader.participant, reader.trader};
+Result<ConnectionPool::Lease> ConnectionPool::borrow(const std::filesystem::path& file,
+                                                     const std::filesystem::path& refusals,
+                                                     const access::Reader& reader) {
+  const IdleConnections::FilterKey filter_key{reader.scope, reader.participant, reader.trader};
   const bool everything = reader.scope == access::AccessScope::kEverything;
-  const auto identity = Shelf::identity_of(file);
-  auto connection = identity ? shelf_->take(seen, *identity) : std::nullopt;
+  const auto identity = IdleConnections::identity_of(file);
+  auto connection = identity ? idle_->take(filter_key, *identity) : std::nullopt;
   if (!connection) {
-    const auto now = Shelf::Clock::now();
+    const auto now = IdleConnections::Clock::now();
     TRY_ASSIGN(auto opened, Database::open(file, Database::Mode::kRead));
-    connection = {std::make_unique<Database>(std::move(opened)), seen, identity.value_or(Shelf::FileIdentity{}), now};
+    connection = {std::make_unique<Database>(std::move(opened)), filter_key,
+                  identity.value_or(IdleConnections::FileIdentity{}), now};
     if (!everything) TRY(apply_row_filter(*connection->database, reader));
   }
   if (everything) TRY(add_refusals(*connection->database, refusals));
   // If the file was replaced while it was being opened, the connection may refer to either file, so do not reuse it.
-  const bool known = identity && Shelf::identity_of(file) == identity;
+  const bool known = identity && IdleConnections::identity_of(file) == identity;
   Database* const lent = connection->database.release();
-  return Loan(lent, [shelf = shelf_, seen, file = connection->file, opened = connection->opened, known,
-                     everything](Database* returned) {
+  return Lease(lent, [shelf = idle_, filter_key, file = connection->file, opened = connection->opened, known,
+                      everything](Database* returned) {
     std::unique_ptr<Database> own(returned);
-    own->give_up_when([] { return false; });
-    if (known && (!everything || remove_refusals(*own))) shelf->put({std::move(own), seen, file, opened});
+    own->cancel_when([] { return false; });
+    if (known && (!everything || remove_refusals(*own))) shelf->put({std::move(own), filter_key, file, opened});
   });
 }
 
