@@ -12,6 +12,7 @@
 #include "proto/base/types.h"
 #include "proto/digest.h"
 #include "proto/ed25519.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite {
 
@@ -54,7 +55,7 @@ class OpenedEnvelope {
   Digest id_;
   PublicKey key_;
   std::unique_ptr<const v1::Envelope> envelope_;
-  std::uint32_t required_rules_version_{1};
+  std::uint32_t required_rules_version_{kFirstRulesVersion};
   bool is_fully_visible_{true};
 };
 

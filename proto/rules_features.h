@@ -14,6 +14,11 @@ namespace kimberlite {
 
 /// The version that has none of the features. It applies wherever a version is absent or 0.
 inline constexpr std::uint32_t kFirstRulesVersion = 1;
+/// The version of a new network that does not choose one. The previous release supports it too.
+inline constexpr std::uint32_t kDefaultRulesVersion = 2;
+/// The newest version in this release. Call ledger::newest_supported_rules_version() to read it: tests replace that
+/// function to simulate the next release.
+inline constexpr std::uint32_t kNewestRulesVersion = 3;
 
 /// A behaviour that one rules version introduced and all later versions keep.
 enum class RulesFeature : std::uint8_t {

@@ -170,7 +170,8 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
                 << (first->status->clock() == v1::CLOCK_REPLAY
                         ? ", REPLAY clock: a past time is lived through, not today"
                         : "")
-                << ", epoch " << first->status->epoch() << ", rules " << std::max(first->status->rules(), 1U) << '\n';
+                << ", epoch " << first->status->epoch() << ", rules "
+                << std::max(first->status->rules(), kFirstRulesVersion) << '\n';
     const auto newest = std::ranges::max_element(responses, {}, [](const NodeStatusResponse& response) {
       return response.status ? response.status->rules_known() : 0;
     });

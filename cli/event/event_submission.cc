@@ -137,7 +137,7 @@ Result<void> EventSubmission::fetch_ledger_time() {
   if (!status && !offline) return std::unexpected(status.error());
   if (status) status_ = *status;
   ledger_time_ = offline ? wall_clock_now() : TimeMs{status->ledger_time_ms()};
-  rules_version_ = offline ? std::max(genesis_.genesis->rules(), 1U) : status->rules();
+  rules_version_ = offline ? std::max(genesis_.genesis->rules(), kFirstRulesVersion) : status->rules();
   return {};
 }
 

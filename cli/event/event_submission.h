@@ -20,6 +20,7 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 
@@ -106,8 +107,8 @@ class EventSubmission {
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;
-  std::uint32_t rules_version_{1};  ///< the network's current rules version
-  bool prompts_user_{};             ///< whether the user must confirm before sending
+  std::uint32_t rules_version_{kFirstRulesVersion};  ///< the network's current rules version
+  bool prompts_user_{};                              ///< whether the user must confirm before sending
   bool dry_run_{};
   bool declined_{};
   bool quorum_checked_{};

@@ -246,7 +246,7 @@ Result<NetworkTemplate> read_network(const json::object& document) {
   TRY(message_from_json(document, *result.genesis));
   result.genesis->set_format(kGenesisFormat);
   if (!document.contains("rules")) {
-    result.genesis->set_rules(ledger::kDefaultRulesVersion);
+    result.genesis->set_rules(kDefaultRulesVersion);
   } else if (result.genesis->rules() > ledger::newest_supported_rules_version()) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "this release knows rules up to number " + std::to_string(ledger::newest_supported_rules_version()));
@@ -306,7 +306,7 @@ NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std:
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};
   v1::Genesis& genesis = *result.genesis;
   genesis.set_format(kGenesisFormat);
-  genesis.set_rules(ledger::kDefaultRulesVersion);
+  genesis.set_rules(kDefaultRulesVersion);
   genesis.set_network_name("kimberlite.example/local");
   genesis.set_genesis_time_ms(begin.value_or(now()).value);
   genesis.set_clock(clock == "replay" ? v1::CLOCK_REPLAY : v1::CLOCK_WALL);

@@ -16,6 +16,7 @@
 #include "proto/base/error.h"
 #include "proto/digest.h"
 #include "proto/ed25519.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::net {
 
@@ -75,7 +76,7 @@ struct PeerHello {
   std::string software;
   std::int64_t clock_offset_ms{};  ///< the peer's wall clock minus ours
   std::uint64_t final_height{};
-  std::uint32_t rules{1};  ///< the newest rules version that the peer supports
+  std::uint32_t rules{kFirstRulesVersion};  ///< the newest rules version that the peer supports
 };
 
 /// A received frame's payload, a serialised PeerMessage. It counts against the peer's kInboundBytesMax until destroyed.

@@ -19,8 +19,6 @@ namespace kimberlite::ledger {
 
 /// Returns the newest rules version that this release supports.
 std::uint32_t newest_supported_rules_version();
-/// The rules version of a new network that does not choose one. The previous release supports it too.
-inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 
 /// Returns the highest rules version that a `rules.begin` event in the envelope starts, or 0 if there is no such event.
 std::uint32_t rules_version_started_by(const v1::Envelope& envelope);

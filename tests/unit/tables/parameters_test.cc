@@ -6,6 +6,7 @@
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/parameters.h"
+#include "proto/rules_features.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 
 namespace kimberlite::tables {
@@ -49,14 +50,14 @@ void change(World& world, std::string_view parameter, std::int64_t value, int da
 }
 
 TEST(ParametersNow, MatchTheLedgerRules) {
-  LedgerWithTables played(small_genesis(ledger::kDefaultRulesVersion));
+  LedgerWithTables played(small_genesis(kDefaultRulesVersion));
   const std::string before = by_rules(played.world);
   EXPECT_EQ(by_tables(played), before);
   EXPECT_NE(before.find("objection_days= "), std::string::npos) << "the network says nothing of it";
   EXPECT_NE(before.find("confirmation_clock_days=30 "), std::string::npos) << before;
 
   for (const ParameterRange& range : parameter_ranges()) {
-    if (parameter_since(range.name) > ledger::kDefaultRulesVersion) continue;
+    if (parameter_since(range.name) > kDefaultRulesVersion) continue;
     change(played.world, range.name, range.maximum, 100);
     change(played.world, range.name, range.minimum, 120);
   }

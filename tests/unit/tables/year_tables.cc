@@ -8,6 +8,7 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/tables/ledger_tables.h"
 #include "proto/base/civil_time.h"
+#include "proto/rules_features.h"
 #include "tests/unit/ledger/scenario_runner.h"
 #include "tests/world/genesis.h"
 #include "tests/world/temporary_folder.h"
@@ -23,7 +24,7 @@ void expect(const Result<void>& done) {
 }
 
 void make(const std::filesystem::path& file) {
-  ScenarioRunner stage(ledger::kDefaultRulesVersion);
+  ScenarioRunner stage(kDefaultRulesVersion);
   const GenesisDocument document = document_of(stage.genesis());
   auto tables = tables::LedgerTables::open(file, document.chain_id);
   if (!tables) throw std::runtime_error(tables.error().to_string());
