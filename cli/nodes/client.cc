@@ -124,9 +124,9 @@ void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, 
   call->request = std::move(request);
   set_deadline(call->context, timeout_ms);
   start(&call->context, &call->request, &call->response,
-        [call, address, answered = std::move(completion)](const grpc::Status& status) {
-          answered(status.ok() ? Result<Response>(std::move(call->response))
-                               : std::unexpected(error_of_call(status, address)));
+        [call, address, on_response = std::move(completion)](const grpc::Status& status) {
+          on_response(status.ok() ? Result<Response>(std::move(call->response))
+                                  : std::unexpected(error_of_call(status, address)));
         });
 }
 

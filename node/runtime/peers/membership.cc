@@ -64,13 +64,13 @@ void Membership::list_peers() {
   // A node that is not a validator yet opens all its connections itself, because validators do not connect to an
   // address that only its own participant has vouched for.
   const bool newcomer = !own_index_ && !previous_validators_.index_of(own_key_);
-  const net::Initiator dials = newcomer ? net::Initiator::kSelf : net::Initiator::kSmallerKey;
+  const net::Initiator initiator = newcomer ? net::Initiator::kSelf : net::Initiator::kSmallerKey;
   for (const Validator& validator : set_.validators.all()) {
     if (validator.key == own_key_) continue;
     const auto override = addresses_.find(validator.participant);
     peers_.push_back({validator.participant, validator.key,
                       override == addresses_.end() ? set_.addresses.at(validator.participant) : override->second,
-                      dials});
+                      initiator});
   }
   for (const Validator& validator : previous_validators_.all()) {
     if (validator.key == own_key_ || set_.validators.index_of(validator.key)) continue;
@@ -91,20 +91,20 @@ void Membership::list_peers() {
     peers_.push_back({candidate.node.participant, candidate.node.key, named ? override->second : candidate.address,
                       named ? net::Initiator::kSmallerKey : net::Initiator::kPeer});
   }
-  list_known_keys(dials);
+  list_known_keys(initiator);
   std::vector<std::optional<std::size_t>> places;
   for (std::size_t position = 0; position < peers_.size(); ++position) places.emplace_back(position);
   set_indices(places);
 }
 
-void Membership::list_known_keys(net::Initiator dials) {
+void Membership::list_known_keys(net::Initiator initiator) {
   for (const auto& [participant, key] : known_keys_) {
     if (key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end()) continue;
     const auto override = addresses_.find(participant);
     const auto registered = set_.addresses.find(participant);
     std::string address = override != addresses_.end() ? override->second : "";
     if (address.empty() && registered != set_.addresses.end()) address = registered->second;
-    peers_.push_back({participant, key, std::move(address), dials});
+    peers_.push_back({participant, key, std::move(address), initiator});
   }
 }
 

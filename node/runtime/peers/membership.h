@@ -63,7 +63,7 @@ class Membership {
 
  private:
   void list_peers();
-  void list_known_keys(net::Initiator dials);
+  void list_known_keys(net::Initiator initiator);
 
   PublicKey own_key_;
   std::map<std::string, std::string> addresses_;

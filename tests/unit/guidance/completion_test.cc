@@ -62,8 +62,8 @@ TEST_F(Completion, UsesTheOfficesDateWithinTheAllowedSlack) {
   EXPECT_EQ(filled(issue, east).at("issue_date").as_string(), date(1));
   EXPECT_EQ(filled(issue, east).at("expiry_date").as_string(), date(1 + test::kValidityDays));
   EXPECT_EQ(filled(issue, {.holder = "", .day = world_.today() - 2}).at("issue_date").as_string(), date(0));
-  const Office paper{.holder = "", .day = world_.today(), .recorded_day = world_.today() - 9};
-  EXPECT_EQ(filled(issue, paper).at("issue_date").as_string(), date(-9)) << "the file says when";
+  const Office backdated{.holder = "", .day = world_.today(), .recorded_day = world_.today() - 9};
+  EXPECT_EQ(filled(issue, backdated).at("issue_date").as_string(), date(-9)) << "the file says when";
 }
 
 TEST_F(Completion, ComputesExpiryFromTheGivenIssueDate) {

@@ -12,8 +12,8 @@ namespace {
 using test::kNumber;
 using test::World;
 
-bool known(const World& world, const test::AnyEvent& said) {
-  return is_on_ledger(world.state(), said.event);
+bool known(const World& world, const test::AnyEvent& input) {
+  return is_on_ledger(world.state(), input.event);
 }
 
 TEST(OnLedger, MatchesIssueWithTheSameFields) {

@@ -16,8 +16,8 @@ std::string names(const std::vector<EventWarning>& warnings) {
   return absl::StrJoin(all, " ");
 }
 
-std::string warning_names(const test::World& world, const test::AnyEvent& said, std::optional<Usual> usual = {}) {
-  return names(warnings_about(world.state(), said.event, [&] { return usual; }));
+std::string warning_names(const test::World& world, const test::AnyEvent& input, std::optional<Usual> usual = {}) {
+  return names(warnings_about(world.state(), input.event, [&] { return usual; }));
 }
 
 TEST(Warnings, FlagOutlyingPriceOrWeight) {

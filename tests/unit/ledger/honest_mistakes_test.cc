@@ -16,7 +16,7 @@ constexpr const char* kCertificate = "BW-0000001";
 
 constexpr const char* kWithdrawReceipt =
     R"({"action":"receipt.withdraw","number":"BW-0000001","cause":"another parcel was weighed"})";
-constexpr const char* kSecondPaper =
+constexpr const char* kDuplicateReport =
     R"({"action":"cert.second_paper","number":"BW-0000001","found":"offered in Dubai, with other seals"})";
 
 /// Returns a world in which BW has shipped two parcels to EC.
@@ -85,12 +85,12 @@ TEST(HonestMistakes, ReceiptCannotBeWithdrawnAfterReexport) {
 
 TEST(HonestMistakes, DuplicateReportMarksGenuineCertificate) {
   World world = world_with_goods(2);
-  accept(world, trader("AE"), kSecondPaper);
+  accept(world, trader("AE"), kDuplicateReport);
   EXPECT_EQ(world.state().certificate(kCertificate).second_papers(), 1U);
   EXPECT_EQ(world.state().record<v1::IncidentRecord>(std::string("incident/") + kCertificate).reports_size(), 1);
-  for (int again = 0; again < 3; ++again) accept(world, trader("AE"), kSecondPaper);
-  expect_refused(world, trader("AE"), kSecondPaper, Reason::RECORD_FULL);
-  accept(world, office_key("IN"), kSecondPaper);
+  for (int again = 0; again < 3; ++again) accept(world, trader("AE"), kDuplicateReport);
+  expect_refused(world, trader("AE"), kDuplicateReport, Reason::RECORD_FULL);
+  accept(world, office_key("IN"), kDuplicateReport);
 }
 
 v1::Event closing(const std::string& number) {
@@ -116,7 +116,7 @@ TEST(HonestMistakes, ReporterAndClaimedExporterCloseIncident) {
   accept(world, office_key("IN"), incident(forged));
   EXPECT_EQ(record(forged).closed_ms(), 0) << "another paper turned up";
 
-  accept(world, trader("AE"), kSecondPaper);
+  accept(world, trader("AE"), kDuplicateReport);
   accept(world, root("AE"), closing(kCertificate));
   accept(world, root("BW"), closing(kCertificate));
   EXPECT_NE(record(kCertificate).closed_ms(), 0) << "the number's prefix tells whose paper it claims to be";

@@ -125,7 +125,7 @@ TEST(CatchUp, IgnoresDuplicateTargetBlockWhileCommitting) {
   boost::asio::steady_timer disk(behind.core);
   bool handed_on = false;
   bool stored = false;
-  std::vector<bool> stored_when_told;
+  std::vector<bool> stored_when_notified;
   behind.parts.commit = [&](const std::vector<ExecutedPtr>& blocks, const std::optional<consensus::QuorumCertificate>&,
                             const std::function<void()>& done) {
     // Like CommitPipeline, skip blocks that are already queued.
@@ -145,10 +145,10 @@ TEST(CatchUp, IgnoresDuplicateTargetBlockWhileCommitting) {
     });
   };
   behind.parts.caught_up = [&](const consensus::BlockRef&, const consensus::QuorumCertificate&) {
-    stored_when_told.push_back(stored);
+    stored_when_notified.push_back(stored);
   };
   behind.run();
-  EXPECT_EQ(stored_when_told, std::vector{true});
+  EXPECT_EQ(stored_when_notified, std::vector{true});
 }
 
 // A new epoch can request a catch-up while the old epoch's is still running. Each request must get its own result.

@@ -30,10 +30,10 @@ std::string network_of(std::size_t others, std::uint64_t number) {
 }
 
 std::vector<Height> heights_reported_by(const std::string& network) {
-  std::vector<Height> told;
+  std::vector<Height> reported;
   for (const char role : network)
-    if (role != 'a') told.push_back(role == 'h' ? kHonest : role == 'l' ? Height{} : kHuge);
-  return told;
+    if (role != 'a') reported.push_back(role == 'h' ? kHonest : role == 'l' ? Height{} : kHuge);
+  return reported;
 }
 
 /// Checks every network of this size with at most f Byzantine validators. A node that is behind the honest validators

@@ -276,15 +276,15 @@ TEST(Node, WipedNodeThatProposedBeforeNeverVotesAgain) {
   for (int start = 0; start < 2; ++start) {
     network.start("AE");
     ASSERT_TRUE(network.wait_equal(height));
-    const auto told = [&] {
+    const auto has_noticed = [&] {
       const auto status = network.node("AE").status();
       EXPECT_FALSE(status.core.votes);
       return status.core.role.find("JOURNAL_ROLLED_BACK") != std::string::npos;
     };
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
-    while (!told() && std::chrono::steady_clock::now() < deadline)
+    while (!has_noticed() && std::chrono::steady_clock::now() < deadline)
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
-    EXPECT_TRUE(told()) << network.node("AE").status().core.role;
+    EXPECT_TRUE(has_noticed()) << network.node("AE").status().core.role;
     ASSERT_EQ(network.submit("AE", network.issue("BW", "IN", ++number)).outcome, Outcome::kFinal)
         << "it serves as a follower";
     network.stop("AE");

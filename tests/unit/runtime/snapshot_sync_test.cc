@@ -398,15 +398,15 @@ TEST_F(SnapshotSyncTest, SwitchesPeersAfterAShortPageOfLinks) {
 
 // Links are requested from one peer at a time, starting with peer 0, so its forged link is always seen.
 TEST_F(SnapshotSyncTest, DetectsForgedLinksAndSwitchesPeers) {
-  bool told = false;
-  tamper_ = [&told](std::size_t peer, v1::PeerMessage& message) {
+  bool tampered = false;
+  tamper_ = [&tampered](std::size_t peer, v1::PeerMessage& message) {
     if (peer != 0 || !message.has_epoch_links()) return true;
-    told = true;
+    tampered = true;
     message.mutable_epoch_links()->mutable_links(0)->mutable_validators(0)->set_participant("ZZ");
     return true;
   };
   ASSERT_TRUE(run());
-  EXPECT_TRUE(told);
+  EXPECT_TRUE(tampered);
   EXPECT_EQ(punished_.size(), 1U);
   EXPECT_EQ(punished_.at(0), Reason::PROOF_INVALID);
   expect_same_store();

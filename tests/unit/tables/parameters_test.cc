@@ -22,8 +22,8 @@ std::string by_rules(const World& world) {
   std::string text;
   for (int index = 0; index < v1::Parameters::descriptor()->field_count(); ++index) {
     const auto* field = v1::Parameters::descriptor()->field(index);
-    const bool said = !field->has_presence() || parameters.GetReflection()->HasField(parameters, field);
-    text += field->name() + "=" + (said ? std::to_string(parameter(parameters, field->name())) : "") + " ";
+    const bool is_set = !field->has_presence() || parameters.GetReflection()->HasField(parameters, field);
+    text += field->name() + "=" + (is_set ? std::to_string(parameter(parameters, field->name())) : "") + " ";
   }
   return text;
 }

@@ -122,9 +122,9 @@ void HttpSession::run() {
 // Returns a callback that resets the connection when the current response is evicted. The callback checks the
 // response's number, because the posted reset may run after the next response has started.
 std::function<void()> HttpSession::eviction_callback() {
-  const auto reset_if_current = [weak = weak_from_this(), answer = response_count_] {
+  const auto reset_if_current = [weak = weak_from_this(), response_index = response_count_] {
     const auto self = weak.lock();
-    if (self && self->body_slot_ && self->response_count_ == answer) self->reset_connection();
+    if (self && self->body_slot_ && self->response_count_ == response_index) self->reset_connection();
   };
   return [reset_if_current, executor = stream_.get_executor()] { boost::asio::post(executor, reset_if_current); };
 }
@@ -201,8 +201,8 @@ void HttpSession::start_body(ApiRequest api_request) {
   if (parser_->content_length().value_or(0) > bytes_max) return start_response(too_large(bytes_max), request, false);
   body_.emplace(std::move(*parser_));
   body_->body_limit(bytes_max);
-  auto read = [self = shared_from_this(), question = std::move(api_request), place = std::move(reader_slot),
-               bytes_max]() mutable { self->read_body(std::move(question), std::move(place), bytes_max); };
+  auto read = [self = shared_from_this(), pending = std::move(api_request), slot = std::move(reader_slot),
+               bytes_max]() mutable { self->read_body(std::move(pending), std::move(slot), bytes_max); };
   if (!boost::beast::iequals(request[http::field::expect], "100-continue")) return read();
   boost::asio::async_write(
       stream_, boost::asio::buffer(kContinue),
@@ -213,7 +213,7 @@ void HttpSession::start_body(ApiRequest api_request) {
 
 void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max) {
   http::async_read(stream_, buffer_, *body_,
-                   [self = shared_from_this(), question = std::move(api_request), place = std::move(reader_slot),
+                   [self = shared_from_this(), pending = std::move(api_request), slot = std::move(reader_slot),
                     bytes_max](const error_code& error, std::size_t) mutable {
                      auto posted = self->body_->release();
                      const HttpRequest request(std::move(posted.base()));
@@ -223,8 +223,8 @@ void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader
                      if (error)
                        return self->start_response(text_response(refused_status(error), error.message()), request,
                                                    false);
-                     question.body = std::move(posted.body());
-                     self->respond(question, request, request.keep_alive());
+                     pending.body = std::move(posted.body());
+                     self->respond(pending, request, request.keep_alive());
                    });
 }
 
