@@ -39,8 +39,8 @@ foreach(schema IN LISTS schemas)
   list(APPEND schema_sources ${products})
 endforeach()
 add_library(kimberlite_schema STATIC ${schema_sources})
-# Generated sources reuse file-local names, so they cannot be unity-built. Precompiled headers save most of the time
-# instead.
+# Generated sources reuse file-local names, so they cannot be part of a unity build. Precompiled headers give most of
+# the same speed-up.
 set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(kimberlite_schema PRIVATE
   <google/protobuf/extension_set.h> <google/protobuf/reflection_ops.h> <google/protobuf/wire_format.h>)

@@ -23,7 +23,7 @@ inline constexpr std::string_view kBearer = "Bearer ";
 struct AccessToken {
   PublicKey key;      ///< the key that signed the token
   std::string party;  ///< the party that the key claims to belong to
-  std::string node;   ///< the participant whose node the token is for
+  std::string node;   ///< the participant whose node is meant to accept the token
   TimeMs until;
 };
 

@@ -27,7 +27,7 @@ struct BlockHeader {
   Digest state_root;
   Digest validators;
   Digest next_validators;  ///< digest of the next validator set; zero unless this block ends an epoch
-  bool is_recovery{};      ///< a disaster recovery created this block to end the epoch (`rescue` in the schema)
+  bool is_recovery{};      ///< true if a disaster recovery created this block to end the epoch (`rescue` in the schema)
 
   friend bool operator==(const BlockHeader&, const BlockHeader&) = default;
   /// Returns the log index of the block record, which follows the block's envelopes.

@@ -1,7 +1,10 @@
-// C2SP log checkpoints (c2sp.org/tlog-checkpoint), which consist of an origin, a size and a root hash. Every validator
-// signs the same text with its node key, using the origin as the key name, and so acts as the log. It also cosigns the
-// text under its own name (c2sp.org/tlog-cosignature), and so acts as a witness. A log client can require several
-// witnesses. Thread-safe.
+// C2SP log checkpoints (c2sp.org/tlog-checkpoint), which consist of an origin (the network's name), a size and a root
+// hash. Every validator signs a checkpoint twice with its node key:
+// - As the log, with the origin as the key name.
+// - As a witness, under the validator's own name (c2sp.org/tlog-cosignature). A log client can require several
+//   witnesses.
+//
+// Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -46,9 +49,11 @@ std::string format_checkpoint(const Checkpoint& checkpoint, const std::vector<Ke
 /// The maximum number of signature lines that common log clients accept (Go's package sumdb/note).
 inline constexpr std::size_t kClientNoteLinesMax = 100;
 
-/// Returns a note verifier for each validator in its role as the log. The key name is the origin.
+/// Returns one verifier per validator, for the signature that the validator makes on behalf of the log. All of them
+/// have the key name `origin`.
 std::vector<NoteVerifier> log_keys(const ValidatorSet& validators, std::string_view origin);
-/// Returns the note verifier for a validator in its role as a witness. The key name is "<origin>/<participant>".
+/// Returns the verifier for the cosignatures that a validator makes as a witness of the log. The key name is
+/// "<origin>/<participant>".
 NoteVerifier cosigner_key(const Validator& validator, std::string_view origin);
 /// Returns a trust policy (c2sp.org/tlog-policy) that lets log clients trust the network rather than a single node. It
 /// requires a signature by any log key, and cosignatures by f + 1 validators, at least one of which is honest.
@@ -60,13 +65,13 @@ struct VerifiedCheckpoint {
   std::vector<std::size_t> signers;  ///< indices into the validator set
 };
 
-/// Returns the log size that a signed note claims, unverified, or 0 if the note is malformed. The size decides which
-/// validator set must have signed it.
+/// Returns the log size that a signed note claims, without verifying the note, or 0 if the note is malformed. Callers
+/// use the size to choose the validator set to verify the note against.
 LogSize claimed_log_size(std::string_view note);
 
 /// Parses a signed note, and verifies that it has the expected origin and signatures of at least `needed` distinct
-/// validators. Fails with NOTE_MALFORMED, PROOF_INVALID or NOT_ENOUGH_SIGNATURES. The last error lists the missing
-/// validators.
+/// validators. Fails with NOTE_MALFORMED, PROOF_INVALID or NOT_ENOUGH_SIGNATURES. The message of NOT_ENOUGH_SIGNATURES
+/// lists the validators that did not sign.
 Result<VerifiedCheckpoint> verify_checkpoint(std::string_view note, std::string_view origin,
                                              const ValidatorSet& validators, std::size_t needed);
 

@@ -29,8 +29,11 @@ std::string key_of_record(const PublicKey& key) {
   return std::string(kind->prefix) + key.hex();
 }
 
-/// Verifies the parent of the epoch's last block. It must be the block that the epoch started on, or a quorum of the
-/// epoch's validators must have certified it or the last block. `last` is the digest of the last block.
+/// Verifies the base block, which is the parent of the epoch's last block. The argument `last` is the digest of the
+/// last block. One of these must hold:
+/// - The base block is the block on which the epoch started.
+/// - A quorum of the epoch's validators certified the base block.
+/// - A quorum of the epoch's validators certified the last block itself.
 Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::Rescue& recovery_proof,
                                            std::string_view last) {
   auto header = decode_block_leaf(recovery_proof.record_leaf());
@@ -54,7 +57,8 @@ Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::
   return expected;
 }
 
-/// Returns the key if the state of the base block proves that it is the participant's current root key.
+/// Returns the public key in `root` if its Merkle proof shows that it was the participant's valid root key in the state
+/// of the block `base`.
 Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::string& participant,
                                  const BlockHeader& base) {
   const auto key = PublicKey::from_bytes(root.public_key());
@@ -74,8 +78,8 @@ Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::strin
   return *key;
 }
 
-/// Checks that a validator of the epoch signed the statement, and that the statement's newest certificate is not from a
-/// later view than the one that the recovery builds on.
+/// Checks that a validator of the epoch signed the statement. Also checks that the statement has no certificate from a
+/// view after `base_view`, because the recovery would discard that newer block.
 Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testimony& statement,
                                       std::uint64_t base_view) {
   if (statement.chain_id() != ending.chain_id.view())
@@ -123,8 +127,8 @@ Result<void> check_recovery_statements(const EndingEpoch& ending, const v1::Resc
                   ". With fewer, the recovery could discard a final block");
 }
 
-/// Checks that the proposal's hashes are the end of the log that the last block's record commits to, and that the
-/// block's envelopes are the last of those leaves.
+/// Checks the proposal's recent leaf hashes. They must lead to the log root in the last block's record, and they must
+/// end with the hashes of that block's envelopes.
 Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPlan& plan) {
   if (!proposal.has_recent()) return {};
   const v1::RecentHashes& recent = proposal.recent();

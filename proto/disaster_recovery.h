@@ -31,7 +31,7 @@ class Testimony;
 inline constexpr std::string_view kRecoveryTag = "kimberlite/v1/rescue";
 /// Parsing limits for recovery files, which can hold the links of all epochs.
 inline constexpr StrictLimits kRecoveryFileLimits{.repeated_max = kEpochLinksMax};
-/// A proposal carries the hashes of this many of the log's newest leaves: 2 MiB.
+/// The maximum number of leaf hashes from the end of the log that a recovery proposal carries (2 MiB in total).
 inline constexpr std::uint64_t kRecentLeavesMax = 65'536;
 /// The tag under which a node signs its recovery statement.
 inline constexpr std::string_view kRecoveryStatementTag = "kimberlite/v1/testimony";
@@ -47,19 +47,21 @@ struct EndingEpoch {
   Digest start_block;  ///< the last block of the previous epoch; for epoch 1, the chain id
 };
 
-/// The conditions that the last block of a recovered epoch must meet.
+/// The conditions that an epoch's last block must meet if a disaster recovery ends the epoch.
 struct ExpectedLastBlock {
   Digest parent;
-  bool made_by_nodes;  ///< the validators certified the last block, but were lost before finalizing it
-  BlockHeader base;    ///< the record of `parent`
+  bool made_by_nodes;  ///< true if the validators certified the last block, but were lost before finalizing it
+  BlockHeader base;    ///< the header of the block `parent`
 
   [[nodiscard]] bool matches(const BlockHeader& last) const {
     return last.parent == parent && last.is_recovery != made_by_nodes;
   }
 };
 
-/// Checks that the root keys of a quorum signed the certificate's block, and that the ledger state proves these keys.
-/// Fails with MALFORMED, PROOF_INVALID or an error of check_quorum. Field paths are relative to the certificate.
+/// Verifies a certificate that ends an epoch by disaster recovery. A quorum of the participants must have signed the
+/// block with their root keys, and the certificate must prove that these keys are in the ledger state. Returns the
+/// conditions that the block must meet. Fails with MALFORMED, PROOF_INVALID or an error of check_quorum. Field paths
+/// are relative to the certificate.
 Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
                                                       const v1::QuorumCertificate& certificate);
 
@@ -70,14 +72,14 @@ std::vector<Validator> recovery_signers(const v1::QuorumCertificate& certificate
 /// Returns the bytes that a node signs for a recovery statement: the serialised message without its signature.
 std::string recovery_statement_payload(const v1::Testimony& statement);
 
-/// The summary of a recovery statement that is shown to signers.
+/// A summary of one surviving node's report on its newest blocks. It is shown to the people who sign a recovery.
 struct RecoveryStatement {
   std::string participant;
   Height final_height;
   TimeMs final_time_ms;  ///< time of the block at `final_height`; 0 if the statement lacks it
   TimeMs made_ms;        ///< creation time by the node's own clock; 0 if the statement lacks it
-  bool new_key{};        ///< the participant declares that the node's key never voted
-  bool drill{};          ///< the node has not stopped voting
+  bool new_key{};        ///< true if the participant declares that the node's key never voted
+  bool drill{};          ///< true for a practice statement: the node has not stopped voting
 };
 
 /// Returns the summary of a recovery statement. It verifies nothing.
@@ -86,27 +88,29 @@ RecoveryStatement summarize_statement(const v1::Testimony& statement, std::strin
 /// The verified content of a recovery proposal.
 struct RecoveryPlan {
   EpochSets epochs;
-  BlockHeader base;  ///< the parent of `last`
+  BlockHeader base;  ///< the parent of the block `last`
   BlockHeader last;  ///< the block that ends the epoch; `is_recovery` is false if the validators made it
-  Digest block;      ///< digest of `last`, which the root keys sign
+  Digest block;      ///< digest of the block `last`; the root keys sign this digest
   std::vector<RecoveryStatement> statements;
   ValidatorSet next;
   std::vector<std::string> signed_by;  ///< participants whose root keys have signed so far
-  CompactRange before_recent;          ///< the log before `recent_leaves`
-  /// The newest leaf hashes, ending with `block`. Empty in a proposal of release 0.3.0, whose last block's envelopes
-  /// are then not verified either.
+  CompactRange before_recent;          ///< Merkle peaks of the log up to where `recent_leaves` begins
+  /// The hashes of the log's newest leaves. The last one is the digest `block`. A proposal made by release 0.3.0 has no
+  /// such hashes, so the envelopes of its last block cannot be verified.
   std::vector<Digest> recent_leaves;
 
   [[nodiscard]] const ValidatorSet& voters() const { return epochs.sets.back(); }
-  /// Returns the newest block that the validators made and the recovery keeps.
+  /// Returns the newest ordinary block that survives the recovery. If the recovery itself created the block `last`,
+  /// that is its parent `base`. Otherwise it is `last`.
   [[nodiscard]] const BlockHeader& newest_kept() const { return last.is_recovery ? base : last; }
-  /// Returns true if any statement is from a drill. Such a proposal must not be signed or carried out.
+  /// Returns true if any statement was made for practice, by a node that has not stopped voting. Such a proposal must
+  /// not be signed or carried out.
   [[nodiscard]] bool is_drill() const;
 };
 
-/// Verifies a recovery proposal, except for what only executing its block can show. Fails with WRONG_NETWORK,
-/// PROOF_INVALID, MALFORMED, NOT_ENOUGH_SIGNATURES (fewer statements than recovery_threshold), BAD_SIGNATURE, or an
-/// error of verify_epoch_chain.
+/// Verifies a recovery proposal and returns its content. It does not execute the proposed block, so it does not check
+/// the results of execution. Fails with WRONG_NETWORK, PROOF_INVALID, MALFORMED, NOT_ENOUGH_SIGNATURES (fewer
+/// statements than recovery_threshold), BAD_SIGNATURE, or an error of verify_epoch_chain.
 Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal);
 
 /// Builds a certificate from the proposal's signatures, even if they are not yet a quorum. REQUIRES: `plan` is the

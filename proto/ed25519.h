@@ -42,7 +42,7 @@ class SecretKey {
   static std::optional<SecretKey> from_seed(std::string_view seed);
   /// A function that signs with a secret held outside this process, such as on a hardware token. It throws on failure.
   using Sign = std::function<Signature(std::string_view message)>;
-  /// Returns a key that delegates signing to `sign`.
+  /// Returns a key that delegates signing to the callback `sign`.
   static SecretKey from_external_signer(const PublicKey& public_key, Sign sign);
 
   SecretKey(SecretKey&&) noexcept;

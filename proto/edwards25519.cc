@@ -129,7 +129,7 @@ Bytes32 to_bytes(const FieldElement& a) {
     return over;
   };
   limbs[0] += carry() * kFold;
-  // The value is below 2^255 + 19 here. After adding 19, it overflows 255 bits exactly if it was not below the modulus.
+  // The value is below 2^255 + 19 here. Adding 19 overflows 255 bits if and only if the value is at least the modulus.
   limbs[0] += kFold;
   const std::uint64_t over = carry();
   if (over == 0) {

@@ -38,7 +38,7 @@ struct PrecomputedPoint {
 };
 
 Point identity_point();
-/// Returns point + other, or point - other if `negative` is set.
+/// Returns `point` + `other`, or `point` - `other` if `negative` is set.
 Point add(const Point& point, const PrecomputedPoint& other, bool negative = false);
 Point doubled(const Point& point);
 /// Converts a point to its precomputed form. `inverse_z` must be 1/Z.

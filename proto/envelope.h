@@ -21,7 +21,7 @@ class Envelope;
 class SignedEnvelope;
 }  // namespace v1
 
-/// size limit of a serialised SignedEnvelope; its leaf must fit a tile entry
+/// The maximum size of a serialised SignedEnvelope. The limit makes its log leaf fit into one entry of a C2SP tile.
 inline constexpr std::size_t kEnvelopeBytesMax = 60'000;
 inline constexpr std::size_t kEnvelopeEventsMax = 256;
 inline constexpr std::size_t kNonceBytes = 16;
@@ -37,8 +37,8 @@ class OpenedEnvelope {
   OpenedEnvelope(const OpenedEnvelope&) = delete;
   OpenedEnvelope& operator=(const OpenedEnvelope&) = delete;
 
-  /// Returns the tagged digest of the signed bytes. The ledger accepts each id only once. The digest covers the
-  /// signature too, because a signer can make many signatures for one payload, and an id must identify exactly one byte
+  /// Returns the envelope's id, the tagged digest of its signed bytes. The ledger accepts each id only once. The digest
+  /// covers the signature too: one payload can have many valid signatures, and an id must identify exactly one byte
   /// string.
   [[nodiscard]] const Digest& id() const { return id_; }
   [[nodiscard]] const PublicKey& key() const { return key_; }

@@ -102,7 +102,7 @@ class LinkChecker {
   }
 
   const Digest& chain_id_;
-  const ValidatorSet voters_;  // a copy, because extend() appends to the vector that it comes from
+  const ValidatorSet voters_;  // a copy, because extend() grows the vector that holds the original
   const Epoch epoch_;
   const Digest start_block_;
   const v1::EpochLink& link_;

@@ -1,7 +1,11 @@
 // Verifies the chain of epochs, from the validator set in the genesis document to the current set. Each link in the
-// chain has three parts: the record of an epoch's last block, its finalization by a quorum of that epoch's validators,
-// and the next validator set, whose digest is in the record. After a disaster recovery, root keys sign the finalization
-// instead (disaster_recovery.h). Thread-safe.
+// chain has three parts:
+// - The record of an epoch's last block.
+// - The votes with which a quorum of that epoch's validators finalized the block. After a disaster recovery, these are
+//   signatures by root keys instead (disaster_recovery.h).
+// - The next validator set, whose digest is in the record.
+//
+// Thread-safe.
 #pragma once
 
 #include <optional>
@@ -28,11 +32,11 @@ inline constexpr std::size_t kEpochLinksMax = 100'000;
 struct Recovery {
   Epoch epoch;
   Height height;          ///< height of the epoch's last block
-  LogIndex record_index;  ///< log index of that block's record
-  TimeMs time_ms;         ///< time of that block
+  LogIndex record_index;  ///< log index of the record of the epoch's last block
+  TimeMs time_ms;         ///< time of the epoch's last block
   Digest block;
   std::vector<Validator> signers;  ///< the participants that signed, each with its root key
-  std::string certificate;         ///< their serialised QuorumCertificate
+  std::string certificate;         ///< the serialised QuorumCertificate with the root key signatures
 };
 
 /// Returns the recovery that a link records, or nullopt if the validators ended the epoch. Thread-safe. REQUIRES: the
@@ -48,14 +52,15 @@ struct EpochSets {
 
   /// Returns the validator set of an epoch, or null if the chain does not reach that epoch.
   [[nodiscard]] const ValidatorSet* for_epoch(Epoch epoch) const;
-  /// Returns the set that signs a checkpoint of this size, which is the set that voted on its newest block.
+  /// Returns the validator set that signs a checkpoint of this log size. That is the set that voted on the newest block
+  /// in the checkpoint.
   [[nodiscard]] const ValidatorSet& checkpoint_signers(LogSize size) const;
   /// Returns the digest of the block that the newest epoch builds on. For the first epoch, that is the chain id.
   [[nodiscard]] Digest start_block(const Digest& chain_id) const;
 };
 
-/// Verifies one more link and appends its validator set to `known`. On failure, `known` is unchanged, and the errors
-/// are those of verify_epoch_chain. REQUIRES: `known` started with only the genesis validators.
+/// Verifies one more link and appends its validator set to the argument `known`. Fails like verify_epoch_chain, and
+/// then leaves `known` unchanged. REQUIRES: `known` was initialized with only the genesis validators.
 Result<void> extend_epoch_chain(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link);
 /// Verifies all links, starting from the genesis validators. Fails with WRONG_NETWORK, PROOF_INVALID, MALFORMED,
 /// NOT_ENOUGH_SIGNATURES, BAD_SIGNATURE or FIELD_OUT_OF_RANGE. The error's field names the link, as in

@@ -33,7 +33,7 @@ const EventKind* packed_kind(const google::protobuf::Any& packed) {
   const Descriptor* type =
       google::protobuf::DescriptorPool::generated_pool()->FindMessageTypeByName(url.substr(kTypePrefix.size()));
   const EventKind* kind = type == nullptr ? nullptr : event_kind_of(*type);
-  // Each event has exactly one encoding, so an event with its own field in v1::Event must not be packed.
+  // An event that has its own field in v1::Event must not be packed into an Any, or it would have two encodings.
   return kind == nullptr || kind->type->file() == v1::Event::descriptor()->file() ? nullptr : kind;
 }
 

@@ -31,8 +31,8 @@ std::string_view tag_of(v1::VoteKind kind) {
 }
 
 bool is_signed(const v1::Vote& vote, const PublicKey& key, const Digest& chain_id) {
-  // A nullify vote signs a zero digest, but must leave `block` empty. Otherwise one vote, written once with explicit
-  // zeros, would look like two conflicting votes.
+  // A nullify vote signs a zero digest, but must leave `block` empty. Otherwise an attacker could copy an honest vote,
+  // fill `block` with zeros, and present the two copies as conflicting votes.
   const bool nullify = vote.kind() == v1::VOTE_KIND_NULLIFY;
   if (nullify != vote.block().empty()) return false;
   const auto block = nullify ? std::optional(Digest{}) : Digest::from_bytes(vote.block());

@@ -150,7 +150,7 @@ Fault not_set() {
 Fault check_message(const Message& message);
 
 Fault check_opened(const EventContent& event) {
-  // Motions could otherwise be nested without limit.
+  // Reject a motion inside a motion, because motions could otherwise be nested without limit.
   if (event.kind->type == v1::MotionOpen::descriptor())
     return fault(Reason::FIELD_OUT_OF_RANGE, "a motion holds no other motion");
   Fault found = check_message(*event.message);

@@ -97,7 +97,8 @@ struct FrequentSigner::Tables {
   MultiplesTable<kKeyWidth> key;
 };
 
-// tests/unit/signature_guards/ removes each guard of this function and of accepts() in turn.
+// The tests in tests/unit/signature_guards/ remove each check here and in accepts(), one at a time, and confirm that
+// the start-up self-check notices.
 std::unique_ptr<const FrequentSigner> FrequentSigner::for_key(const PublicKey& key) {
   const auto point = curve::decode_point(key.bytes);
   if (!point) return nullptr;
@@ -152,7 +153,7 @@ void FrequentSigners::count_valid(const PublicKey& key) {
   KIMBERLITE_ASSERT(signer != nullptr, "libsodium accepts signatures of valid keys only");
   const std::lock_guard lock(mutex_);
   valid_counts_.erase(key);
-  if (libsodium_only_) return;  // it was set while the tables were being built
+  if (libsodium_only_) return;  // set_libsodium_only() was called while the tables were being built
   if (cache_.size() >= kFrequentSignersMax)
     cache_.erase(std::ranges::min_element(cache_, {}, [](const auto& one) { return one.second.last_used; }));
   cache_[key] = {std::move(signer), ++use_counter_};

@@ -14,11 +14,12 @@
 
 namespace kimberlite {
 
-/// A key gets tables after this many valid signatures. Building them takes as long as a dozen checks.
+/// A key gets precomputed tables after this many valid signatures. Building the tables costs about a dozen
+/// verifications.
 inline constexpr std::size_t kValidSignaturesBeforeTables = 64;
-/// At most this many keys have tables, of 100 kB each. The least recently used key is evicted.
+/// The maximum number of keys with precomputed tables (100 kB per key). The least recently used key is evicted.
 inline constexpr std::size_t kFrequentSignersMax = 128;
-/// Signatures are counted for at most this many keys. One more key resets all counts.
+/// The maximum number of keys whose valid signatures are counted. When another key appears, all counts are reset.
 inline constexpr std::size_t kCountedSignersMax = 4'096;
 
 /// The precomputed tables of one key. Thread-safe: immutable.
@@ -46,10 +47,10 @@ class FrequentSigners {
  public:
   /// Returns null if the key has no tables.
   std::shared_ptr<const FrequentSigner> find(const PublicKey& key);
-  /// Counts a valid signature by this key, and builds the key's tables at the threshold. REQUIRES: libsodium accepted
-  /// the signature.
+  /// Counts a valid signature by this key, and builds the key's tables when the count reaches
+  /// kValidSignaturesBeforeTables. REQUIRES: libsodium accepted the signature.
   void count_valid(const PublicKey& key);
-  /// While set, the cache holds no tables and builds none, so that libsodium verifies every signature.
+  /// Passing true empties the cache and stops it from building tables, so that libsodium verifies every signature.
   void set_libsodium_only(bool only);
 
  private:
@@ -68,7 +69,8 @@ class FrequentSigners {
 /// Returns the cache that verify_signature uses in this process.
 FrequentSigners& frequent_signers();
 
-/// The reference for the fast path: verifies with libsodium, whether or not the key has tables. Thread-safe.
+/// Verifies a signature with libsodium, bypassing the precomputed tables. The fast path must give the same result.
+/// Thread-safe.
 bool libsodium_accepts(const PublicKey& key, std::string_view message, const Signature& signature);
 
 }  // namespace kimberlite

@@ -50,7 +50,7 @@ ValidatorSet validators_of(const v1::Genesis& genesis) {
 }  // namespace
 
 Result<GenesisDocument> parse_genesis(std::string_view json) {
-  json = without_byte_order_mark(json);  // an editor may have added it, and it must not change the chain id
+  json = without_byte_order_mark(json);  // an editor may have added the mark, which must not change the chain id
   if (json.size() > kGenesisBytesMax) {
     return fail(Reason::MALFORMED, "",
                 std::to_string(json.size()) + " bytes, at most " + std::to_string(kGenesisBytesMax) + " are allowed");

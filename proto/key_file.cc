@@ -51,7 +51,7 @@ SecretText format_key(const SecretKey& key) {
   sodium_memzero(seed.data(), seed.size());
   const std::string public_key = key.public_key().hex();
   std::string text;
-  // reallocation would leave copies of the secret
+  // Reserve the full size first, because reallocation would leave copies of the secret in freed memory.
   text.reserve(kKeyLinePrefix.size() + base64.size() + public_key.size() + 16);
   text.append(kKeyLinePrefix).append(base64.data()).append("\n# public key ").append(public_key).append("\n");
   sodium_memzero(base64.data(), base64.size());
@@ -84,8 +84,8 @@ std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std:
 void disable_core_dumps() {
   rlimit limit{};
   KIMBERLITE_ASSERT(getrlimit(RLIMIT_CORE, &limit) == 0, "a process may ask for its own limits");
-  // The kernel ignores RLIMIT_CORE for piped dumps, unless it is exactly 1 byte. That is also too small for a dump
-  // file.
+  // When dumps are piped to a program, the kernel ignores RLIMIT_CORE, except that a limit of exactly 1 disables them.
+  // A limit of 1 byte also prevents dump files.
   limit.rlim_cur = std::min<rlim_t>(limit.rlim_max, 1);
   const bool set = setrlimit(RLIMIT_CORE, &limit) == 0;
   // With a hard limit of 0, the soft limit cannot be 1, so mark the process as not dumpable instead.

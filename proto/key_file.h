@@ -19,7 +19,7 @@ inline constexpr std::string_view kKeyLinePrefix = "kimberlite-key-v1 ";
 /// Text that contains a secret. The destructor wipes its memory. Movable, not copyable.
 class SecretText {
  public:
-  /// REQUIRES: `text` is the only copy.
+  /// REQUIRES: no other copy of `text` exists, because only this one is wiped.
   explicit SecretText(std::string text) : text_(std::move(text)) {}
   SecretText(SecretText&& other) noexcept : text_(std::exchange(other.text_, {})) {}
   SecretText(const SecretText&) = delete;

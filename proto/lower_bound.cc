@@ -32,7 +32,8 @@ Result<LowerBound> mirror_bound(const std::string& folder, const FileReader& rea
   return checkpoint_bound(folder, note, genesis, *epochs);
 }
 
-/// Returns the root of the first `size` leaves, if `log` proves that they are a prefix of `known`.
+/// Returns the root of the first `size` leaves, if the untrusted reader `log` proves that they are a prefix of the
+/// trusted tree `known`. Otherwise returns nullopt.
 std::optional<Digest> proven_root(LogSize size, const CompactRange& known, const NodeReader& log) {
   const auto root = log_root(size, log);
   const auto proof = root ? consistency_proof(size, known.size(), log) : std::unexpected(root.error());
@@ -40,7 +41,8 @@ std::optional<Digest> proven_root(LogSize size, const CompactRange& known, const
   return *root;
 }
 
-/// Returns the root of a prefix of the plan's log. REQUIRES: `size` is at most the size of that log.
+/// Returns the root of the first `size` leaves of the recovered log. Returns nullopt if this needs older hashes than
+/// the plan has, and no reader in `logs` proves them. REQUIRES: `size` is at most the size of the recovered log.
 std::optional<Digest> prefix_root(const RecoveryPlan& plan, LogSize size, std::span<const NodeReader> logs) {
   CompactRange range = plan.before_recent;
   if (size < range.size()) {

@@ -1,5 +1,6 @@
-// Lower bounds for disaster recovery. A proof, a checkpoint or a mirror shows that the log had a certain final prefix.
-// A recovery that does not keep that prefix would discard final blocks. Thread-safe if the caller's functions are.
+// Checks that a disaster recovery loses no final blocks. A proof file, a checkpoint or a mirror of the log shows that a
+// certain prefix of the log was final. Such a prefix is a "lower bound", and the recovered log must begin with it.
+// Thread-safe if the caller's callbacks are.
 #pragma once
 
 #include <filesystem>
@@ -18,7 +19,7 @@
 
 namespace kimberlite {
 
-/// A prefix of the log that is known to be final, because a weak quorum of validators signed its checkpoint.
+/// A prefix of the log that is known to be final, because at least f + 1 validators signed its checkpoint.
 struct LowerBound {
   std::string source;  ///< the file or folder that it came from
   Checkpoint checkpoint;
@@ -31,8 +32,8 @@ struct LowerBoundPaths {
   std::vector<std::string> mirrors;
 };
 
-/// Verifies a signed checkpoint. `epochs` must reach the epoch that signed it. The errors are those of
-/// verify_checkpoint, with `source` as the field.
+/// Verifies the signed checkpoint `note`, and returns the log prefix that it proves to be final. `epochs` must include
+/// the epoch whose validators signed it. Fails like verify_checkpoint, with `source` as the error's field.
 Result<LowerBound> checkpoint_bound(const std::string& source, std::string_view note, const GenesisDocument& genesis,
                                     const EpochSets& epochs);
 
@@ -44,11 +45,12 @@ using FileReader = std::function<Result<std::string>(const std::filesystem::path
 Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, const FileReader& read,
                                                   const GenesisDocument& genesis, const EpochSets& epochs);
 
-/// Checks by hash that the log which the plan continues begins with the bound. A bound that is older than the plan's
-/// recent hashes needs one of `logs`, which are not trusted. Errors:
-/// - RECOVERY_LOSES_BLOCKS: the plan discards or replaces entries of the bound.
-/// - UNAVAILABLE: the bound is older than the recent hashes, and none of `logs` supplies the hashes between them.
-/// - BAD_REQUEST: the proposal has no recent hashes.
+/// Checks by hash that the recovered log begins with the final prefix `bound`. The plan has only the hashes of the
+/// newest leaves. For a prefix that ends before those, one of the untrusted readers in `logs` must supply a consistency
+/// proof. Errors:
+/// - RECOVERY_LOSES_BLOCKS: the plan discards or replaces entries of the prefix.
+/// - UNAVAILABLE: a consistency proof is needed, and no reader in `logs` supplies one.
+/// - BAD_REQUEST: the proposal has no leaf hashes.
 Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound, std::span<const NodeReader> logs);
 
 }  // namespace kimberlite

@@ -132,7 +132,7 @@ Result<std::vector<Digest>> consistency_proof(LogSize old_size, LogSize new_size
   std::uint64_t begin = 0;
   std::uint64_t old_count = old_size.value;
   std::uint64_t count = new_size.value;
-  bool verifier_knows_old_root = true;  // while the descent only goes left, the old tree is a subtree of the new one
+  bool verifier_knows_old_root = true;  // true as long as the descent only goes left
   while (old_count != count) {
     const std::uint64_t left = split_point(count);
     const bool go_left = old_count <= left;
@@ -202,7 +202,8 @@ Result<void> verify_consistency(LogSize old_size, const Digest& old_root, LogSiz
       return wrong_root(Reason::PROOF_INVALID, "root of no leaves", empty_log_root(), old_root);
     return {};
   }
-  const bool old_root_leads = std::has_single_bit(old_size.value);  // the proof then omits the old root
+  // if the old size is a power of two, the proof omits the old root
+  const bool old_root_leads = std::has_single_bit(old_size.value);
   if (proof.empty()) return wrong_length(proof, "too few");
   std::uint64_t node = old_size.value - 1;
   std::uint64_t last = new_size.value - 1;

@@ -7,7 +7,7 @@
 
 namespace kimberlite {
 
-// parse_genesis() fills these in where the document has 0.
+// parse_genesis() fills in the following defaults where the document has 0.
 
 inline constexpr std::int64_t kHeartbeatMsDefault = 600'000;
 inline constexpr std::int64_t kViewTimeoutMsDefault = 1'000;
@@ -16,7 +16,8 @@ inline constexpr std::int32_t kToleranceBasisPointsDefault = 50;
 inline constexpr std::int32_t kConfirmationClockDaysDefault = 30;
 inline constexpr std::int32_t kCorrectionPercentDefault = 10;
 
-// These parameters are optional fields that stay unset in the state. The rules apply the default when they read one.
+// The following parameters are optional fields that stay unset in the state. The ledger applies the default each time
+// it reads one.
 
 inline constexpr std::int32_t kObjectionDaysDefault = 10;
 inline constexpr bool kSelfObjectionDefault = true;

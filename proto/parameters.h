@@ -27,8 +27,8 @@ std::span<const ParameterRange> parameter_ranges();
 /// Returns the first rules version that has this parameter, or 0 if the name is unknown.
 std::uint32_t parameter_since(std::string_view name);
 
-/// Sets a parameter by name. Fails with FIELD_OUT_OF_RANGE, for the field "parameter" if the name is unknown and for
-/// "value" if the value is out of range.
+/// Sets a parameter by name. Fails with FIELD_OUT_OF_RANGE. The error's field is "parameter" if the name is unknown,
+/// and "value" if the value is out of range.
 Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, std::int64_t value);
 
 /// Returns the value of a parameter, or 0 if it is not set. REQUIRES: `name` is in parameter_ranges().

@@ -12,9 +12,9 @@
 
 namespace kimberlite {
 
-/// The version that has none of the features. It applies wherever a version is absent or 0.
+/// The oldest rules version, which has no RulesFeature. It applies wherever a version is absent or 0.
 inline constexpr std::uint32_t kFirstRulesVersion = 1;
-/// The version of a new network that does not choose one. The previous release supports it too.
+/// The rules version of a new network, unless its founders choose another. The previous release supports it too.
 inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 /// The newest version in this release. Call ledger::newest_supported_rules_version() to read it: tests replace that
 /// function to simulate the next release.
@@ -24,24 +24,25 @@ inline constexpr std::uint32_t kNewestRulesVersion = 3;
 enum class RulesFeature : std::uint8_t {
   // Version 2: certificates.
 
-  /// The limit on `cert.correct` applies to the weight that was first declared. Without this feature it applies to the
-  /// latest weight, so that corrections add up.
+  /// The size limit of a correction (`cert.correct`) is measured against the weight that was first declared. Without
+  /// this feature it is measured against the latest weight, so repeated corrections can exceed the limit.
   kCorrectionLimitFromFirstWeight,
   /// A certificate records the measures that apply to its exporter or origin when the goods arrive.
   kMeasuresNotedOnArrival,
-  /// A participant's own ban on an origin blocks its `receipt.confirm`.
+  /// A participant that has banned stones of some origin cannot confirm their receipt (`receipt.confirm`).
   kImportBans,
-  /// A receipt with fewer parcels than declared is short, even if the weight matches.
+  /// A receipt with fewer parcels than declared counts as a short delivery, even if the weight matches.
   kMissingParcelsMakeReceiptShort,
   /// `cert.replace` requires that exporter and importer may still trade the goods.
   kReplacementChecksTradeBars,
   /// The number of a technical certificate must have a prefix of the participant that issues it.
   kTechnicalNumberNeedsOwnPrefix,
-  /// A participant can require an `export.note` before its production is shipped.
+  /// A participant can require that each shipment of its own production is first traced to its sources (`export.note`).
   kExportNotes,
   /// Production from a mining area that its participant has closed cannot be certified or shipped.
   kClosedAreas,
-  /// A network that starts with this feature lists its traders, and certificates may name only listed traders.
+  /// The ledger keeps a list of traders, and certificates may name only listed traders. This applies only if the
+  /// network had the feature at genesis.
   kTraderRegistry,
 
   // Version 2: membership and measures.
@@ -57,7 +58,7 @@ enum class RulesFeature : std::uint8_t {
   /// The measure `removal` ends the target's membership, and only a new admission lifts it. Without this feature a
   /// removal only bars trade.
   kRemovalEndsMembership,
-  /// The Vice-Chair presides once the Chair is no longer a member.
+  /// The Vice-Chair acts as Chair once the Chair is no longer a member.
   kViceChairPresidesAfterChairLeaves,
 
   // Version 2: keys, nodes and envelopes.
@@ -75,7 +76,8 @@ enum class RulesFeature : std::uint8_t {
   /// Texts in events must not contain line breaks or escape sequences.
   kPrintableTextOnly,
 
-  // Version 2: the peer protocol. Check these against the newest version that the peer supports.
+  // Version 2: the peer protocol. Look these features up with the newest rules version that the peer supports, not with
+  // the network's version.
 
   /// The peer understands the message that announces whether a node votes.
   kPeerVotingStatus,
@@ -92,8 +94,9 @@ enum class RulesFeature : std::uint8_t {
   kReceiptNeedsValueAndParcels,
   /// `receipt.supplement` must have an id, so that a retry does not count twice.
   kSupplementNeedsId,
-  /// Each report of an incident is closed by its own reporter and claimed exporter, and a new report keeps the earlier
-  /// responses. Without this feature the parties of the newest report close the whole incident.
+  /// An incident can have several reports. Each is closed separately, by its reporter and the exporter named on the
+  /// reported document, and a new report keeps the earlier responses. Without this feature the parties of the newest
+  /// report close the whole incident.
   kIncidentReportsClosedSeparately,
 
   // Version 3: motions, meetings and the Chair.
@@ -105,7 +108,8 @@ enum class RulesFeature : std::uint8_t {
   kAnyParticipantClosesMotion,
   /// The number of supporters that a motion needs is fixed when it opens, instead of when it closes.
   kSupportsFixedAtOpening,
-  /// A participant cannot object to the replacement of its own key, nor the Chair to the choice of its successor.
+  /// A participant cannot object to a motion that replaces its own key. The Chair cannot object to a motion that
+  /// chooses its successor.
   kNoObjectionInOwnCase,
   /// A participant can register temporary delegate keys, which act for it in motions and meetings.
   kDelegateKeys,
@@ -119,8 +123,8 @@ enum class RulesFeature : std::uint8_t {
   kAttendanceChecked,
   /// A recommendation can be addressed to all participants, with the owner "ALL".
   kRecommendationsToAll,
-  /// The Chair, the Vice-Chair or the monitoring group's chair verifies a recommendation, unless it owns the
-  /// recommendation or reported it as done.
+  /// The Chair, the Vice-Chair or the monitoring group's chair may verify that a recommendation was carried out. The
+  /// verifier must be neither the party responsible for the recommendation nor the party that reported it as done.
   kIndependentRecommendationVerifier,
 
   // Version 3: reports and reviews.
@@ -133,10 +137,11 @@ enum class RulesFeature : std::uint8_t {
   kWholeYearProduction,
   /// A review visit can be rescheduled after its team has been named.
   kVisitPostponement,
-  /// `review.sign` covers the findings as well as the report's digest, so that the leader cannot change the findings
-  /// while a signature is in flight.
+  /// A team member's `review.sign` covers the findings as well as the report's digest. The team leader therefore cannot
+  /// change the findings between the member's signing and the ledger's accepting the signature.
   kSignedFindings,
-  /// A review report does not wait for the comment of an applicant that has no key to sign with.
+  /// The report on an applicant can be published without the applicant's comment, if the applicant has no key to sign
+  /// one.
   kNoWaitForKeylessApplicant,
   /// An observer's kind comes from a fixed list, and a review team needs both "industry" and "civil_society". Without
   /// this feature any two different kinds suffice.
@@ -157,15 +162,15 @@ enum class RulesFeature : std::uint8_t {
   /// A new recovery key replaces the previous one only after `key_delay_days`, so that the thief of a root key cannot
   /// lock out its owner.
   kDelayedRecoveryKeyChange,
-  /// The recovery key can veto a replacement key that a motion assigned. Without this feature the old key has the veto,
-  /// even if it was stolen.
+  /// If a motion assigns a party a replacement key, the party's recovery key can revoke that replacement. Without this
+  /// feature the old key can revoke it, even if the old key was stolen.
   kRecoveryKeyVetoesAssignedKey,
 
   // Version 3: all events.
 
   /// An event must be signed by a kind of key that its schema lists (`signed_by`, `also_signed_by`).
   kSchemaSignerCheck,
-  /// Only a party itself can create a record whose id starts with that party's code.
+  /// A record id that starts with a party's code, such as "BW-L-0017", can be created only by that party.
   kPartyOwnedIds,
   /// A list in a record keeps only the newest entries of each party, so that one party cannot fill the record.
   kPerPartyEntryLimit,
@@ -178,7 +183,8 @@ enum class RulesFeature : std::uint8_t {
 
   // Version 3: the peer protocol.
 
-  /// The peer accepts a quorum certificate that holds a disaster recovery instead of votes.
+  /// The peer accepts the quorum certificate of a disaster recovery, which has signatures by root keys instead of
+  /// validators' votes.
   kPeerDisasterRecovery,
 };
 

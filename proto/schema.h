@@ -55,7 +55,8 @@ const RecordKind* record_kind_of_key(std::string_view key);
 const v1::FieldOption& field_option(const google::protobuf::FieldDescriptor& field);
 
 /// Returns true if the field is the salt of a record that is not public. Proofs can reveal the digest of such a record,
-/// and without a salt an outsider could guess its content by brute force. The salt is never shown in tables or JSON.
+/// and without a salt an outsider could guess the record's content by brute force. The salt is never shown in tables or
+/// JSON.
 bool is_salt(const google::protobuf::FieldDescriptor& field);
 
 /// Returns the user-facing name of an enum value: "self_suspension" for MEASURE_KIND_SELF_SUSPENSION.

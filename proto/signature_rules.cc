@@ -16,9 +16,9 @@ constexpr std::string_view kKey = "0f7608783489684c04726001595638e5258c2ed0bdb3d
 constexpr std::string_view kMixedKey = "c668425144eca1e8f9a8e178986f150a310e6f426cbc38a42c17a9e0c0e71982";
 constexpr bool kInvalidKey = false;
 
-// In these names, "a part of order 8" means that a point of order 8 was added to an honest key or R. If "only the
-// cofactor" removes it, the signature is invalid here, but an implementation that multiplies the equation by 8 accepts
-// it.
+// In the example names, "a part of order 8" means that a point of order 8 was added to an honest key or to R. "Only the
+// cofactor takes away" means that the verification equation holds only after multiplying it by the cofactor 8. Some
+// implementations accept such a signature, but here it is invalid.
 constexpr std::array kExamples = {
     SignatureExample{"an ordinary signature", true, kKey, "rough diamonds",
                      "b31b20f50426242514d81b383548bd90de72fd0b8cf2382a88f9f52ce5076b23"
@@ -91,7 +91,7 @@ Signature signature_in(const SignatureExample& example) {
   return Signature::from_bytes(from_hex(example.signature).value()).value();
 }
 
-/// Describes the wrong verdict on an example.
+/// Returns the error message for an example that a verifier got wrong.
 std::string wrong_verdict_on(const SignatureExample& example) {
   return std::string(example.valid ? "it rejects a valid signature (" : "it accepts an invalid signature (") +
          std::string(example.name) + ")";

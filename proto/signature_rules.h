@@ -19,17 +19,18 @@ struct SignatureExample {
   std::string_view key;
   std::string_view message;
   std::string_view signature;
-  bool valid_key = true;  ///< if false, no signature by this key is valid, and it must not get precomputed tables
+  bool valid_key = true;  ///< if false, the key itself is invalid: the fast path must not build tables for it
 };
 /// Returns at least one example for each signature rule in proto/README.md. They are also part of the golden vectors in
 /// tests/data.
 std::span<const SignatureExample> signature_examples();
 
 using VerifySignature = bool (*)(const PublicKey&, std::string_view message, const Signature&);
-/// Verifies every example with libsodium. Returns BAD_CONFIGURATION, naming the example, if a verdict is wrong.
+/// Verifies every example with libsodium. Fails with BAD_CONFIGURATION, naming the example, if libsodium accepts an
+/// invalid signature or rejects a valid one.
 Result<void> check_signature_library(VerifySignature verify = libsodium_accepts);
-/// Verifies every example with the fast path. Returns BAD_CONFIGURATION, naming the example, if a verdict is wrong or
-/// an invalid key gets tables.
+/// Verifies every example with the fast path (frequent_signer.h). Fails with BAD_CONFIGURATION, naming the example, if
+/// the fast path gives the wrong result or builds tables for an invalid key.
 Result<void> check_fast_verification();
 
 }  // namespace kimberlite

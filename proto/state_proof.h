@@ -26,9 +26,9 @@ struct ProvenState {
   std::vector<Recovery> recoveries;  ///< the disaster recoveries between genesis and that epoch
 };
 
-/// Parses a proof file strictly and verifies every step. The epoch links must lead from the genesis validators to those
-/// of the checkpoint, and at least f + 1 of these must have signed it. The checkpoint must have no other signatures and
-/// no duplicates, so that every byte of the file is checked.
+/// Parses a proof file strictly and verifies every step. The epoch links must lead from the genesis validators to the
+/// validators of the checkpoint's epoch. At least f + 1 of those validators must have signed the checkpoint. It must
+/// have no other signatures and no duplicates, so that every byte of the file is checked.
 ///
 /// Fails with PROOF_TRUNCATED, PROOF_INVALID, NOTE_MALFORMED, NOT_ENOUGH_SIGNATURES, WRONG_NETWORK, MALFORMED,
 /// UNKNOWN_FIELD or an error of verify_epoch_chain. The error's field names the step ("epochs", "checkpoint",

@@ -44,7 +44,7 @@ bool needs_check(const FieldDescriptor& field) {
 
 // The fields of a message type that need a check, computed once per type.
 struct Plan {
-  std::vector<const FieldDescriptor*> fields;  // those that are not in a oneof
+  std::vector<const FieldDescriptor*> fields;  // the fields that are not in a oneof
   std::vector<const OneofDescriptor*> oneofs;
 };
 
@@ -173,8 +173,8 @@ Result<void> parse_strict(std::string_view bytes, Message& message, const Strict
   const bool parsed = message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
   Fault found = StrictChecker(limits).check_message(message, 1);
   if (!parsed) {
-    // Protobuf stops at invalid UTF-8 without reporting why, but leaves that text in the field, where the check finds
-    // it.
+    // Protobuf stops parsing at invalid UTF-8 without reporting why. It leaves the text in the field, though, so
+    // StrictChecker can still give the precise error.
     if (found && found->reason == Reason::NOT_UTF8) return std::unexpected(std::move(*found));
     return fail(Reason::MALFORMED, "",
                 "these " + std::to_string(bytes.size()) + " bytes are not a " + message.GetDescriptor()->name());

@@ -26,13 +26,14 @@ constexpr std::size_t quorum(std::size_t n) {
 constexpr std::size_t weak_quorum(std::size_t n) {
   return max_faulty(n) + 1;
 }
-/// Returns 2f + 1, the number of signatures with which a node publishes a checkpoint. The honest signers among them are
-/// a weak quorum.
+/// Returns 2f + 1, the number of signatures that a node collects before it publishes a checkpoint. At least f + 1 of
+/// those signers are honest, which is enough for a reader to accept the checkpoint.
 constexpr std::size_t checkpoint_quorum(std::size_t n) {
   return max_faulty(n) + weak_quorum(n);
 }
-/// Returns the fewest validators that include a member of every quorum. Disaster recovery needs statements from this
-/// many. It exceeds the weak quorum when `n` is a multiple of three. REQUIRES: n > 0.
+/// Returns the smallest number of validators that is certain to overlap every quorum. Disaster recovery needs
+/// statements from this many, so that it cannot miss a final block. It exceeds f + 1 when `n` is a multiple of three.
+/// REQUIRES: n > 0.
 constexpr std::size_t recovery_threshold(std::size_t n) {
   return n - quorum(n) + 1;
 }

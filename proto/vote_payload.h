@@ -1,5 +1,5 @@
-// Defines the bytes that a consensus vote signs. It is part of the protocol, because verifiers of the epoch chain need
-// it as well as consensus. Thread-safe: pure.
+// Defines the bytes that a consensus vote signs. It is here rather than in consensus/, because code that verifies the
+// epoch chain needs it too. Thread-safe: pure.
 #pragma once
 
 #include <string>

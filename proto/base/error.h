@@ -13,7 +13,7 @@ namespace kimberlite {
 struct Error {
   Reason reason{};
   std::string field;    ///< path of the invalid field, file or proof step; may be empty
-  std::string message;  ///< what was expected and what was found; reason_remedy() supplies the fix
+  std::string message;  ///< what was expected and what was found; advice on the fix comes from reason_remedy()
 
   /// Formats the error for display, as "REASON field: message. Remedy."
   [[nodiscard]] std::string to_string() const;
@@ -30,7 +30,7 @@ inline std::unexpected<Error> fail(Reason reason, std::string field, std::string
 }  // namespace kimberlite
 
 /// Evaluates an expression of type std::expected. If it holds an error, returns that error from the enclosing function.
-/// Otherwise discards the value. A variable that is passed by name stays unchanged.
+/// Otherwise discards the value. If the expression is a variable, it is not moved from.
 #define TRY(...)                                                     \
   do {                                                               \
     KIMBERLITE_TRY_INTO(KIMBERLITE_TRY_NAME(__LINE__), __VA_ARGS__); \

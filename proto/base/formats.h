@@ -33,8 +33,8 @@ bool is_host_port(std::string_view text);
 struct TypedNumber {
   std::string number;  ///< such as "BW-0000004"; empty if the text is invalid or ambiguous
   /// The number that the user may have meant after typing too few digits or too many zeros. Offer it, but never use it
-  /// without confirmation. If `number` is also set, it has 8 digits; offer the suggestion only if that certificate does
-  /// not exist.
+  /// without confirmation. If the text was a valid 8-digit number, `number` is set too. In that case, offer the
+  /// suggestion only if no certificate has `number`.
   std::string suggestion;
 };
 /// Parses a certificate number leniently. Accepts "BW-0000004", "bw 0000004", "BW0000004", the letters O and l for 0

@@ -19,7 +19,8 @@ struct HostPort {
 };
 
 /// Parses "node.example:7000", "192.0.2.1:7000" or "[2001:db8::1]:7000". If an IPv6 address has no brackets, its last
-/// group is the port. Fails with BAD_CONFIGURATION for `field`, with a message that shows the correct format.
+/// group is the port. Fails with BAD_CONFIGURATION and a message that shows the correct format. The argument `field`
+/// becomes the error's field.
 Result<HostPort> parse_host_port(std::string_view text, std::string_view field);
 /// Returns true for a numeric IPv6 address without brackets.
 bool is_ipv6(std::string_view host);

@@ -9,8 +9,8 @@
 
 namespace kimberlite {
 
-/// Parses one JSON object. Fails with BAD_REQUEST for `field` on a syntax error, on a value that is not an object, and
-/// on a duplicate key at any depth, which would be ambiguous.
+/// Parses one JSON object. Fails with BAD_REQUEST on a syntax error, on a value that is not an object, and on a
+/// duplicate key at any depth. The argument `field` becomes the error's field.
 Result<boost::json::object> parse_object(std::string_view text, const std::string& field);
 
 }  // namespace kimberlite

@@ -10,8 +10,8 @@ namespace kimberlite {
 std::string_view release_version();
 
 /// Returns the output of `--version`: a line such as "kimberlited 0.3.0", and a line with Boost's version. Boost is
-/// listed because it is compiled in. It is the only library that handles network input and is not replaced by a system
-/// update.
+/// listed because it handles network input and is compiled in, so a system update does not patch it. The other
+/// libraries that handle network input are updated with the system.
 std::string version_text(std::string_view program);
 
 }  // namespace kimberlite

@@ -1,4 +1,5 @@
-// The error that replaces a rejection when the node that would reject is not ready. Thread-safe: pure.
+// The error that a client gets instead of a rejection when the node is not ready. Such a node may have stale state, so
+// its rejection could be wrong. Thread-safe: pure.
 #pragma once
 
 #include <string>
@@ -8,7 +9,7 @@
 
 namespace kimberlite {
 
-/// Returns UNAVAILABLE. `why_not_ready` is the reason that /readyz and the node's status give.
+/// Returns an UNAVAILABLE error. `why_not_ready` is the explanation from /readyz or the node's status.
 inline Error stale_node_error(std::string_view why_not_ready) {
   return {Reason::UNAVAILABLE, "node",
           "this node may be behind the network, so it cannot validate the event: " + std::string(why_not_ready)};

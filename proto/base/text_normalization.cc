@@ -49,7 +49,7 @@ char ascii_equivalent(char32_t sign) {
   }
 }
 
-/// Calls `take` with each code point and its bytes. REQUIRES: `text` is UTF-8.
+/// Calls the callback `take` with each code point and its bytes. REQUIRES: `text` is UTF-8.
 template <typename Take>
 void each_code_point(std::string_view text, Take take) {
   while (!text.empty()) {

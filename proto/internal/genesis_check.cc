@@ -116,8 +116,9 @@ class Checker {
     if (!genesis_.sanctions_key().empty()) check_key(genesis_.sanctions_key(), "sanctions_key");
   }
 
-  // The network name is both the origin of checkpoints and their key name, so it must be valid as both. It must not
-  // begin like a protocol tag, or a checkpoint's text could be mistaken for a tagged message.
+  // Checkpoints use the network name as their first line (the origin) and as the key name in their signatures, so it
+  // must be valid as both. It must not begin with "kimberlite/v1/", the prefix of all signature tags. Otherwise a
+  // signed checkpoint could be mistaken for another kind of signed message.
   static bool is_network_name(std::string_view name) {
     if (name.empty() || name.size() > kNetworkNameBytesMax || name.starts_with(kProtocolTags)) return false;
     while (!name.empty()) {
@@ -213,7 +214,7 @@ class Checker {
     require_unique(measures_seen_, measure.id(), path + ".id");
     require(measure.kind() != v1::MEASURE_KIND_UNSPECIFIED && v1::MeasureKind_IsValid(measure.kind()), path + ".kind",
             "not set");
-    // These two kinds may target any code: an embargo can cover a territory outside the scheme, and a removed
+    // Embargoes and removals may target any code: an embargo can cover a territory outside the scheme, and a removed
     // participant is no longer a member.
     const bool anywhere =
         measure.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN || measure.kind() == v1::MEASURE_KIND_REMOVAL;

@@ -10,12 +10,12 @@
 namespace kimberlite {
 namespace {
 
-constexpr std::string_view kCommunity = "EC";  // its participant code since 2003
-constexpr std::string_view kUnion = "EU";      // its current name, accepted as a synonym
+constexpr std::string_view kCommunity = "EC";  // the European Community's participant code since 2003
+constexpr std::string_view kUnion = "EU";      // the European Union, accepted as a synonym of "EC"
 
 struct Countries {
   std::map<std::string, std::string> names;  ///< the primary name, by code
-  std::map<std::string, std::string> codes;  ///< the code, by name_key of each name
+  std::map<std::string, std::string> codes;  ///< the country code for each name; the map's keys come from name_key()
   std::set<std::string> member_states;
 };
 
@@ -33,7 +33,7 @@ const Countries& known_countries() {
   return kCountries;
 }
 
-/// Returns the code of the country that the text names, without mapping member states, or "" if it is unknown.
+/// Returns the code of the country that the text names, or "" if it is unknown. An EU member state keeps its own code.
 std::string named_code(std::string_view text, const ParticipantNames& participants) {
   const std::string key = name_key(text);
   if (key.empty()) return "";

@@ -13,8 +13,8 @@ namespace kimberlite {
 using ParticipantNames = std::map<std::string, std::string>;
 
 struct Country {
-  std::string code;          ///< such as "IN"; for a member state, the code of the European Community
-  std::string member_state;  ///< such as "BE", if the text named a state that the European Community signs for
+  std::string code;          ///< such as "IN"; for an EU member state, the code of the European Community
+  std::string member_state;  ///< such as "BE" if the text named an EU member state; otherwise empty
   friend bool operator==(const Country&, const Country&) = default;
 };
 

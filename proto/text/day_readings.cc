@@ -18,7 +18,7 @@ namespace kimberlite {
 namespace {
 
 struct Words {
-  std::map<std::string, std::string> months;  ///< the month's number, by name_key of each name
+  std::map<std::string, std::string> months;  ///< the month number for each name; the map's keys come from name_key()
   std::set<std::string> filler_words;
   std::set<std::string> ordinal_suffixes;
 };

@@ -6,16 +6,16 @@
 
 namespace kimberlite {
 
-/// The two readings of a date, in the form "2007-01-31": with the day first and with the month first. They have not
-/// been checked against the calendar.
+/// The two possible meanings of a date such as "01/02/2007": with the day first ("2007-02-01") and with the month first
+/// ("2007-01-02"). They have not been checked against the calendar.
 struct DayReadings {
   std::string day_first;
   std::string month_first;
-  char evident_order{};  ///< 'd' or 'm' if the text itself shows which comes first; otherwise 0
+  char evident_order{};  ///< 'd' (day first) or 'm' (month first) if the text shows the order; otherwise 0
 };
 
-/// Returns both readings of a date. If the text is not a date, neither reading is valid. A trailing time of day is
-/// ignored, because the office's local date is meant.
+/// Interprets a date both with the day first and with the month first. If the text is not a date, neither result is
+/// valid. A trailing time of day is ignored, because only the local date matters.
 DayReadings day_readings(std::string_view text);
 
 /// The content of months.json, embedded by the build.

@@ -11,9 +11,9 @@ namespace v1 {
 class Event;
 }
 
-/// Replaces country names in the event, including participants' own names, with their codes. As an importer or
-/// exporter, a member state is replaced with the participant that signs for it. Returns a note for the user in that
-/// case, and "" otherwise.
+/// Replaces the country and participant names in the event with their codes. An EU member state that appears as
+/// importer or exporter is replaced with the European Community, which signs for it. Returns a note for the user in
+/// that case, and "" otherwise.
 std::string normalize_countries(const ParticipantNames& participants, v1::Event& event);
 
 }  // namespace kimberlite

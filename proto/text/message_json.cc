@@ -76,8 +76,8 @@ boost::json::value value_to_json(const Message& message, const FieldDescriptor& 
     case FieldDescriptor::CPPTYPE_STRING: {
       const std::string text =
           index ? reflection.GetRepeatedString(message, at, *index) : reflection.GetString(message, at);
-      // Do not expand an event inside one of the same type. The ledger rejects those, and they could be nested
-      // thousands deep.
+      // Do not expand an event that is nested in an event of the same type, such as a motion in a motion. The ledger
+      // rejects such events, and they could be nested thousands deep.
       v1::Event event;
       if (is_event(field) && event.ParseFromString(text) && kind_within(event) != message.GetDescriptor())
         return event_to_json(event);
@@ -442,7 +442,7 @@ Result<boost::json::value> entry_from_text(const FieldDescriptor& field, std::st
 bool is_list_of_codes(const FieldDescriptor& field) {
   const v1::FieldOption& option = field_option(field);
   const bool is_text = field.type() == FieldDescriptor::TYPE_STRING && option.form() != v1::FieldOption::ANY;
-  return field.is_repeated() && is_text && option.bytes_max() == 0;  // only free text declares a maximum length
+  return field.is_repeated() && is_text && option.bytes_max() == 0;  // free text has bytes_max; codes do not
 }
 
 boost::json::object message_to_json(const Message& message, std::span<const int> also) {

@@ -38,7 +38,7 @@ const google::protobuf::FieldDescriptor* field_named(const google::protobuf::Des
 /// Returns the enum value with this name, ignoring case, dashes, underscores and spaces, or null.
 const google::protobuf::EnumValueDescriptor* enum_value_named(const google::protobuf::EnumDescriptor& type,
                                                               std::string_view name);
-/// Returns the unit of a field whose shape is kHundredths.
+/// Returns whether an amount field holds carats or dollars. REQUIRES: its shape is kHundredths.
 AmountUnit unit_of(const google::protobuf::FieldDescriptor& field);
 
 /// Describes the value that is filled in when the field is left empty, such as "as declared". Returns "" if it has no
@@ -56,21 +56,22 @@ struct FieldHelp {
 /// Returns the help for all fields of a type, in field order.
 std::vector<FieldHelp> fields_of(const google::protobuf::Descriptor& type);
 
-/// Converts one typed list entry to JSON. An entry of a message type has its values in field order, separated by
-/// colons: "710231:12.00:340.00". Fails with BAD_REQUEST if the number of values is wrong.
+/// Converts one entry of a repeated field from user input to JSON. If the entry is a message, the text lists its values
+/// in field order, separated by colons: "710231:12.00:340.00". Fails with BAD_REQUEST if the number of values is wrong.
 Result<boost::json::value> entry_from_text(const google::protobuf::FieldDescriptor& field, std::string_view text);
 
 /// Returns true if the field is a list of codes or numbers. One text may then hold several entries: "BW 10234; BW
 /// 10235".
 bool is_list_of_codes(const google::protobuf::FieldDescriptor& field);
 
-/// Converts a message to JSON, in field order. Omits the salt, and fields with default values unless their numbers are
-/// in `also`.
+/// Converts a message to JSON, in field order. The field `salt` is always omitted. A field with its default value is
+/// omitted unless the argument `also` lists its field number.
 boost::json::object message_to_json(const google::protobuf::Message& message, std::span<const int> also = {});
 
 /// Sets the message's fields from a JSON object, in which every key must be the JSON name of a field. Null values are
-/// skipped. Numbers may be given as text, and amounts as numbers. Text is parsed as in typed_value.h, using
-/// `notations`. Fails with UNKNOWN_FIELD, BAD_AMOUNT, BAD_DATES, FIELD_OUT_OF_RANGE or BAD_REQUEST, and the key's path.
+/// skipped. Numbers may be given as text, and amounts as numbers. Text is parsed as in typed_value.h; `notations` gives
+/// each field's decimal separator and date order. Fails with UNKNOWN_FIELD, BAD_AMOUNT, BAD_DATES, FIELD_OUT_OF_RANGE
+/// or BAD_REQUEST, and the key's path.
 Result<void> message_from_json(const boost::json::object& object, google::protobuf::Message& message,
                                const std::string& path = {}, const Notations& notations = {});
 

@@ -1,5 +1,5 @@
-// Infers the decimal separator and date order of a file. Each field is treated separately, because scales, spreadsheets
-// and people write into one register in different formats. Thread-safe: plain values.
+// Infers the decimal separator and date order that an imported file uses. Each field is treated separately, because one
+// file can mix data from weighing scales, spreadsheets and manual entry. Thread-safe: plain values.
 #pragma once
 
 #include <boost/json.hpp>
@@ -18,7 +18,7 @@ namespace kimberlite {
 
 using Notations = std::map<const google::protobuf::FieldDescriptor*, Notation>;
 
-/// Infers the notation of each field from all of its values in a file.
+/// Infers each field's decimal separator and date order from all of the field's values in a file.
 class FileNotationLearner {
  public:
   void add(const google::protobuf::FieldDescriptor& field, std::string_view text);
@@ -26,7 +26,8 @@ class FileNotationLearner {
   void add(const boost::json::object& object, const google::protobuf::Descriptor& type);
 
   [[nodiscard]] Notations learned() const;
-  /// Returns the field's first ambiguous value, or "".
+  /// Returns the field's first value that can be read in two ways, such as "1,234" or "01/02/2007". Returns "" if there
+  /// is none.
   [[nodiscard]] std::string first_ambiguous(const google::protobuf::FieldDescriptor& field) const;
 
  private:

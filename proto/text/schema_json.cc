@@ -19,7 +19,7 @@ std::string lower(std::string name) {
   return name;
 }
 
-/// Returns the "kind" of a field in the export: the shape of a number, or else its type.
+/// Returns the "kind" of a field in the export, such as "hundredths", "date", "text" or "flag".
 std::string kind_of(const FieldDescriptor& field) {
   switch (shape_of(field)) {
     case Shape::kHundredths:
@@ -135,7 +135,7 @@ json::object schema_to_json() {
     if (!option.on().empty()) event["on"] = option.on();
     if (!option.from().empty()) event["from"] = states_to_json(option.from());
     if (!option.to().empty()) event["to"] = states_to_json(option.to());
-    // Events of rules version 1 have their own field in v1::Event. Later events are packed (proto/event.h).
+    // Events of rules version 1 have their own field in v1::Event. Later events are packed into an Any (proto/event.h).
     const Descriptor& all = *v1::Event::descriptor();
     for (int index = 0; index < all.field_count(); ++index)
       if (all.field(index)->message_type() == kind.type) event["field"] = all.field(index)->number();

@@ -77,7 +77,7 @@ bool are_thousands(const Digits& digits) {
          std::all_of(groups.begin() + 1, groups.end() - 1, [&](const auto& group) { return group.size() == middle; });
 }
 
-/// Returns the groups before the last separator, which must be the decimal separator.
+/// Returns the digit groups of the integer part. REQUIRES: the last separator is the decimal separator.
 Digits before_decimals(Digits digits) {
   digits.groups.pop_back();
   digits.separators.pop_back();
@@ -93,8 +93,8 @@ bool is_ambiguous_amount(const Digits& digits) {
   return digits.separators.size() == 1 && is_point_or_comma(digits.separators[0]) && are_thousands(digits);
 }
 
-/// Returns the decimal separator, or 0 if there are no decimals or the text is ambiguous. `known` is the column's
-/// separator.
+/// Returns the number's decimal separator, or 0 if there are no decimals or the text is ambiguous. The argument `known`
+/// is the decimal separator of the number's column, if any, and resolves cases such as "1,234".
 char decimal_separator_of(const Digits& digits, char known = '\0') {
   if (digits.separators.empty()) return '\0';
   const char last = digits.separators.back();
@@ -146,7 +146,8 @@ std::string normalize_hs_code(std::string_view text) {
   if (!only_digits(digits)) return code;
   // A spreadsheet treats 7102.10 as a number and drops the last zero.
   if (code.size() == kHeading + 2 && is_point_or_comma(code[kHeading])) return digits + "0";
-  // National tariffs append further digits, where 00 means no subdivision.
+  // National tariff codes append digits to the six-digit HS code. Drop them if they are all zeros, which means no
+  // subdivision.
   const bool subdivided =
       digits.size() > kSubheading && digits.find_first_not_of('0', kSubheading) == std::string::npos;
   return digits.substr(0, subdivided ? kSubheading : digits.size());
@@ -189,7 +190,7 @@ Result<std::int64_t> parse_typed_amount(std::string_view text, Notation notation
   std::string whole = separator == '\0' ? digits.joined() : before_decimals(digits).joined();
   std::string decimals = separator == '\0' ? "" : digits.groups.back();
   if (whole.empty() && decimals.empty()) return invalid_amount_error(text, unit);
-  // Drop trailing zeros, because scales print three decimals, as in 134.520.
+  // Drop trailing zeros, because weighing scales print three decimals, as in 134.520.
   while (decimals.size() > kDecimals && decimals.back() == '0') decimals.pop_back();
   if (decimals.size() > kDecimals)
     return fail(Reason::BAD_AMOUNT, "",
@@ -205,7 +206,7 @@ Result<std::string> normalize_count(std::string_view text, Notation notation) {
   const std::string typed = normalize_characters(text);
   const Digits digits = digits_of(typed);
   const char separator = decimal_separator_of(digits, notation.decimal_separator);
-  // Some programs write every number with decimals.
+  // Accept a count such as "12.00", because some programs write every number with decimals.
   const bool is_whole = !digits.groups.empty() && digits.groups.back().find_first_not_of('0') == std::string::npos;
   if (is_whole && is_ambiguous_amount(digits) && notation.decimal_separator == '\0')
     return fail(Reason::BAD_AMOUNT, "",
@@ -239,7 +240,8 @@ std::string normalize_code(const v1::FieldOption& option, std::string_view text)
     case v1::FieldOption::SOURCE_NUMBER: {
       const std::string code = to_upper_ascii(normalize_characters(text));
       const std::string number = parse_typed_number(text).number;
-      // An opening lot may have any name, including BW0000004, so do not convert a valid lot name.
+      // A lot of initial stock may have a name that resembles a certificate number, such as BW0000004. Do not convert a
+      // valid lot name.
       const bool is_lot = option.form() == v1::FieldOption::SOURCE_NUMBER && is_holder_code(code);
       return number.empty() || is_lot ? code : number;
     }
