@@ -29,7 +29,7 @@ import {english} from './words/words_en';
 type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void>;
 
 /// The pages, by the first segment of the URL path. A `live` page is redrawn when the ledger changes. A page without a
-/// `title` is headed by the rest of its path.
+/// `title` uses the rest of its path, such as a certificate number, as its heading.
 const pages: Record<string, {show: Page, title?: TextKey, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_today', live: true},
@@ -71,7 +71,8 @@ async function start(): Promise<void> {
     const ledger = await openLedger();
     const {key, place} = await signInControls(ledger);
     ledger.setKey(key);
-    if (key) void loadRemedies().catch(() => undefined);  // on failure, errors show only the node's own message
+    // if this fails, errors show only the node's own message, without advice on a fix
+    if (key) void loadRemedies().catch(() => undefined);
     addHeader(ledger, page, here, place, searchBox(ledger));
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
     if (chosen?.needsKey && !ledger.key)
@@ -101,7 +102,8 @@ async function start(): Promise<void> {
   }
 }
 
-/// Shows a failed request that no form or page reported, such as one behind a button that opens a preview.
+/// Shows the error of a failed request that no form or page caught, for example a request started by a button that
+/// opens a preview.
 function showUnhandled(event: PromiseRejectionEvent): void {
   if (!(event.reason instanceof Refusal)) return;
   event.preventDefault();

@@ -9,7 +9,8 @@ async function handleRequest(page: MessagePort, {id, name, values}: WorkerReques
     pages.delete(page);
     return pages.size === 0 ? key.setNoPagesSince(Number(values[0])) : undefined;
   }
-  // Register the page on every request: a page restored by the Back button has already sent "leave".
+  // Register the page on every request, because a page that the Back button restores was removed by its "leave"
+  // request.
   key.setNoPagesSince(undefined);
   pages.add(page);
   try {

@@ -26,7 +26,8 @@ function begin(): void {
   startRouter(start);
 }
 
-// For a signed-in user or on the local console, load the full console script instead, because only it handles keys.
+// For a signed-in user or on the local console, load the full console script instead, because this small bundle cannot
+// handle keys.
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]')?.content;
 if (offices && (hasSignInMarker() || isLocalConsole()))
   document.head.append(h('script', {src: offices, error: begin}));

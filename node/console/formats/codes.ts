@@ -29,7 +29,8 @@ export function capitals(text: string): string {
   return text.replace(/[a-z]+/g, (letters) => letters.toUpperCase());
 }
 
-/// Usual and maximum number of digits in a certificate number. The ledger's prefix registry lists the exceptions.
+/// The usual number of digits in a certificate number. The ledger's prefix registry can set another length for a
+/// prefix, up to `numberDigitsMost`.
 const numberDigits = 7;
 const numberDigitsMost = 8;
 
@@ -63,12 +64,14 @@ export function plainGoods(text: string): string {
   return /^\d{4}[.,]\d$/.test(code) ? `${digits}0` : digits.replace(/^(\d{6})0+$/, '$1');
 }
 
-/// Normalises a code according to the field's `form` in the schema. For countries, use countryOf().
+/// Normalises a typed code. `form` is the format that the schema gives the field, such as "hs_code" or
+/// "certificate_number". For countries, use countryOf().
 export function plainCode(form: string|undefined, text: string): string {
   const code = capitals(plainSigns(text));
   if (form === undefined || form === 'set' || form === 'host_port') return text;
   if (form === 'hs_code') return plainGoods(text);
-  // A lot can have any name, even "BW0000004", so text that is a valid lot name is not treated as a certificate number.
+  // A re-export's source is a certificate or a lot (an opening stock of diamonds). A lot can have any name, even
+  // "BW0000004", so text that is a valid lot name is not treated as a certificate number.
   if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateNumber(text).number ?? code;
   if (form !== 'certificate_number') return code;
   const {number, meant} = certificateNumber(text);

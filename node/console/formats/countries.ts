@@ -1,5 +1,5 @@
-// Resolves typed country names to codes and to the participant that signs for them. It must match
-// proto/text/countries.cc; both are tested against tests/data/vectors/texts.json.
+// Resolves typed country names to codes. A member state of the European Community resolves to the Community, which
+// signs for it. This file must match proto/text/countries.cc; both are tested against tests/data/vectors/texts.json.
 import * as countries from '../../../proto/text/countries.json';
 import {translate} from '../words/words';
 
@@ -7,11 +7,11 @@ import {capitals} from './codes';
 
 export interface Country {
   code: string;       ///< a country or participant code, such as "IN"
-  signsFor?: string;  ///< the member state, such as "BE", if one was named and the European Community signs for it
+  signsFor?: string;  ///< the typed member state, such as "BE", if `code` is the European Community; else absent
 }
 
-const community = 'EC';  // the participant's code since 2003
-const union = 'EU';      // the code of its current name
+const community = 'EC';  // the European Community's code as a participant since 2003
+const union = 'EU';      // the code for the same participant under its current name, the European Union
 
 /// Normalises a name for comparison: only letters and digits, in lower case and without accents.
 function nameKey(name: string): string {
@@ -30,8 +30,9 @@ function codeOf(text: string, participants: Map<string, string>): string|undefin
   return [...participants].find(([, name]) => key !== '' && nameKey(name) === key)?.[0];
 }
 
-/// Resolves a code in any letter case, a name from `participants` (names by code), or a common name in one of the
-/// console's languages. Returns undefined if nothing matches.
+/// Resolves `text` to a country, or returns undefined if nothing matches. The text may be a code in any letter case, a
+/// participant's name, or a country's common name in one of the console's languages. `participants` maps codes to
+/// names.
 export function countryOf(text: string, participants: Map<string, string>): Country|undefined {
   const code = codeOf(text, participants);
   const europe = participants.has(union) ? union : community;

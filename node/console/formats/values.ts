@@ -11,7 +11,7 @@ const ambiguous = /^([1-9]\d{0,2})([,.])(\d{3})$/;
 
 interface Amount {
   whole: string;
-  decimals: string;  ///< without trailing zeros after the second decimal, which scales often print
+  decimals: string;  ///< digits after the point; zeros beyond the second digit, which scales often print, are removed
 }
 
 /// Splits an amount into its whole and decimal digits. Returns undefined if the text is invalid or ambiguous.
@@ -24,7 +24,8 @@ function partsOf(typed: string): Amount|undefined {
   return {whole: whole.replace(/\D/g, ''), decimals: decimals.replace(/(\d\d)0+$/, '$1')};
 }
 
-/// Strips the unit from an amount. The schema name `field` decides whether carats or dollars are allowed.
+/// Strips the unit from an amount. The suffix of `field`, the field's name in the schema, decides whether the unit may
+/// be carats or dollars.
 function withoutUnit(text: string, field: string): string {
   let typed = capitals(plainSigns(text));
   if (!field.endsWith('_cents')) typed = typed.replace(/ *(CARATS?|CTS?)$/, '');

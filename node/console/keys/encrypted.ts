@@ -1,4 +1,5 @@
-// Encryption of stored data: secret keys under a passphrase (in key files and in the browser), and unsigned form input.
+// Encrypts stored data. This covers secret keys, which a passphrase protects in key files and in the browser, and form
+// input that the user has not signed yet.
 
 /// Iterations of PBKDF2 with SHA-256. Each passphrase guess takes a fast computer a large fraction of a second.
 const rounds = 1_000_000;

@@ -14,7 +14,8 @@ export interface SignedInKey extends Holder {
   chainId: string;
 }
 interface Secret extends SignedInKey {
-  /// A non-exportable CryptoKey if an earlier release stored the key.
+  /// The secret key. It is a non-exportable CryptoKey if an earlier release stored the key, and PKCS #8 bytes
+  /// otherwise.
   secret: KeyPair['secret']|CryptoKey;
 }
 
@@ -38,7 +39,7 @@ export class KeySession {
   private noPagesSinceMs: number|undefined;
   private ended = false;
 
-  /// `onClosed` is called whenever the key is closed, to notify the pages.
+  /// The callback `onClosed` runs whenever the user is signed out, so that the pages can be notified.
   constructor(private readonly onClosed: () => void) {}
 
   open(key: Secret): void {
@@ -53,7 +54,8 @@ export class KeySession {
     this.onClosed();
   }
 
-  /// Returns the signed-in key's public data for this network, "ended" if the session has expired, or undefined.
+  /// Returns the public data of the key that is signed in on the network `chainId`. If there is none, returns "ended"
+  /// if the session has expired, and undefined otherwise.
   current(chainId: string): SignedInKey|'ended'|undefined {
     this.checkExpiry();
     if (this.key?.chainId !== chainId) return this.ended ? 'ended' : undefined;
@@ -71,8 +73,8 @@ export class KeySession {
     this.checkExpiry();
     this.noPagesSinceMs = sinceMs;
   }
-  /// Closes the key if the session has expired. Call it every `expiryCheckIntervalMs`. Requests call it too, because
-  /// browsers may suspend a worker's timers.
+  /// Signs the user out if the session has expired. Call it every `expiryCheckIntervalMs`. Requests call it too,
+  /// because browsers may suspend a worker's timers.
   checkExpiry(): void {
     const now = Date.now();
     const idle = now - this.usedMs > idleMinutesMax * 60_000;
@@ -82,7 +84,8 @@ export class KeySession {
     this.ended = true;
   }
 
-  /// Returns the signed-in key. Throws if it is not `publicKey`, the key that the calling page displays.
+  /// Returns the signed-in key. Throws if its public key is not `publicKey`, the key that the calling page shows as
+  /// signed in.
   private requireKey(publicKey: string): Secret {
     this.checkExpiry();
     if (this.key?.publicKey !== publicKey) throw new Error('closed');

@@ -57,7 +57,8 @@ function workerSession(): SessionCall {
          });
 }
 
-/// Returns true if this page has already connected to the key's holder. Pages that need no key start no worker.
+/// Returns true if this page has already connected to the key session. Pages that need no key never connect, so they
+/// start no worker.
 export function isConnected(): boolean {
   return connection !== undefined;
 }

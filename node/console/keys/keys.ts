@@ -23,7 +23,7 @@ const algorithm = {
   name: 'Ed25519'
 };
 export const seedBytes = 32;
-/// The PKCS #8 encoding of an Ed25519 secret key, up to the seed, in hex.
+/// The fixed prefix of an Ed25519 secret key in PKCS #8 encoding, in hex. The 32-byte seed follows it.
 const pkcs8 = '302e020100300506032b657004220420';
 const accessTokenTag = 'kimberlite/v1/read-pass';
 const draftTag = 'kimberlite/v1/drafts';

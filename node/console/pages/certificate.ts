@@ -39,8 +39,8 @@ function figures(certificate: Row): HTMLElement {
           null);
 }
 
-/// Renders the seals, traders, origin and kinds of goods, for comparison with the printed certificate. `kinds` and
-/// `seals` have one row per item.
+/// Renders the seals, traders, origin and kinds of goods, for comparison with the printed certificate. `kinds` has one
+/// row per kind of goods, and `seals` has one row per seal.
 function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: Row[string]) => string): HTMLElement {
   const entry = (name: string, value: Child) =>
       value ? h('div', {}, h('dt', {}, translateName(name)), h('dd', {}, value)) : null;
@@ -53,7 +53,8 @@ function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: R
       entry('hs', kinds.length > 0 ? h('ul', {class: 'plain'}, kinds.map(goods)) : ''));
 }
 
-/// Renders the certificate's events. `who` maps the public keys of the user's own participant to officers' names.
+/// Renders the certificate's events. The map `who` gives the officer's name for each public key of the user's own
+/// participant.
 function history(steps: Row[], who: Map<string, string>): HTMLElement {
   return h(
       'section', {}, h('h2', {}, translate('history')),
@@ -147,7 +148,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     if (error instanceof Refusal && ['NOT_A_PARTICIPANT', 'NOT_FOUND'].includes(error.reason)) return error.reason;
     throw error;
   };
-  // A newly issued certificate may not be in the tables yet, so retry once after they have caught up.
+  // The node updates its query tables asynchronously, so they may lack a newly issued certificate. Retry once after
+  // they have caught up.
   let reason = await draw().then(() => '', reasonOf);
   if (reason === 'NOT_FOUND') reason = await ledger.catchUp().then(draw).then(() => '', reasonOf);
   if (reason) await showPublicCheck(ledger, page, number);

@@ -12,7 +12,7 @@ import {count, language, moment, participantName, periodName, translate, transla
 type NameOf = (code: string) => string;
 type Options = [value: string, text: string][];
 
-/// Number of parties that get their own bar. All smaller ones share one bar.
+/// Number of participants that get their own bar in a chart. All participants with less trade share one bar.
 const partiesMax = 12;
 
 const caratsOf = (row: Row) => Number(row['centicarats']) / 100;
@@ -102,7 +102,8 @@ function otherTables(choice: Query): HTMLElement {
       link(tablePage('dollars', {...participant ? {participant} : {}, ...quarters}), translateName('dollars')));
 }
 
-/// Draws the charts for the selection in the URL. `span` is "year", or "quarter" if the ledger covers only one year.
+/// Draws the charts for the participant and year in the URL. `span` is the period of each bar when no year is selected:
+/// "year", or "quarter" if the ledger covers only one year.
 async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, nameOf: NameOf): Promise<void> {
   const address = location.search;
   const choice = choiceOf(address);

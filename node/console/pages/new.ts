@@ -9,7 +9,8 @@ import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';
 
-/// Number of the office's recent certificates that are searched for templates, and number of templates offered.
+/// The office's `recentMax` latest certificates are searched for templates for a new one. At most `offeredMax`
+/// templates are offered.
 const recentMax = 50;
 const offeredMax = 5;
 
@@ -29,7 +30,8 @@ async function nextNumber(ledger: Ledger, party: string, last: Row|undefined): P
 
 const same = ['importer', 'basis', 'origin', 'exporter_trader', 'importer_trader'];
 
-/// Returns the newest production certificate for each combination of importer, origin and traders, newest first.
+/// Picks the templates for a new certificate, newest first. Of the certificates for newly mined goods (basis
+/// "production"), it keeps the newest for each combination of importer, origin and traders.
 function kindsOf(recent: Row[]): Row[] {
   const kinds = new Map<string, Row>();
   for (const row of recent) {
@@ -52,7 +54,8 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
         ledger, place, 'cert.issue', {values: begun?.event ?? {}, hidden: ['body', 'private_digest']},
         (event) => navigate(`/certificate/${event['number']}`));
   };
-  /// Opens the form as a copy of `row`. The user still enters the carats, value and parcels.
+  /// Opens the form with the values of the earlier certificate `row`. The user still enters the carats, value and
+  /// parcels.
   const beginLike = async (row: Row) => {
     const goods = await ledger.query('certificates_hs', {key: String(row['number'])});
     const values = Object.fromEntries(same.map((name) => [name, row[name] ?? '']));

@@ -10,7 +10,8 @@ import {prove, recoveryNotes} from '../parts/verification';
 import {Fields, Json, Schema} from '../proof/wire';
 import {actionLabel, moment, translate, translateName} from '../words/words';
 
-/// Renders a field's value. If `kind`, the field's name, is a kind of record, the value links to that record.
+/// Renders the value of the field named `kind`. If that name is also a record type, such as "motion", the value links
+/// to that record.
 function shown(schema: Schema, value: Json, kind: string): HTMLElement|string {
   if (Array.isArray(value)) return h('ul', {}, value.map((one) => h('li', {}, shown(schema, one, kind))));
   if (value !== null && typeof value === 'object') return fields(schema, value);
@@ -24,7 +25,7 @@ function shown(schema: Schema, value: Json, kind: string): HTMLElement|string {
 function fields(schema: Schema, record: Fields): HTMLElement {
   const row = ([name, value]: [string, Json]) =>
       h('tr', {}, h('th', {scope: 'row'}, translateName(name)), h('td', {}, shown(schema, value, name)));
-  // Hide the salt: it only prevents guessing of the record's contents.
+  // Hide the salt. It is a random value whose only purpose is to keep the record's contents from being guessed.
   return h('table', {}, Object.entries(record).filter(([name]) => name !== 'salt').map(row));
 }
 

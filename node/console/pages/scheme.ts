@@ -5,7 +5,8 @@ import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
 import {day, TextKey, translate, translateName} from '../words/words';
 
-/// The page's sections, in order: the kind of record, the heading, and the table that lists all such records.
+/// The page's sections, in order. Each entry has the record type, the heading, and the table that lists all records of
+/// that type.
 const sections: [string, TextKey, string][] = [
   ['motion', 'scheme_motions', 'motions'],
   ['meeting', 'scheme_meetings', 'meetings'],

@@ -42,8 +42,8 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const all = isPart || isFound ? await ledger.sums(name, filters) : {};
   const at = (first: number) => tablePage(name, {...sorted, limit, offset: Math.max(first, 0)});
   const title = titles[name];
-  // Hide the columns that the query filters by equality, because they are the same in all rows. Also hide the typed
-  // figures of anomalies, which repeat the column `detail`.
+  // Hide the columns that the query filters by equality, because they are the same in all rows. Also hide
+  // `figureColumns`, whose values already appear in an anomaly's `detail` text.
   const columns =
       shownColumns(table, table.rows).filter((column) => !(column in filters) && !figureColumns.includes(column));
   const isBook = table.columns.includes('section');

@@ -9,7 +9,7 @@ import {registerUpload} from '../parts/register';
 import {csvButton} from '../parts/table_view';
 import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate} from '../words/words';
 
-/// Links a duty to its subject: a record, a certificate, or the form for filing a report.
+/// Renders a link to the subject of a duty (a pending task): a record, a certificate, or the form for filing a report.
 function aboutLink(duty: Row): HTMLElement {
   const about = String(duty['about']);
   if (duty['record']) return link(`/record/${duty['record']}/${about}`, about);
@@ -22,8 +22,9 @@ const listedMax = 500;
 /// A group with this many duties or more starts collapsed.
 const openMax = 30;
 
-/// Renders the duties, grouped by kind. `sums` has the total for each kind. `beside` is the column shown next to each
-/// duty: the other party, or the responsible participant if the user is not signed in.
+/// Renders the duties (pending tasks), grouped by kind. `sums` has the number of duties of each kind. The parameter
+/// `beside` names the column shown next to each duty: the other party, or the responsible participant if the user is
+/// not signed in.
 function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'participant'): HTMLElement {
   const counts = new Map(sums.map((row) => [String(row['duty']), Number(row['rows'])]));
   const named = new Set([...rows.map((row) => String(row['duty'])), ...counts.keys()]);
@@ -49,7 +50,8 @@ function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'parti
                     null)));
 }
 
-/// Renders links to the batch pages, for events that at least two certificates are waiting for.
+/// Renders links to the pages that confirm or ship several certificates at once. A link appears only if at least two
+/// certificates are waiting for that step.
 function batchLinks(sums: Row[]): HTMLElement {
   const waiting = (duties: string[]) =>
       sums.filter((row) => duties.includes(String(row['duty']))).reduce((all, row) => all + Number(row['rows']), 0);
@@ -105,7 +107,8 @@ async function drafts(ledger: Ledger, again: () => void): Promise<HTMLElement|nu
   return h('section', {}, h('h2', {}, translate('drafts_title')), h('ul', {class: 'duties'}, all.map(line)), place);
 }
 
-/// An applicant may read its duties, but not the other sections of this page.
+/// Turns a NOT_A_PARTICIPANT error into null, so that the section is omitted, and rethrows other errors. An applicant
+/// for membership may read its duties, but not the other sections of this page.
 function omitIfForbidden(error: unknown): null {
   if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return null;
   throw error;
@@ -126,6 +129,6 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
       rows.length === 0 ? h('p', {}, translate('today_done')) :
                           duties(rows, sums, query, party ? 'partner' : 'participant'),
       h('p', {}, csvButton(ledger, 'today', query)), before, uses,
-      // Exporting offices have the register upload on /new instead.
+      // Offer the spreadsheet upload only to offices that cannot export. Exporting offices find it on the page /new.
       ledger.key?.importing && !ledger.key.exporting ? registerUpload(ledger) : null);
 }

@@ -10,7 +10,7 @@ import {Ledger} from './ledger';
 interface Action {
   event: string;
   values: Fields;    ///< the form's initial values
-  decided: boolean;  ///< true if an adopted motion carries the event, which must be signed unchanged
+  decided: boolean;  ///< true if an adopted motion authorises this exact event, so the user must sign it unchanged
 }
 
 export interface Actions {
@@ -23,15 +23,15 @@ export async function actionsOn(ledger: Ledger, record: string): Promise<Actions
   return await ledger.request(`/v1/actions?${query}`) as unknown as Actions;
 }
 
-/// Returns the initial values of an event's form. Hides the fields that identify the record, which `on` names in
-/// braces.
+/// Returns the initial values of an event's form, and hides the fields that identify the record. The key pattern `on`
+/// names those fields in braces, as in "motion/{id}".
 function presets(on: string, values: Fields): Presets {
   const named = [...on.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name);
   return {values, hidden: [...named, 'body', 'exporter']};
 }
 
-/// Renders a button per action, and highlights the next step. Forms open in `place`. Calls `done` once an event is on
-/// the ledger.
+/// Renders a button per action, and highlights the next step. Forms open in the element `place`. Calls the callback
+/// `done` once an event is on the ledger.
 export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, place: HTMLElement, done: () => void): Promise<Child> {
   if (actions.length === 0) return null;

@@ -7,7 +7,7 @@ import {Ledger, Query, Refusal, Row, tablePage} from './ledger';
 
 const levels = ['urgent', 'ask', 'watch'];
 const linesShown = 12;
-/// The maximum number of lines for one indicator, which leaves space for the other indicators.
+/// The maximum number of anomalies listed for one indicator (type of anomaly), to leave space for the other indicators.
 const linesPerIndicatorMax = 3;
 const rowsPerQueryMax = 1_000;
 
@@ -16,13 +16,14 @@ interface Anomaly {
   indicator: Row;
 }
 
-/// Returns the anomaly's value as a multiple of its level's threshold, or 0 if that threshold is 0.
+/// Returns the anomaly's value divided by the threshold of its severity level, or 0 if that threshold is 0.
 function excess(row: Row, indicator: Row): number {
   const threshold = Number(indicator[String(row['level'])]);
   return threshold > 0 ? Math.abs(Number(row['value'])) / threshold : 0;
 }
 
-/// For indicators whose subject is a lot or an office, the table and column in which to look up the subject.
+/// The anomaly indicators whose subject is a lot or an office. Each maps to the table and column that the subject's
+/// link searches.
 const subjectTables: Partial<Record<string, [table: string, column: string]>> = {
   A04: ['lots', 'lot'],
   A16: ['certificates', 'receiving_body'],
@@ -44,7 +45,8 @@ function subjectLink(row: Row, nameOf: (code: string) => string): Child {
 
 /// The columns of `anomalies` that hold certificate numbers.
 const numberColumns = ['first_number', 'last_number'];
-/// The typed columns of `anomalies`, which repeat the figures in the English text of the column `detail`.
+/// The columns of the table `anomalies` that hold single values. The English sentence in the column `detail` contains
+/// the same values.
 export const figureColumns = ['observed', 'baseline', 'sample_size', 'missing_carats', ...numberColumns];
 
 /// For each indicator, the columns that fill {first}, {second} and {third} in its translated sentence.
@@ -69,7 +71,8 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
   A28: ['baseline', 'observed'],
 };
 
-/// Returns the translated name of the reported figure that an A03 anomaly is about, or '' for another quantity.
+/// An A03 anomaly is a figure in a participant's report that differs from the ledger. Returns that figure's translated
+/// name, such as "exported, carats", or '' if `quantity` belongs to another kind of anomaly.
 function reportedFigure(quantity: string): string {
   const names: Partial<Record<string, string[]>> = {
     reported_export_certs_vs_ledger_pct: [translate('exported'), translateName('certificates')],
@@ -93,11 +96,11 @@ function sentence(row: Row, indicator: Row): string {
       columns.map((column) => numberColumns.includes(column) ? isolated(String(row[column])) : count(row[column]));
   const values = {value: count(row['value']), first, second, third, what: reportedFigure(quantity)};
   const plain = `${indicator['name']}: ${row['value'] ?? ''} ${indicator['unit']} ${row['detail'] ?? ''}`;
-  // The node hides the figures from observers if they would disclose a price.
+  // The node omits `detail` and its figures for observers if they would disclose a price. Use a sentence without them.
   if (row['detail'] === undefined) return translateMessage('odd', `${name}_hidden`, plain, values);
   // While a node rebuilds its tables after an upgrade, it serves the previous release's view, which may lack a column.
   if (columns.some((column) => row[column] === undefined)) return plain;
-  // A26 measures two quantities, and each has its own sentence.
+  // Indicator A26 measures both missing and late reports, and each of these quantities has its own sentence.
   return translateMessage('odd', name === 'A26' ? quantity : name, plain, values);
 }
 
@@ -109,7 +112,8 @@ function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLE
       h('br'), sentence(row, indicator));
 }
 
-/// Fetches one indicator's anomalies. `more` is true if the list is incomplete or the query timed out.
+/// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
+/// timed out.
 async function fetchAnomalies(ledger: Ledger, indicator: string): Promise<{rows: Row[], more: boolean}> {
   try {
     return await ledger.table('anomalies', {indicator, limit: rowsPerQueryMax});
@@ -119,8 +123,8 @@ async function fetchAnomalies(ledger: Ledger, indicator: string): Promise<{rows:
   }
 }
 
-/// Returns true if the anomaly matches the chosen year and the chosen participant, including its offices and
-/// certificates.
+/// Returns true if the anomaly falls in the selected year and concerns the selected participant, or one of its offices
+/// or certificates.
 function isAbout({participant, year}: Query, row: Row): boolean {
   const codes = String(row['subject']).split(/[/-]/);
   const period = String(row['period'] ?? '');

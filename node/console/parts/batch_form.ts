@@ -33,11 +33,12 @@ export const batchKinds: Record<string, BatchKind> = {
 export interface Line {
   parcel: Parcel;
   input: HTMLInputElement;
-  usd: HTMLInputElement;  ///< shown if the weight differs from the declared one, because the value may then differ too
+  usd: HTMLInputElement;  ///< the value in dollars; shown only if the weight differs from the declared weight
   note: HTMLElement;
 }
 
-/// Renders the value input if it is needed or already has text. Otherwise returns null.
+/// Renders the input for the value in dollars if `isWanted` is set or the input already has text. Otherwise returns
+/// null.
 function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
   return isWanted || usd.value.trim() !== '' ? h('label', {}, translate('usd'), ' ', usd) : null;
 }

@@ -22,7 +22,7 @@ export function batches<T>(items: T[], bytesOf: (item: T) => number, bytesMax: n
 }
 
 /// Runs `work` on each item, a few at a time. After an error it starts no more items, waits for the running ones, and
-/// throws.
+/// rethrows the error.
 export async function forEachConcurrently<T>(items: T[], work: (item: T) => Promise<void>): Promise<void> {
   const rest = [...items];
   const workOn = async () => {

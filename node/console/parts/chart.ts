@@ -6,7 +6,8 @@ import {Child, h, svg} from './dom';
 /// A bar's label and value.
 export type Figure = [Child, number];
 
-/// Renders a bar chart. `of` and `unit` are the headings of the label and value columns.
+/// Renders a bar chart. The parameter `of` is the heading of the label column, and `unit` is the heading of the value
+/// column.
 export function bars(of: string, unit: string, figures: Figure[]): HTMLElement {
   const highest = Math.max(1, ...figures.map(([, value]) => value));
   return h(

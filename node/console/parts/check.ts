@@ -1,4 +1,5 @@
-// The public check of a certificate number: shows the verdict, and what the printed certificate must state.
+// The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
+// must have.
 import {participantName, TextKey, translate} from '../words/words';
 
 import {Child, h, replace} from './dom';
@@ -12,7 +13,7 @@ export async function localizedNames(ledger: Ledger): Promise<Map<string, string
   return new Map(rows.map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]));
 }
 
-/// Texts for the results of the node's weight comparison.
+/// The text to show for each result that the node returns when it compares a typed weight with the ledger.
 const weights: Record<string, TextKey> = {
   valid: 'weight_same',
   corrected: 'weight_corrected',
@@ -46,7 +47,8 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
   const draw = async(result: Row, ...more: Child[]): Promise<void> => {
     let verdict = verdictOf(result, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
-    // The verdict "used" is expected when the scanned document is a receipt, so show the verdict for receipts instead.
+    // The verdict "used" means that the goods were already received. That is expected when the scanned document is a
+    // receipt, so show the verdict for receipts instead.
     if (code.receipt && verdict.name === 'used') {
       const {title, order, colour} = verdictByName(await ledger.schema(), 'receipt');
       verdict = {...verdict, title, order, colour};

@@ -40,8 +40,8 @@ function today(): string {
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-/// Returns the events as they would be signed. Typed values are kept unchanged. With "try", the node also dry-runs the
-/// events in order. Throws Refusal.
+/// Returns the events as they would be signed, with defaults filled in by the node. Values that the user entered are
+/// kept unchanged. If `also` is "try", the node also dry-runs the events in order. Throws Refusal.
 export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): Promise<Completed[]> {
   const request = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
   const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)));

@@ -6,7 +6,7 @@ import {Ledger} from './ledger';
 import {isOwnNodeOffice, namesOf, notesOn, postNote} from './notes';
 import {saveFile} from './save_file';
 
-/// The subject under which drafts are stored as office notes.
+/// Drafts are stored as office notes (notes.ts) under this subject.
 const about = 'draft';
 
 export interface Draft {
@@ -16,7 +16,8 @@ export interface Draft {
   event: Fields;
 }
 
-/// Stores the draft on the node and returns true, or saves it as a file and returns false.
+/// Stores the draft on the node and returns true if that node belongs to the user's participant and the user has an
+/// office key. Otherwise saves the draft as a file and returns false.
 export async function shareDraft(ledger: Ledger, event: Fields): Promise<boolean> {
   const text = JSON.stringify(event, null, 1);
   if (isOwnNodeOffice(ledger))

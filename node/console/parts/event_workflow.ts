@@ -98,8 +98,8 @@ function offerSavedInput(place: HTMLElement, kind: EventKind, time: string, goOn
         h('button', {type: 'button', class: 'quiet', click: drop}, translate('typed_drop'))));
 }
 
-/// Opens a colleague's draft for review and signature. The draft's office (`body` in the schema) becomes the user's
-/// own.
+/// Opens a colleague's draft for review and signature. The office in the draft (`body` in the schema) is replaced by
+/// the user's own office.
 export async function openDraft(
     ledger: Ledger, place: HTMLElement, draft: Fields, signed: (event: Fields) => void): Promise<void> {
   const {action, ...values} = draft;
@@ -141,7 +141,8 @@ function showPreview(
   const signedBefore = h('div');
   void submission.isUnanswered().then(
       (found) => found && replace(signedBefore, h('p', {class: 'doubt'}, translate('preview_unanswered'))));
-  // If the page then fails to redraw, it must still be clear that the event is on the ledger.
+  // Show the confirmation before calling `done`. If the redraw then fails, the user still sees that the event is on the
+  // ledger.
   const accepted = () => {
     replace(place, h('p', {class: 'verdict good'}, translate('sent')));
     done(event);

@@ -20,7 +20,7 @@ export interface Presets {
 interface Input {
   element: HTMLElement;
   read(): Json|undefined;
-  typed(): Json;  ///< returns the unparsed input, which can be used as a preset later
+  typed(): Json;  ///< returns the unparsed input, which can later be a form's initial value
 }
 
 /// Participant names by code, cached for each client once they are loaded.
@@ -66,7 +66,8 @@ function localTime(time: string): string {
   return Number.isNaN(ms) ? '' : new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
-/// If `typed` is a member state, returns a notice that names the participant that signs for it. Otherwise returns "".
+/// If the text `typed` names a member state of the European Community, returns a notice that the Community signs for
+/// that state. Otherwise returns "".
 function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
   const participants = participantNames.get(ledger);
   if (!participants || typed.trim() === '') return '';
@@ -253,7 +254,8 @@ function listInput(
   return {element, read, typed};
 }
 
-/// If a list has a single entry with only its kind of goods, copies the event's total weight and value into that entry.
+/// If a list of goods has a single entry that gives only the HS code, copies the event's total weight and value into
+/// that entry.
 function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
   for (const field of fields.filter(({list, kind}) => list && kind === 'message')) {
     const [kind, ...others] = schema.messages[field.message ?? ''] ?? [];
@@ -282,7 +284,7 @@ export interface EventForm {
   showErrors(refusals: Refusal[]): void;
 }
 
-/// Creates the form for an event. Calls `done` on submit, and shows the errors that it throws.
+/// Creates the form for an event. On submit, it calls the callback `done` and shows any error that the callback throws.
 export function eventForm(
     ledger: Ledger, schema: Schema, kind: EventKind, presets: Presets,
     done: (form: EventForm) => Promise<void>): EventForm {
@@ -304,14 +306,15 @@ export function eventForm(
   for (const field of schema.messages[kind.message] ?? []) {
     const preset = presets.values[field.json];
     if (presets.hidden?.includes(field.json)) continue;
-    // Skip fields that need a newer rules version, and nested events, which the user does not type.
+    // Skip fields that need a newer rules version. Also skip fields that hold a nested event, because the user does not
+    // type those.
     if ((field.since ?? 0) > ledger.status.rules || field.form === 'event') continue;
     const input = field.list ? listInput(ledger, schema, field, preset, field.name, all) :
                                valueInput(ledger, field, preset, field.name, all);
     inputs.push([field, input]);
     append(element, field.list && field.kind === 'message' ? input.element : label(field, input));
   }
-  // Only re-exports have sources, so hide that field for any other basis.
+  // Only re-exports have source certificates, so show the field "sources" only while the basis "reexport" is selected.
   const basis = element.querySelector<HTMLSelectElement>('select[name=basis]');
   const sources = element.querySelector<HTMLElement>('fieldset[data-field=sources]');
   if (basis && sources) {
@@ -350,8 +353,8 @@ export function eventForm(
       element.querySelectorAll('.fault').forEach((fault) => replace(fault));
       const places = [...element.querySelectorAll<HTMLElement>('.fault[data-field]')];
       const at = refusals.map((refusal) => {
-        // Strip the envelope's prefix: "events[0].certificate_issue.hs_lines[0].code" is this form's
-        // "hs_lines[0].code".
+        // The node names a field by its path in the envelope. Strip the prefix, so that
+        // "events[0].certificate_issue.hs_lines[0].code" becomes this form's "hs_lines[0].code".
         const field = refusal.field.replace(/^events\[\d+\]\.\w+\./, '');
         const place = places.find((one) => one.dataset['field'] === field) ??
             places.find((one) => field.startsWith(one.dataset['field'] ?? '?'));

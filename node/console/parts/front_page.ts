@@ -119,7 +119,8 @@ async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
                    `, ${day(row['from'])}`])));
 }
 
-/// Shows the front page. The check form appears at once; `head` adds the page header after the node has responded.
+/// Shows the front page. The check form appears at once. The callback `head` adds the page header after the node has
+/// responded.
 export async function showFront(
     opening: Promise<Ledger>, page: HTMLElement, head: (ledger: Ledger) => void = () => {}): Promise<void> {
   const below = h('div', {class: 'columns'});

@@ -43,8 +43,8 @@ function navigation(key: Key|undefined, here: string): HTMLElement {
               h('a', {href: `/${path}`, 'aria-current': path === here ? 'page' : undefined}, translate(text))));
 }
 
-/// Inserts the header above `page`. `here` is the current page's name, `place` holds the sign-in controls, and `search`
-/// is the search box.
+/// Inserts the header above `page`. The parameter `here` is the current page's name, `place` holds the sign-in
+/// controls, and `search` is the search box.
 export function addHeader(
     ledger: Ledger, page: HTMLElement, here: string, place: HTMLElement, search?: HTMLElement): void {
   const {status, key} = ledger;

@@ -68,7 +68,8 @@ const responseRowsMax = 1_000;
 const rowsMax = 100_000;
 /// Default timeout: a request fails after this long without receiving a byte.
 const defaultTimeoutMs = 20_000;
-/// Maximum number of attempts for an envelope that stays pending. The node waits a few seconds for finality each time.
+/// Maximum number of times that an envelope is sent while its outcome is "pending". On each attempt, the node waits a
+/// few seconds for the envelope to become final.
 const sendsMax = 12;
 
 /// The outcome of a submitted envelope.
@@ -82,7 +83,7 @@ export class Ledger {
   key: Key|undefined;
   private accessToken: Promise<string>|undefined;
   private tokenRenewalMs = 0;
-  /// The participant whose node accepts the access token.
+  /// The participant whose node the current access token was created for.
   private tokenNode = '';
   private events: Promise<Schema>|undefined;
   /// The lowest block height among the table responses since the status was last read.
@@ -115,8 +116,9 @@ export class Ledger {
     return {Authorization: `Bearer ${token}`};
   }
 
-  /// Calls `send` with the access token's header. A token is valid at one node only, and the local console may move to
-  /// another node at any time. If that is why the token was rejected, calls `send` once more with a new token.
+  /// Calls the callback `send` with the access token's header. A token is valid at one node only, and the local console
+  /// may switch to another node at any time. If the token is rejected after such a switch, calls `send` once more with
+  /// a new token.
   private async authorized<T>(send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
     const node = this.status.participant;
     try {
@@ -186,7 +188,7 @@ export class Ledger {
     });
   }
 
-  /// Returns an envelope's outcome, which is "final" if the ledger accepted it, or "" if the node responds with
+  /// Returns an envelope's outcome, which is "final" if the ledger accepted it. Returns "" if the node responds with
   /// NOT_FOUND.
   async envelopeOutcome(id: string): Promise<string> {
     try {
@@ -220,7 +222,8 @@ export class Ledger {
     this.heightMin = Infinity;
   }
 
-  /// True if a table response was older than the ledger. The tables are updated asynchronously.
+  /// True if a table response since the last status refresh lacked some final blocks. This happens because the node
+  /// updates its tables asynchronously.
   get wasBehind(): boolean {
     return this.heightMin < this.status.final_height;
   }
@@ -233,7 +236,7 @@ export class Ledger {
   /// Returns the unsigned payload of one envelope per list of events.
   private async payloads(all: Fields[][]): Promise<Uint8Array[]> {
     const {chain_id: chainId} = this.status;
-    // Base the expiry on the ledger's time, because a replay network's clock is in the past.
+    // Base the expiry on the ledger's time, because a network that replays historical data has its clock in the past.
     const notAfterMs = Date.parse((await statusOf()).ledger_time) + dayMs;
     const schema = await this.schema();
     const participant = this.key?.party ?? '';
@@ -260,7 +263,8 @@ export class Ledger {
     }
   }
 
-  /// Like waitForTables(), but ignores failed requests, which must not make a final event look as if it had failed.
+  /// Like waitForTables(), but ignores failed requests. Otherwise an event that is already final could look as if it
+  /// had failed.
   async waitForTablesIfReachable(logIndex: number): Promise<void> {
     await this.waitForTables(logIndex).catch(() => undefined);
   }
@@ -331,8 +335,8 @@ function jsonIn(body: Uint8Array): Json|undefined {
   }
 }
 
-/// Fetches a response with all of its body. Throws UNAVAILABLE if the connection fails, or is silent for
-/// `silenceMsMax`. A slow connection that still delivers does not time out.
+/// Fetches a response with all of its body. Throws UNAVAILABLE if the connection fails, or if no byte arrives for
+/// `silenceMsMax`. A slow connection does not time out as long as bytes keep arriving.
 async function fetchWhole(path: string, request: RequestInit, silenceMsMax: number):
     Promise<{ok: boolean, status: number, body: Uint8Array}> {
   const timeout = new AbortController();
@@ -362,7 +366,7 @@ function refusalOf(status: number, content: Json|undefined, headers: HeadersInit
   const error = (content ?? {}) as Fields;
   // A proxy responds with 502, 503 or 504 when it cannot reach the node.
   const reason = String(error['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
-  // Replace the node's message for this error, because it gives advice for the command line.
+  // Replace the node's message for NOT_A_PARTICIPANT, because that message gives advice for the command line.
   const forbidden = status === 403 && reason === 'NOT_A_PARTICIPANT';
   const message = forbidden ? translate('Authorization' in headers ? 'members_other' : 'members_only') :
       error['message']      ? translateRefusal(reason, String(error['message'])) :
@@ -383,7 +387,7 @@ async function fetchJson(
   }
   const content = jsonIn(body);
   if (!ok) throw refusalOf(status, content, request.headers);
-  if (content === undefined) throw noResponse();  // truncated, or an HTML page from a proxy
+  if (content === undefined) throw noResponse();  // the body is truncated, or is an HTML page from a proxy
   return content;
 }
 

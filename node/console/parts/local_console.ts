@@ -32,8 +32,8 @@ async function redeemCode(code: string): Promise<void> {
   localStorage.setItem(secretStorageKey, (await response.json() as {secret: string}).secret);
 }
 
-/// Redeems the one-time code in the URL, if the local console opened this browser. If the code was already used, an
-/// existing session remains valid.
+/// Exchanges the one-time code in the URL for a session secret. The URL has a code if the local console opened this
+/// page. If the code was already used, any existing session remains valid.
 async function redeemCodeInUrl(): Promise<void> {
   const code = /^#desk=([\w-]+)$/.exec(location.hash)?.[1];
   if (!servedByLocalConsole || !code) return;
@@ -83,7 +83,8 @@ export function codeForm(): HTMLElement|undefined {
       h('form', {submit}, h('label', {for: code.id
         }, translate('desk_code')), code, h('button', {type: 'submit'}, translate('go_on')), problem));
 }
-/// Returns a disabled option for the key selector that explains why root keys are missing, if any are.
+/// If the local console has root keys that it has not unlocked, returns a disabled option that explains why the key
+/// selector lacks them. Otherwise returns undefined.
 export function closedKeysOption(): HTMLElement|undefined {
   return hasClosedKeys ? h('option', {disabled: true}, translate('desk_root_keys')) : undefined;
 }

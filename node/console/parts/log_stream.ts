@@ -110,7 +110,8 @@ export async function pause(ms: number, signal: AbortSignal): Promise<void> {
   over.abort();
 }
 
-/// Reads the stream while holding one of the browser's stream slots. Returns false if all slots are taken.
+/// Reads the stream while holding one of `streamSlotsMax` locks that all tabs share. Returns false, without reading, if
+/// other tabs hold all of them.
 async function readWithSlot(stream: LogStream, signal: AbortSignal, onConnected: () => void): Promise<boolean> {
   const {locks} = navigator as Partial<Navigator>;  // Web Locks exist only over TLS and on localhost
   for (let slot = 0; locks && slot < streamSlotsMax; slot++) {
@@ -124,8 +125,8 @@ async function readWithSlot(stream: LogStream, signal: AbortSignal, onConnected:
   return !locks;
 }
 
-/// Calls `changed` shortly after each log entry that contains the text `about`, until `signal` aborts. Reconnects
-/// automatically. Calls `ended` if the user loses the right to read the log.
+/// Calls the callback `changed` shortly after each log entry that contains the text `about`, until `signal` aborts.
+/// Reconnects automatically. Calls the callback `ended` if the user loses the right to read the log.
 export async function followLog(
     ledger: Ledger, about: string, signal: AbortSignal, changed: () => Promise<void>,
     ended: () => void): Promise<void> {
@@ -138,7 +139,7 @@ export async function followLog(
       await ledger.catchUp();
       if (!signal.aborted) await changed();
     } catch (error) {
-      // No further change may come, so a page whose node did not respond tries again by itself.
+      // Retry the redraw if the node did not respond, because there may be no later log entry to trigger one.
       if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
       await pause(redrawDelayMsMax, signal);
       if (!signal.aborted) scheduleRedraw();

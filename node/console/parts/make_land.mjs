@@ -9,8 +9,8 @@ import {readFileSync} from 'node:fs';
 const {arcs, objects, transform} = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 const stepsPerDegree = 4;  // about a pixel of the widest map
 const southernmost = -60;  // omits Antarctica
-const smallestSide = 4;    // in steps; smaller islands are omitted
-const deviationMax = 0.8;  // tolerance of the line simplification, in steps
+const smallestSide = 4;    // in steps of 1/stepsPerDegree degrees; smaller islands are omitted
+const deviationMax = 0.8;  // tolerance of the line simplification, in steps of 1/stepsPerDegree degrees
 
 /// The arcs in absolute map coordinates. TopoJSON stores each arc as a list of deltas.
 const decoded = arcs.map((arc) => {

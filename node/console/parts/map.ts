@@ -88,7 +88,7 @@ export interface Flow {
 const west = -170;
 const north = 78;
 const south = -56;
-/// Vertical scale of the projection: the ratio of a degree of latitude to a degree of longitude at 40°.
+/// How much the map stretches latitude relative to longitude. This value gives true proportions at 40° latitude.
 const stretch = 1.3;
 /// The coordinate system of land.ts: its origin in degrees, and its steps per degree.
 const landWest = -180;
@@ -150,8 +150,8 @@ const around = ([x, y]: Point, width: number, height: number): Box =>
     ({left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2});
 const overlap = (a: Box, b: Box) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-/// Places a label beside each point without overlaps; earlier points have priority. Uses the first of `texts` that
-/// fits, if any.
+/// Places a label beside each point without overlaps; earlier points have priority. Each point gets the first of its
+/// `texts` that fits, or no label if none fits.
 function labels(named: {at: Point, texts: string[]}[], map: Projection): SVGElement[] {
   const pen = document.createElement('canvas').getContext('2d');
   if (pen) pen.font = `${textSize}px system-ui, sans-serif`;

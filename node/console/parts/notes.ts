@@ -29,7 +29,8 @@ export async function postNote(ledger: Ledger, note: Record<string, string|numbe
   await ledger.request('/v1/office-notes', JSON.stringify(note));
 }
 
-/// Returns the name of a key's holder: the first line of the key's latest note, or else the key's first digits.
+/// Returns the name of a key's holder, which is the first line of the latest office note on that key. Falls back to the
+/// first 8 hex digits of the key.
 async function nameOf(ledger: Ledger, publicKey: string): Promise<string> {
   const notes = await notesOn(ledger, `key/${publicKey}`);
   return notes[notes.length - 1]?.text.split('\n')[0] || publicKey.slice(0, 8);
@@ -132,8 +133,8 @@ class NotesSection {
   }
   }
 
-  /// Renders the notes on `about`, a certificate number or "key/" plus a public key. Returns null if the user may not
-  /// use notes.
+  /// Renders the notes on the subject `about`, which is a certificate number or "key/" plus a public key. Returns null
+  /// if the user may not use notes.
   export function notesSection(ledger: Ledger, about: string): HTMLElement|null {
     if (!isOwnNodeOffice(ledger)) return null;
     const place = new NotesSection(ledger, about);

@@ -18,7 +18,7 @@ export interface OfflineCache {
   network: string;
   chainId: string;
   time: string;              ///< the ledger's time when the cache was written
-  replays: boolean;          ///< true for a replay network, whose clock is in the past
+  replays: boolean;          ///< true for a network that replays historical data, so that its clock is in the past
   software: string;          ///< the node's software version
   roll: [string, string][];  ///< participants' codes and names
   keys: IssuingKey[];
@@ -66,7 +66,8 @@ class KeyVerifier {
   }
 }
 
-/// Returns the issuing keys that the node lists and that can be verified. Keys in `before` were verified earlier.
+/// Returns the issuing offices' keys that the node lists, omitting those that cannot be verified. Keys in the list
+/// `before` were verified earlier and are not checked again.
 async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<IssuingKey[]> {
   const verifier = new KeyVerifier(ledger);
   const keys: IssuingKey[] = [];

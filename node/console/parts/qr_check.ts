@@ -45,8 +45,9 @@ function verifyPayload(
   }
 }
 
-/// Returns the signed event with its correctable fields taken from the current record. Omits fields that the user may
-/// not read.
+/// Returns the signed event with corrections applied: each correctable field is taken from the certificate's current
+/// record. Omits fields that the user may not read. In the result, `whole` is false if the value in dollars was
+/// omitted.
 async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Promise<{event: Fields, whole: boolean}> {
   const kind = schema.events.find(({name}) => name === 'cert.correct');
   const changed =
@@ -64,8 +65,8 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
   return {event, whole: 'usd' in event};
 }
 
-/// Checks a QR code against the ledger, which must have accepted its envelope. `checked` is the node's /v1/check
-/// result.
+/// Checks a QR code against the ledger. The verdict is "forged" if the code's envelope is invalid or the ledger never
+/// accepted it. The row `checked` is the node's /v1/check result for the certificate number.
 export async function checkQrCode(
     ledger: Ledger, number: string, encodedEnvelope: string, checked: Row,
     known: Map<string, string>): Promise<QrCheckResult> {
@@ -74,7 +75,8 @@ export async function checkQrCode(
   const payload = verifyPayload(schema, number, encodedEnvelope, {network, chainId});
   if (!payload) return unreadable();
   if (!('event' in payload)) return {verdict: payload, below: []};
-  // Skip the lookup if the node is out of date ("unknown"), because it would not have the envelope either.
+  // The result "unknown" means that the node is behind the network. Skip the envelope lookup then, because such a node
+  // may lack a genuine envelope.
   if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const receipt = payload.kind.name === 'receipt.confirm';

@@ -9,8 +9,8 @@ import {EventKind, Fields, Schema, toHex} from '../proof/wire';
 
 import {Ledger, Refusal} from './ledger';
 
-/// Largest envelope that fits in a QR code. With the URL it must not exceed 997 bytes (version 25), or phones cannot
-/// scan it.
+/// Largest envelope, in bytes, that fits in a QR code. The whole URL must not exceed 997 bytes (QR version 25), or
+/// phones cannot scan it.
 const envelopeBytesMax = 690;
 const bundleEntries = 256;
 const most64 = 2n ** 64n - 1n;
@@ -47,8 +47,8 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
   return bundle.subarray(at + 2, at + 2 + size());
 }
 
-/// Returns the certificate's latest envelope with the event `action`. Returns undefined if the envelope has other
-/// events, is too large for a QR code, or the user may not read the log.
+/// Returns the latest envelope that contains the event named `action` for this certificate. Returns undefined if that
+/// envelope also has other events or is too large for a QR code, or if the user may not read the log.
 async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
   const [issue] = await ledger.query('events', {number, action, order: '-log_index', limit: 1});
   if (!issue) return undefined;

@@ -18,14 +18,15 @@ function faultOf(error: unknown): HTMLElement {
   return h('p', {class: 'fault', role: 'alert'}, error instanceof Error ? error.message : String(error));
 }
 
-/// Shows a progress bar, and returns a function that updates it. Without the total `of`, the bar is indeterminate.
+/// Shows a progress bar, and returns a function that updates it. The parameter `of` is the total; if it is omitted, the
+/// bar is indeterminate.
 function showProgress(place: HTMLElement, text: string, of?: number): (done: number) => void {
   const bar = h('progress', {'aria-label': text, max: of});
   replace(place, h('p', {}, text), bar);
   return (done) => bar.value = done;
 }
 
-/// Renders a button that is disabled while `work` runs, and that shows its error.
+/// Renders a button that runs the callback `work`. The button is disabled meanwhile, and any error appears beside it.
 function workButton(attributes: {class?: string}, text: string, work: () => Promise<void>): HTMLElement {
   const problem = h('span');
   const press = () => {

@@ -1,5 +1,5 @@
-// Stores the user's answers and corrections to the register parser in the browser. Answers are stored by column or
-// value name, so that they still apply when a later register has additional columns.
+// Keeps the user's answers to the spreadsheet parser's questions, and the user's corrections, in browser storage. Each
+// is keyed by a column heading or cell text, so that it still applies when a later register has additional columns.
 import {Fields} from '../proof/wire';
 
 import {Answer, Request} from './register_reading';
@@ -7,9 +7,11 @@ import {Answer, Request} from './register_reading';
 type Corrections = Record<string, Record<string, string>>;
 
 const storageKey = 'kimberlite-register';
-/// Key prefix of an earlier release's format: the key lists all column headings, separated by commas.
+/// Prefix of the localStorage keys that an earlier release wrote. The rest of such a key lists all column headings,
+/// separated by commas.
 const legacyKeyPrefix = 'kimberlite-columns ';
-/// The kinds of answer that are stored. All other kinds apply to one file only.
+/// The sections of the column mapping whose answers are stored for later files. Answers in other sections apply to one
+/// file only.
 const storedParts = ['columns', 'values', 'notation', 'empty', 'default'];
 
 function corrections(): Corrections {

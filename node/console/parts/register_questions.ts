@@ -67,8 +67,8 @@ function questionOf(
   return asked(part, name, translateMessage('why', why, text, {...values, name, field: translateName(field)}), control);
 }
 
-/// Returns the fields that have no column, except those with a default and those that an open question offers as a
-/// choice.
+/// Returns the fields that no column supplies. Omits fields that have a default, and fields that an open question may
+/// still assign to a column.
 function lacking({missing, questions}: RegisterReading, fields: FieldsByName): string[] {
   return missing.filter((name) => !fields.get(name)?.default && !questions.some(({choices}) => choices.includes(name)));
 }
@@ -78,14 +78,15 @@ export function neededFields(register: RegisterReading, fields: FieldsByName): s
   return lacking(register, fields).filter((name) => !fields.get(name)?.optional);
 }
 
-/// Returns the fields without a column or a default value for which the ledger refused some of `rows`.
+/// Returns the fields that caused the ledger to refuse some of `rows`, and that have neither a column nor a default
+/// value.
 export function refusedFields({columns, fields, map}: RegisterReading, rows: {field: string}[]): string[] {
   const known = [...columns.map(({field}) => field), ...Object.keys(map['default'] as Fields)];
   return fields.filter((name) => !known.includes(name) && rows.some(({field}) => field === name));
 }
 
-/// Renders the form with the parser's questions, or returns null if there are none. It also prompts for each field in
-/// `needed`, whose value then applies to all rows. Passes the answers to `done`.
+/// Renders the form with the parser's questions, or returns null if there are none. The form also prompts for each
+/// field in the list `needed`; that value then applies to all rows. Passes the answers to the callback `done`.
 export function questionForm(
     questions: Question[], needed: string[], fields: FieldsByName, participants: string[],
     done: (answers: Answer[]) => void): HTMLElement|null {
@@ -106,8 +107,8 @@ export function questionForm(
       h('button', {type: 'submit'}, translate('go_on')));
 }
 
-/// Renders the editable column mapping, with an example per column, and the default values. `shown` expands the
-/// section.
+/// Renders the editable column mapping, with an example per column, and the default values. The section starts expanded
+/// if the flag `shown` is true.
 export function columnMapping(
     register: RegisterReading, fields: FieldsByName, participants: string[], shown: boolean,
     done: (answers: Answer[]) => void): HTMLElement {

@@ -9,8 +9,9 @@ const parseTimeoutMs = 180_000;
 
 /// An ambiguity in the file that the user must resolve.
 export interface Question {
-  part: string;  ///< the section of the mapping that takes the answer, or "sheet" to choose a sheet
-  name: string;  ///< the key within that section
+  /// the section of the column mapping in which the answer is stored, or "sheet" if the answer is a sheet
+  part: string;
+  name: string;  ///< the answer's key within the section `part`, such as a column label
   why: string;
   values: Record<string, string>;
   text: string;       ///< the question in English
@@ -45,7 +46,7 @@ export interface RegisterReading {
   map: Fields;
   columns: {name: string, field: string, example: string}[];
   fields: string[];   ///< the fields that a column can be mapped to
-  missing: string[];  ///< fields that no row has
+  missing: string[];  ///< required fields that have neither a column nor a default
   questions: Question[];
   left_out: {line: number, why: string}[];
   totals: Record<string, string|number>;
@@ -80,7 +81,7 @@ export class Register {
     return response.event ? {...response, register: response} : response;
   }
 
-  /// Returns the given rows, with their errors, as a CSV file to correct.
+  /// Returns a CSV file with the failed rows and their errors, which the user can correct and upload again.
   async problems(request: Request, problems: {line: number, text: string}[]): Promise<SavedFile> {
     return await this.post({...request, problems}) as SavedFile;
   }

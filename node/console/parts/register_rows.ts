@@ -1,4 +1,5 @@
-// Completes and dry-runs the rows of a register, and renders them for review.
+// Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
+// review.
 import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, translate, translateName} from '../words/words';
 
@@ -9,7 +10,8 @@ import {append, h} from './dom';
 import {Ledger, refusalMessage} from './ledger';
 import {Line} from './register_reading';
 
-/// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches show progress.
+/// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
+/// more often.
 const requestBytesMax = 100 * 1024;
 const requestRowsMax = 250;
 const shownMax = 100;
@@ -26,7 +28,8 @@ export interface Row {
 
 export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
 
-/// Completes and dry-runs the parsed lines. Calls `onProgress` with the number of rows checked so far.
+/// Has the node fill in defaults for the parsed lines and dry-run them. Calls `onProgress` with the number of rows
+/// checked so far.
 export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
   const {party = '', holder = ''} = ledger.key ?? {};
   const rows = lines.map(({line, event, fault, actor}): Row => {

@@ -4,7 +4,7 @@ let show: () => Promise<void> = async () => {};
 /// Aborted on navigation, to stop the previous page's event stream and timers.
 let navigation = new AbortController();
 
-/// Starts the router. Calls `begin` to render the current URL, now and after every change of the URL.
+/// Starts the router. The callback `begin` renders the current URL; it runs at once and after every change of the URL.
 export function startRouter(begin: () => Promise<void>): void {
   show = begin;
   addEventListener('popstate', redraw);
@@ -42,7 +42,8 @@ export function followLinks(isHere: (address: URL) => boolean): void {
     if (!link?.href || link.download || !plain || event.defaultPrevented) return;
     const address = new URL(link.href);
     if (address.origin !== location.origin) return;
-    // open requests would keep this page, and its key, out of the back/forward cache
+    // The link leaves the console, so abort this page's requests. Open requests would keep the page, and its signed-in
+    // key, out of the back/forward cache.
     if (!isHere(address)) return navigation.abort();
     event.preventDefault();
     navigate(address.href);

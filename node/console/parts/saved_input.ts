@@ -36,7 +36,7 @@ async function store(storageKey: string, {time, fields}: Draft, by: CryptoKey): 
   localStorage.setItem(storageKey, JSON.stringify(stored));
 }
 
-/// Deletes expired input, and encrypts any input of this key that an earlier release stored in plain text.
+/// Deletes expired form input. If an earlier release saved input for `key` in plain text, encrypts that input.
 export async function cleanUpSavedInput(key: Key|undefined): Promise<void> {
   const oldest = new Date(Date.now() - keptDaysMax * 86_400_000).toISOString();
   const clear: [string, Draft][] = [];
@@ -57,7 +57,8 @@ export class SavedInput {
 
   private constructor(private readonly storageKey: string, private readonly cipher: CryptoKey|undefined) {}
 
-  /// Opens the saved input of one form. `about` is the event's certificate number, or empty if there is none.
+  /// Opens the saved input of one form. The parameter `about` is the event's certificate number, or empty if there is
+  /// none.
   static async open({status, key}: Ledger, event: string, about: string): Promise<SavedInput> {
     const storageKey = prefix + [status.chain_id, key?.publicKey, event, about].join(' ');
     return new SavedInput(storageKey, key && await cipherOf(key));
@@ -83,6 +84,6 @@ export class SavedInput {
   }
 
   private enqueue(work: () => Promise<void>): void {
-    this.written = this.written.then(work).catch(() => undefined);  // for example, storage is full
+    this.written = this.written.then(work).catch(() => undefined);  // ignores errors, such as a full storage
   }
 }

@@ -31,7 +31,7 @@ async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
   };
 }
 
-/// Renders a passphrase form. On submit it runs `work`, and then redraws the page or shows the error.
+/// Renders a passphrase form. On submit it runs the callback `work`, and then redraws the page or shows the error.
 function passphraseForm(button: string, inputs: HTMLElement[], work: () => Promise<void>): HTMLFormElement {
   const problem = h('p', {class: 'fault', role: 'alert'});
   const go = h('button', {type: 'submit'}, button);
@@ -149,7 +149,8 @@ async function checkStillSignedIn(): Promise<void> {
 }
 
 onKeyClosed(redrawSignedOut);
-// Contact the key worker at once. It holds the key only briefly between pages, and the node may be slow to respond.
+// Contact the shared worker that holds the key before any request to the node, which may be slow. The worker drops the
+// key if no page connects for a few seconds.
 if (hasSignInMarker()) void callKeySession('current', '').catch(() => undefined);
 const use = () => displayedKey && void callKeySession('use').catch(() => undefined);
 for (const work of ['pointerdown', 'keydown']) addEventListener(work, use);

@@ -10,7 +10,8 @@ export async function stockOf(ledger: Ledger): Promise<Row[]> {
   return ledger.query('stock', {participant: ledger.key?.party ?? '', order: 'since', limit: shownMax});
 }
 
-/// Renders the stock table. When the user picks a row, calls `take` with the source and its remaining carats.
+/// Renders the stock table. When the user picks a row, calls the callback `take` with that certificate or lot and its
+/// remaining carats.
 export function stockTable(ledger: Ledger, take: (source: string, carats: string) => void): HTMLElement {
   const rows = h('tbody');
   const line = (row: Row) => {
@@ -36,7 +37,7 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
         replace(summary, translate('stock_title'), ' ', h('span', {class: 'count'}, count(stock.length)));
         replace(rows, stock.map(line));
       })
-      .catch(() => undefined);  // the user can still type source numbers
+      .catch(() => undefined);  // without the table, the user can still type the numbers of source certificates
   return h(
       'details', {open: true}, summary,
       h('div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('stock_title')},

@@ -1,6 +1,6 @@
-// Signs one event once, and sends the same signed bytes until the ledger has decided. A second signature would have
-// another nonce, so the ledger could accept the event twice. An envelope without an outcome is stored, encrypted like a
-// draft, so that it outlasts a reload.
+// Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
+// would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
+// stored encrypted in the browser, so that it survives a reload.
 import {Fields, fromHex, toHex} from '../proof/wire';
 
 import {Ledger, refusalFrom} from './ledger';
@@ -27,7 +27,8 @@ export class Submission {
   async send(): Promise<void> {
     const earlier = await this.earlier();
     let outcome = earlier && await this.sendAndRemember(earlier);
-    // The ledger reports its own envelopes as final at any age, so an expired envelope was never accepted.
+    // Signing again is safe if the earlier envelope has expired: had the ledger accepted it, the outcome would be
+    // "final" at any age.
     if (!outcome || outcome.refusal?.reason === 'ENVELOPE_EXPIRED')
       outcome = await this.sendAndRemember((await this.ledger.sign([[this.event]]))[0] as Uint8Array);
     if (outcome.refusal) throw refusalFrom(outcome.refusal);

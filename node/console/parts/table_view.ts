@@ -12,14 +12,15 @@ const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicar
 /// Returns a column's localised heading, with the unit if the column is an amount.
 export function nameOf(column: string): string {
   if (column === 'price_cents') return translate('a_carat');
-  if (column === 'shipped') return translate('step_cert_ship');  // the state "shipped" has a different translation
+  // the column is a time, so its heading differs from the translation of the state "shipped"
+  if (column === 'shipped') return translate('step_cert_ship');
   const [, what, unit] = unitOf(column) ?? [];
   if (!unit) return translateName(column);
   return [what ? translateName(what) : '', translate(unit === 'cents' ? 'usd' : 'carats')].filter(Boolean).join(', ');
 }
 
-/// Returns the columns that have a value other than zero in `rows`. Omits "key" if a number, code or id column repeats
-/// it.
+/// Returns the columns in which some row has a value other than zero. Omits the column "key" if a column "number",
+/// "code" or "id" has the same information.
 export function shownColumns({columns}: Table, rows: Row[]): string[] {
   const nonEmpty = columns.filter((column) => rows.some((row) => row[column] !== undefined && row[column] !== 0));
   return nonEmpty.filter(

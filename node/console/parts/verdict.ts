@@ -34,7 +34,8 @@ export function verdictOf(row: Row, known: Known): Verdict {
   };
 }
 
-/// Returns the schema's verdict `name`, for a check made in the browser. `more` overrides its fields.
+/// Returns the verdict called `name` in the schema, for a check made in the browser. The fields of the object `more`
+/// override the verdict's fields.
 export function verdictByName(schema: Schema, name: string, more: Partial<Verdict> = {}): Verdict {
   const words = schema.verdicts.find((one) => one.name === name);
   if (!words) throw new Error(`this node knows no verdict ${name}`);

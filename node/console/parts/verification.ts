@@ -7,7 +7,8 @@ import {moment, TextKey, translate, translateName} from '../words/words';
 import {h, replace} from './dom';
 import {Ledger, Row} from './ledger';
 
-/// The verified certificate fields: the table column, the record's field, and the label.
+/// The certificate fields that are verified against the proof. Each entry has the table column, the field of the proven
+/// record, and the label.
 const shownFields: [string, string, TextKey][] = [
   ['exporter', 'exporter', 'paper_exporter'],
   ['importer', 'importer', 'paper_importer'],
@@ -46,7 +47,7 @@ export async function prove(ledger: Ledger, key: string): Promise<Proven&{record
   return {...proven, record: proven.value && decodeRecord(await ledger.schema(), key, proven.value)};
 }
 
-/// One paragraph for each disaster recovery on which the proof depends.
+/// Renders one paragraph for each disaster recovery on which the proof depends.
 export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
   return recoveries.map(
       ({time, signers}) =>
@@ -54,7 +55,8 @@ export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
             translate('trust_recovery', {who: signers.join(', '), time: moment(new Date(time).toISOString())})));
 }
 
-/// Returns true if this browser saw a different chain id at this address on its first visit.
+/// Returns true if the network's chain id differs from the one that this browser stored on its first visit to this
+/// address.
 async function isAnotherNetwork(): Promise<boolean> {
   const fingerprint = toHex((await known)?.chainId ?? new Uint8Array());
   const before = localStorage.getItem(networkStorageKey);

@@ -26,19 +26,21 @@ export const sheetRanges = {
   points: [5, 30] as Range
 };
 export function placeRanges(name: string, {width, height}: Size) {
-  // Phones cannot scan a QR code narrower than 30 mm, because a long code has over a hundred modules per side.
+  // Phones cannot scan a QR code narrower than 30 mm, because a long code has over a hundred squares (modules) per
+  // side.
   const widthMin = name === 'code' ? 30 : 5;
   return {left: [0, width - 5] as Range, top: [0, height - 5] as Range, width: [widthMin, width] as Range};
 }
 
-/// Returns `place`, clamped to the sheet.
+/// Returns the box position `place`, clamped so that the box starts on the sheet and has an allowed width.
 export function fitPlace(name: string, place: Place, sheet: Size): Place {
   const ranges = placeRanges(name, sheet);
   const fit = (side: keyof typeof ranges) => Math.min(Math.max(place[side], ranges[side][0]), ranges[side][1]);
   return {...place, left: fit('left'), top: fit('top'), width: fit('width')};
 }
 
-/// Returns `value` if it is a number within the range. Otherwise throws an error that names the field `what`.
+/// Returns `value` if it is a number within the range. Otherwise throws an error, in which the label `what` names the
+/// field.
 export function numberWithin(value: unknown, what: string, [min, max]: Range): number {
   if (typeof value === 'number' && value >= min && value <= max) return value;
   throw new Error(translate('form_number', {what, value: String(value), min, max}));
@@ -74,7 +76,8 @@ function parsed(text: string): Unread {
   }
 }
 
-/// Parses the output of writeForm(), and throws if it is invalid. Fields that the file lacks are not printed.
+/// Parses a layout file written by writeForm(), and throws if it is invalid. Certificate fields that the file does not
+/// position are marked as not printed.
 export function readForm(text: string): FormLayout {
   const read = parsed(text);
   if (read['format'] !== format || !read['places']) throw new Error(translate('form_file_other'));

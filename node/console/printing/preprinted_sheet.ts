@@ -5,7 +5,8 @@ import {FormLayout, Range} from './form_layout';
 import {formFields, Place} from './layout_fields';
 import {Sheet} from './sheet';
 
-/// The offset in millimetres that corrects this computer's printer. It is not included in layout files.
+/// The offset in millimetres that compensates for the misalignment of this computer's printer. It is not included in
+/// layout files.
 export interface Shift {
   right: number;
   down: number;

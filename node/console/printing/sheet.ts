@@ -21,7 +21,7 @@ export function bilingual(words: () => string): Child {
 export const translateBilingual = (text: TextKey, values: Record<string, string> = {}): Child =>
     bilingual(() => translate(text, values));
 
-// Numbers and dates are printed once, in English and ISO format.
+// Unlike texts, numbers and dates are not bilingual: numbers are printed in English format, and dates in ISO format.
 export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundredths));
 export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 

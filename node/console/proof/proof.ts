@@ -1,5 +1,8 @@
-// Verifies state proofs (proto/README.md): from the genesis document through each epoch to the checkpoint's signatures,
-// then to a block record in the log, and from its state root to one value. It shares no code with the node's verifier.
+// Verifies state proofs (proto/README.md). It shares no code with the node's verifier. The chain of trust is:
+// - The genesis document and the last block of each epoch give the current validators.
+// - Their signatures on a checkpoint give the log's root hash.
+// - An inclusion proof gives a block record in that log.
+// - The block's state root gives the value of one key.
 import {verifySignature} from './ed25519';
 import {fieldsOf, Message, read, Shape} from './reader';
 import {equal, join, sha256, tagged} from './sha2';
@@ -76,7 +79,7 @@ export interface Genesis {
   exporters: Validator[];  ///< the keys of the offices that issue certificates, each with its participant
 }
 
-/// A disaster recovery: root keys, and not the validators, ended an epoch.
+/// A disaster recovery, in which the participants' root keys ended an epoch in place of the validators.
 export interface Recovery {
   time: number;  ///< time of the epoch's last block, in milliseconds
   signers: string[];
@@ -164,7 +167,8 @@ function readRecord(leaf: Uint8Array, where: string): Message {
   return record;
 }
 
-/// Throws unless a quorum of `voters` signed the certificate `votes`. `keys` has each voter's signing key.
+/// Throws unless the quorum certificate `votes` has valid signatures from a quorum of `voters`. `keys` has each voter's
+/// public key.
 function checkQuorum(
     genesis: Genesis, votes: Message, tag: string, voters: Validator[], keys: (Uint8Array|undefined)[],
     where: string): void {
@@ -198,7 +202,8 @@ function checkRecovery(
   const record = readRecord(proof['record'], where);
   const parentDigest = leafHash(proof['record']);
   const before = proof['certificate'] as Message | undefined;
-  // True if the validators produced the last block themselves, but were lost before it became final.
+  // True if the validators produced the epoch's last block themselves, but the network failed before that block became
+  // final.
   const madeByNodes = before !== undefined && equal(before['block'], votes['block']);
   must(
       equal(parentDigest, last['parent']) && (last['rescue'] === 0n) === madeByNodes, where,
@@ -238,8 +243,8 @@ function checkRecovery(
   checkQuorum(genesis, votes, 'rescue', voters, keys, where);
 }
 
-/// Verifies one epoch link. Returns the next epoch's validators, the log size, and the digest of the epoch's last
-/// block.
+/// Verifies the transition from one epoch to the next. Returns the next epoch's validators, the log size, and the
+/// digest of the ended epoch's last block.
 function nextSet(
     genesis: Genesis, ending: Ending, end: Message): {validators: Validator[], size: bigint, last: Uint8Array} {
   const {voters, epoch} = ending;
@@ -269,7 +274,8 @@ function nextSet(
   return {validators, size: record['first'] + record['count'] + 1n, last};
 }
 
-/// Returns the signers and the time of the recovery in a verified epoch link.
+/// Returns the signers and the time of the disaster recovery that ended an epoch. The epoch transition `end` must
+/// already be verified.
 function recoveryOf(end: Message, voters: Validator[]): Recovery {
   const signers =
       (end['finalization']['validators'] as bigint[]).map((index) => voters[Number(index)]?.participant ?? '');

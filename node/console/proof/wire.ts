@@ -29,7 +29,8 @@ export interface EventKind {
   since: number;
   signed_by: string;
   also_signed_by?: string[];
-  decides?: string;  ///< the kind of decision in a motion that authorises this event; absent if it takes no motion
+  /// the kind of decision that a motion must adopt to authorise this event; absent if it needs no motion
+  decides?: string;
   help: string;
   message: string;
   on?: string;  ///< key pattern of the record that the event acts on, such as "motion/{id}"
@@ -153,7 +154,7 @@ export function encode(schema: Schema, message: string, fields: Fields): Uint8Ar
   return writer.done();
 }
 
-/// The field of the Event message that wraps event types without a field number of their own.
+/// The number of the Event message's catch-all field, which wraps event types that have no field of their own.
 export const otherField = 15;
 
 /// Encodes an event. `action` holds its name, such as "cert.ship", and the other keys are its fields.

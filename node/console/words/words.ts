@@ -26,8 +26,8 @@ function chosen(): string {
   return wanted.find((tag) => tag in languages) ?? 'en';
 }
 
-/// Returns the locale for Intl. "pt" would mean Brazil, but the texts use the European spelling, as Angola and
-/// Mozambique do.
+/// Returns the locale for Intl. Portuguese becomes "pt-PT": plain "pt" would mean Brazil, but the texts use the
+/// European spelling, as Angola and Mozambique do.
 function regionalTag(): string {
   return language === 'pt' ? 'pt-PT' : language;
 }
@@ -43,7 +43,8 @@ export function useEnglish(all: Words): void {
   english = all;
 }
 
-/// Throws unless the node sends the file: the body of an error is JSON too, and must not be taken for texts.
+/// Fetches a translation file. Throws on an error status, because an error's body is JSON too and must not be used as
+/// translations.
 async function fetchWords(name: string): Promise<unknown> {
   const response = await fetch(`/words/${name}.json`);
   if (!response.ok) throw new Error(`/words/${name}.json: status ${response.status}`);
@@ -89,7 +90,7 @@ export function translate(text: TextKey, values: Record<string, string|number> =
   return (words[text] ?? english[text] ?? text).replace(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ''));
 }
 
-/// Runs `make` with the language temporarily set to English, for bilingual printed documents.
+/// Runs the callback `make` with the language temporarily set to English, for bilingual printed documents.
 export function inEnglish<T>(make: () => T): T {
   const own = {language, numbers, words, schemaWords};
   language = 'en';
@@ -114,8 +115,11 @@ export function actionLabel(event: string, help: string): string {
   return known in english ? translate(known) : translateSchemaText(help);
 }
 
-/// Translates a message that the node identifies by `name`, and falls back to the node's English `text`. The prefix
-/// `of` is "doubt" for warnings, "odd" for anomalies, and "why", "left" or "choice" for the register parser's messages.
+/// Translates a message that the node identifies by `name`, and falls back to the node's English `text`. The parameter
+/// `of` is the prefix of the translation key:
+/// - "doubt" for warnings.
+/// - "odd" for anomalies.
+/// - "why", "left" or "choice" for the register parser's questions, skipped rows and possible answers.
 export function translateMessage(
     of: 'doubt'|'odd'|'why'|'left'|'choice', name: string, text: string, values: Record<string, string> = {}): string {
   const known = `${of}_${name}` as TextKey;
@@ -141,7 +145,8 @@ export function dutyHeading(duty: string): string {
   return known in english ? translate(known) : translateName(duty);
 }
 
-/// Returns a duty as an instruction, to follow the name of the responsible participant.
+/// Returns a duty (pending task) as an instruction, such as "ship the goods". It is shown after the name of the
+/// responsible participant.
 export function dutyInstruction(duty: string): string {
   const known = `next_${duty.replace(/ /g, '_')}` as TextKey;
   return known in english ? translate(known) : dutyHeading(duty);
