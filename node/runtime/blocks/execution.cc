@@ -341,8 +341,8 @@ Execution::Blocks::iterator Execution::remove_from_tree(Blocks::iterator block) 
   return blocks_.erase(block);
 }
 
-// Evicts the childless block with the lowest view, so that a leader cannot exhaust memory with proposals. Spares
-// `needed`, which is about to get a child, and the newest finalized block.
+// Evicts the childless block with the lowest view, so that a leader cannot exhaust memory with proposals. Two blocks
+// are never evicted: the newest finalized one, and the block `needed`, which is about to get a child.
 void Execution::evict_oldest_leaf(const Digest& needed) {
   auto victim = blocks_.end();
   for (auto it = blocks_.begin(); it != blocks_.end(); ++it) {
@@ -430,7 +430,7 @@ void Execution::advance(std::shared_ptr<const storage::Snapshot> final_state) {
     return blocks_.size() < before;
   };
   remove_blocks_if([&](const ExecutedBlock& block) { return block.header.height <= tip.height; });
-  // Descendants of a block that lost can never become final.
+  // Drop the descendants of blocks that competed with the committed chain. They can never become final.
   while (remove_blocks_if([&](const ExecutedBlock& block) { return !has(block.header.parent); })) continue;
   for (auto& [digest, block] : blocks_)
     if (block->header.parent == tip.block) block->state->rebase(final_);

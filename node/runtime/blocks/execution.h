@@ -1,6 +1,7 @@
-// Execution holds the tree of undecided blocks above the final block. Each block has its own state overlay and log
-// peaks. A block enters the tree when this node builds it from the pool, or executes another leader's proposal. The
-// class is deterministic: callers pass in the time. Only the core thread may use it.
+// Execution holds the tree of undecided blocks: those that extend the final block but are not committed yet. Each block
+// has its own state overlay and the peaks of its Merkle log. A block enters the tree when this node builds it from the
+// pool, or executes another leader's proposal. The class is deterministic: callers pass in the time. Only the core
+// thread may use it.
 #pragma once
 
 #include <cstdint>
@@ -35,8 +36,9 @@ inline constexpr std::uint64_t kBlockWorkBytesMax = 64UL * 1024 * 1024;
 /// Number of equal shares into which a block's count, size and cost limits are divided. Once a participant has used one
 /// share, its remaining envelopes are ordered after those of all other participants.
 inline constexpr std::size_t kBlockShares = 4;
-/// Maximum execution cost, in bytes, that a leader spends per block on the rejected envelopes of one key and of one
-/// participant. Without these limits, one sender's invalid envelopes could delay all valid ones.
+/// Limits on the execution cost, in bytes, that a leader spends per block on envelopes that turn out to be invalid. One
+/// limit applies to each key, and one to each participant. Without them, one sender's invalid envelopes could delay all
+/// valid ones.
 inline constexpr std::uint64_t kRefusedWorkPerKeyMax = 4UL * 1024 * 1024;
 inline constexpr std::uint64_t kRefusedWorkPerParticipantMax = 8UL * 1024 * 1024;
 /// Maximum number of undecided blocks kept in memory. Consensus certifies at most 16 blocks above the final one; the
@@ -87,7 +89,7 @@ inline constexpr std::uint64_t kDryRunWorkBytesMax = 4UL * 1024 * 1024;
 class Execution {
  public:
   /// `genesis_validators` is the digest of the validator set of epoch 1. `blocks_max` limits the undecided blocks kept
-  /// in memory; only a single chain without forks may exceed it.
+  /// in memory. The tree exceeds that limit only if it is a single chain, from which no block can be evicted.
   Execution(Digest chain_id, Digest genesis_validators, std::shared_ptr<const storage::Snapshot> final_state,
             std::size_t blocks_max = kTreeBlocksMax);
 
@@ -100,11 +102,15 @@ class Execution {
 
   /// Receives each envelope that build() leaves out because the rules reject it.
   using Skipped = std::function<void(const EnvelopePtr&, const ledger::Refusal&)>;
-  /// Builds a block on `parent` by executing `candidates` in order, and adds it to the tree. Omits envelopes that are
-  /// already in the chain, and reports rejected ones to `skipped`. Ignores a key or participant once its rejected
-  /// envelopes have used up their cost budget. Envelopes beyond a participant's share go last.
+  /// Builds a block on `parent` by executing `candidates` in order, and adds the block to the tree.
+  /// - Envelopes that are already in the chain are omitted.
+  /// - Rejected envelopes are reported to the callback `skipped`.
+  /// - A key or participant is ignored once its rejected envelopes reach their cost limit (kRefusedWorkPerKeyMax,
+  ///   kRefusedWorkPerParticipantMax).
+  /// - Envelopes beyond a participant's share of the block (kBlockShares) go last.
   ///
-  /// Returns null if no envelope was accepted, unless `allow_empty` is set for a heartbeat. REQUIRES: has(parent).
+  /// Returns null if no envelope was accepted, unless `allow_empty` is set, as it is for a heartbeat block. REQUIRES:
+  /// has(parent).
   ExecutedPtr build(const Digest& parent, const BlockTemplate& block_template,
                     const std::vector<EnvelopePtr>& candidates, bool allow_empty, const Skipped& skipped);
 
@@ -140,12 +146,12 @@ class Execution {
   /// Returns the digest of the highest block in the tree, or of the final block if the tree is empty.
   [[nodiscard]] Digest newest() const;
 
-  /// Marks `block` as finalized and returns the chain from the stored tip (exclusive) up to it. That chain is not
-  /// evicted until advance() or the next decide(), because the store may delete its bodies before then. REQUIRES: every
-  /// block of the chain is in the tree.
+  /// Marks `block` as finalized. Returns the blocks after the newest stored one, up to and including `block`. They stay
+  /// in memory until advance() or the next decide(), because the store may delete their bodies before then. REQUIRES:
+  /// all of those blocks are in the tree.
   [[nodiscard]] std::vector<ExecutedPtr> decide(const Digest& block);
-  /// Moves the final state to a newly committed snapshot. Drops the committed blocks and the branches that lost, and
-  /// rebases the remaining blocks onto the new state.
+  /// Moves the final state to a newly committed snapshot. Drops the committed blocks and the branches that competed
+  /// with them, and rebases the remaining blocks onto the new state.
   void advance(std::shared_ptr<const storage::Snapshot> final_state);
 
   [[nodiscard]] const storage::Snapshot& final_state() const { return final_->snapshot(); }
@@ -154,7 +160,7 @@ class Execution {
   [[nodiscard]] const Voters& final_voters() const { return final_voters_; }
   /// Returns the newest rules version recorded in the state of the highest executed block.
   [[nodiscard]] std::uint32_t rules_version() const;
-  /// Returns the time that the ledger's rules see in the final state.
+  /// Returns the ledger time of the final state, which is the time that the ledger's rules treat as "now".
   [[nodiscard]] TimeMs ledger_time() const;
   [[nodiscard]] std::size_t undecided() const { return blocks_.size(); }
 
@@ -172,11 +178,12 @@ class Execution {
   [[nodiscard]] Parent parent_of(const Digest& digest) const;
   [[nodiscard]] std::shared_ptr<const storage::StateSource> state_of(const Digest& digest) const;
   /// Validates a received block and applies its envelopes, without updating the Merkle map or checking the state root.
-  /// If `unstored` is not null, it must equal the parent's state; reads go through it, and it receives the changes.
+  /// If the view `unstored` is given, execution reads from that view and adds its changes to it. The view must hold the
+  /// parent's state.
   Result<std::shared_ptr<ExecutedBlock>> execute_envelopes(const std::string& record_leaf,
                                                            std::vector<EnvelopePtr> envelopes,
                                                            UnstoredState* unstored) const;
-  /// Builds a flat view of the state after `block`, which is finalized but may not be stored yet.
+  /// Builds an UnstoredState that holds the state after `block`. The block is finalized but may not be stored yet.
   [[nodiscard]] UnstoredState unstored_at(const Digest& block) const;
   Result<void> check_header(const BlockHeader& header, const Parent& parent, std::size_t count) const;
   [[nodiscard]] Voters voters_on_child_of(const Digest& digest) const;

@@ -22,8 +22,8 @@ inline constexpr std::size_t kCachedValuesMax = 16'384;
 class FinalState final : public storage::StateSource {
  public:
   explicit FinalState(std::shared_ptr<const storage::Snapshot> snapshot);
-  /// Creates the successor of `older` and takes over its cache. `older` stays usable and reads from its own snapshot.
-  /// REQUIRES: `changes` lists all changes between the two snapshots, in order.
+  /// Creates the state at a newer snapshot, and takes over the cache of the previous state `older`. That object stays
+  /// usable and reads from its own snapshot. REQUIRES: `changes` lists all changes between the two snapshots, in order.
   FinalState(std::shared_ptr<const storage::Snapshot> snapshot, const FinalState& older,
              const std::vector<std::reference_wrapper<const StateChanges>>& changes);
 

@@ -153,8 +153,8 @@ std::vector<EnvelopePtr> Pool::on_final(Height height) {
   std::vector<Entry*> waiting;
   for (auto& entry : entries_) {
     if (entry.decided) continue;
-    // Revalidate blocked envelopes at once, so that their submitters get a result. Other envelopes normally enter the
-    // next block, so revalidate them only after two blocks.
+    // Revalidate envelopes whose last execution failed at once, so that their submitters get a result. Other envelopes
+    // normally enter the next block, so revalidate them only after two blocks.
     if (entry.blocked)
       stale.push_back(&entry);
     else if (entry.checked_at.value + 2 <= height.value)

@@ -59,12 +59,12 @@ class Pool {
   Added add_needed(EnvelopePtr envelope, Height arrived_at, std::size_t peer) {
     return add(std::move(envelope), arrived_at, peer, true);
   }
-  /// If the pool is full, frees the reserve for the proposal whose envelopes are `wanted`. Evicts other envelopes that
-  /// failed the precheck or were added for earlier proposals. Otherwise a failed proposal could occupy the reserve
-  /// forever.
+  /// If the pool is full, makes room for a proposal; `wanted` lists the ids of its envelopes. Evicts the other
+  /// envelopes that failed their first dry run or that add_needed() added for earlier proposals. Otherwise a failed
+  /// proposal could occupy the reserved capacity forever.
   void evict_for_proposal(const std::vector<Digest>& wanted);
   [[nodiscard]] EnvelopePtr find(const Digest& id) const;
-  /// Returns true if the envelope is in the pool and is unvalidated or blocked.
+  /// Returns true if the envelope is in the pool, and either has had no dry run or failed its last execution.
   [[nodiscard]] bool needs_dry_run(const Digest& id) const;
   void remove(const Digest& id);
 
@@ -83,29 +83,32 @@ class Pool {
   /// Records that the envelope passed a dry run, which overrides any earlier failure.
   void mark_valid(const Digest& id);
 
-  /// Records that the envelope failed while this node built a block. It does not count as work until it passes a dry
-  /// run.
+  /// Marks the envelope as blocked, because it failed while this node built a block. It stays in the pool, but does not
+  /// make consensus run until it passes a dry run.
   void mark_blocked(const Digest& id);
-  /// Blocks an envelope that failed the local dry run, and counts the failure against the peer that sent it.
+  /// Like mark_blocked(), for a peer's envelope that failed the local dry run. Also counts the failure against that
+  /// peer.
   void mark_precheck_failed(const Digest& id, std::size_t peer);
-  /// Returns the number of pooled envelopes from this peer that failed the precheck.
+  /// Returns how many envelopes in the pool came from this peer and failed the local dry run.
   [[nodiscard]] std::size_t precheck_failures(std::size_t peer) const;
-  /// Records that the envelope's block is finalized but not durable yet. The envelope no longer counts as work, but
-  /// peers can still request it.
+  /// Records that the envelope's block is finalized but not durable yet. The envelope stops counting for has_work(),
+  /// but peers can still request it.
   void mark_decided(const Digest& id);
-  /// Call after each commit. Returns the envelopes to revalidate: all blocked ones, and up to kRevalidatedMax others
-  /// that have waited for two blocks, least recently checked first. Blocked envelopes stay blocked until mark_valid().
+  /// Returns the envelopes that need a new dry run. Call it after each commit. The result contains:
+  /// - every envelope whose last execution failed; it stays marked as blocked until mark_valid();
+  /// - up to kRevalidatedMax others that have gone unchecked for two blocks or more. Those that have waited longest are
+  ///   chosen.
   std::vector<EnvelopePtr> on_final(Height height);
 
-  /// Returns up to `count` envelopes that are not decided, in arrival order.
+  /// Returns up to `count` envelopes in arrival order, leaving out those in finalized blocks.
   [[nodiscard]] std::vector<EnvelopePtr> in_order(std::size_t count) const;
   /// Returns up to `count` valid or unvalidated envelopes, in arrival order.
   [[nodiscard]] std::vector<EnvelopePtr> unblocked(std::size_t count) const;
-  /// Returns the envelopes that a leader tries for a block: unblocked ones first, then blocked ones, which may pass on
-  /// the leader's parent block. Blocked ones come last so that Byzantine peers cannot use them to displace valid
-  /// envelopes.
+  /// Returns the envelopes that a leader tries to put into a block. Envelopes whose last execution failed are included,
+  /// because they may pass on the state of the leader's parent block. They come last, so that Byzantine peers cannot
+  /// use them to displace valid envelopes.
   [[nodiscard]] std::vector<EnvelopePtr> candidates() const;
-  /// Returns true if the pool has a valid envelope that is not decided.
+  /// Returns true if the pool has a valid envelope that is not in a finalized block yet.
   [[nodiscard]] bool has_work() const { return work_ > 0; }
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
@@ -145,7 +148,7 @@ class Pool {
   std::uint64_t arrivals_{};
   std::map<std::size_t, std::size_t> precheck_failures_;
   Entries entries_;
-  // Never iterated, because the order is not deterministic.
+  // The pool's entries by envelope id. Never iterated, because the order is not deterministic.
   std::unordered_map<Digest, Entries::iterator, DigestHash> by_id_;
   std::map<std::uint64_t, Entries::iterator> unvalidated_by_arrival_;
   std::size_t unvalidated_bytes_{};

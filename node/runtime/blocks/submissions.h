@@ -54,7 +54,8 @@ class Submissions {
   void expire(SteadyTime now);
   [[nodiscard]] std::optional<SteadyTime> next_deadline() const;
   [[nodiscard]] std::optional<ledger::Refusal> cached_refusal(const Digest& id) const;
-  /// Returns the cached rejection only if it was determined at the final height `now`.
+  /// Returns the cached rejection, but only if it was determined at the current final height, which the caller passes
+  /// as `now`.
   [[nodiscard]] std::optional<ledger::Refusal> current_refusal(const Digest& id, Height now) const;
   [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
 

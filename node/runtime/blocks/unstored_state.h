@@ -18,12 +18,14 @@ namespace kimberlite::runtime {
 
 class UnstoredState final : public StateReader {
  public:
-  /// Starts from the `stored` state. The caller then calls add() for each unstored block up to `newest`.
+  /// Creates a view on top of the state in the store. The caller then calls add() for each unstored block, up to the
+  /// block with the digest `newest`.
   UnstoredState(std::shared_ptr<const FinalState> stored, const Digest& newest);
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
-  /// Points the keys in `changed` at their values in the overlay `block`, without copying. REQUIRES: the overlay has
-  /// those keys, and lives until drop_stored() removes them.
+  /// Adds one block's changes to this view, so that get() returns the new value for each key in `changed`. The values
+  /// are not copied: the view keeps pointers into the overlay `block`. REQUIRES: the overlay has those keys, and lives
+  /// until drop_stored() removes them.
   void add(const storage::StateOverlay& block, const StateChanges& changed);
   /// Records that all changes of `block` have been added.
   void end_block(const Digest& block) { newest_ = block; }
@@ -38,7 +40,7 @@ class UnstoredState final : public StateReader {
  private:
   std::shared_ptr<const FinalState> stored_;
   Digest newest_;
-  /// Never iterated, because the order is not deterministic.
+  /// The newest unstored value of each key. Never iterated, because the order is not deterministic.
   std::unordered_map<std::string_view, const std::string*> values_;
 };
 

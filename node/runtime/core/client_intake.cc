@@ -24,7 +24,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   if (submissions_.waiting() >= parts_.submissions_max)
     return refused({Reason::OVERLOADED, 0, "submissions", "as many clients wait as the node allows"});
   if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
-  // An envelope that is already pooled still needs a dry run if it came from a peer and is unvalidated or blocked.
+  // An envelope that is already in the pool still needs a dry run if it has had none, or if its last execution failed.
   Pool& pool = parts_.pool;
   if (!pool.find(id) || (pool.needs_dry_run(id) && !parts_.execution.undecided_has(id))) {
     if (auto refusal = parts_.execution.dry_run(*envelope, wall_now_ms()).refusal) {

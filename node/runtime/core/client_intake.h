@@ -38,7 +38,8 @@ class ClientIntake {
     std::size_t submissions_max{};
     /// Returns a rejection if the envelope activates a rules version that some validator does not support yet.
     std::function<std::optional<ledger::Refusal>(const OpenedEnvelope&)> too_early;
-    /// Returns why the final state may be stale, or an empty string. A stale node reports UNAVAILABLE, not a rejection.
+    /// Returns why this node's final state may be stale, or an empty string if it is current. A stale node responds
+    /// with UNAVAILABLE where it would otherwise reject an envelope.
     std::function<std::string()> why_not_ready;
     /// Called after revalidation has changed the pool.
     std::function<void()> pool_changed;
@@ -67,7 +68,7 @@ class ClientIntake {
   void gossip(EnvelopePtr envelope);
   void send_gossip();
   void revalidate_batch();
-  /// Removes the details from a rejection that the envelope's signer is not allowed to read.
+  /// Returns the rejection without the details that the envelope's signer is not allowed to read.
   [[nodiscard]] ledger::Refusal redact_refusal(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
   /// Returns UNAVAILABLE if the final state may be stale.
   [[nodiscard]] std::optional<ledger::Refusal> unavailable_if_stale() const;

@@ -24,8 +24,9 @@ class CommitPipeline {
   struct Parts {
     StoreWriter& writer;
     StateSnapshots& snapshots;
-    boost::asio::io_context& context;      ///< the core thread's event loop
-    boost::asio::any_io_executor workers;  ///< runs the Merkle map updates that catch-up deferred
+    boost::asio::io_context& context;  ///< the core thread's event loop
+    /// runs the Merkle map updates that catch-up postpones to the end of a batch
+    boost::asio::any_io_executor workers;
     /// Called once for each commit, in height order, after its blocks are durable. `state` includes those blocks, and
     /// also later ones if several commits shared a disk sync.
     std::function<void(const std::vector<ExecutedPtr>& blocks, const std::shared_ptr<const storage::Snapshot>& state)>

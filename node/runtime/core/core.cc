@@ -136,13 +136,15 @@ Core::Core(Parts parts)
       [this](std::vector<ExecutedPtr> blocks, const std::optional<consensus::QuorumCertificate>& finalization,
              std::function<void()> done) { commits_.commit(std::move(blocks), finalization, std::move(done)); };
   callbacks.caught_up = [this](const consensus::BlockRef& block, const consensus::QuorumCertificate& finalization) {
-    // Notify the replica only within its own epoch: the next one may have begun meanwhile, and views restart there.
-    // Never pass it a recovery certificate, whose root key signatures it would mistake for votes.
+    // Notify the replica only if the finalization belongs to the current epoch. The next epoch may have begun during
+    // the catch-up, and view numbers restart there. Never pass the replica a disaster recovery certificate: it would
+    // mistake the root key signatures for votes.
     if (finalization.epoch == membership_.epoch() && finalization.recovery_proof.empty())
       step(consensus::CaughtUp{block, finalization});
     begin_next_epoch();
     eligibility_.reevaluate();
-    // Checkpoint signatures are not sent during a catch-up. Send the newest now, because its quorum may still need it.
+    // Checkpoint signatures are not sent during a catch-up. Send the newest one now, because that checkpoint may still
+    // lack a quorum.
     if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, std::nullopt);
   };
   callbacks.diverged = [this](const auto& recovery) { conflicts_.record_divergence(recovery); };
@@ -152,7 +154,8 @@ Core::Core(Parts parts)
   catch_up_ = std::make_unique<CatchUp>(parts_.genesis.chain_id, execution_, parts_.context, parts_.workers,
                                         parts_.verify_threads, std::move(callbacks));
   scan_for_recoveries();
-  // Restore conflicts during construction, so that a halted node never serves a query.
+  // Restore the disaster recovery conflicts during construction. One of them may halt the node, which must happen
+  // before any query is served.
   conflicts_.restore(parts_.recovery_conflicts);
 }
 
@@ -289,7 +292,7 @@ void Core::perform(consensus::Actions actions) {
   for (const auto& request : actions.fetch) fetch(request);
   if (actions.catch_up) catch_up_->start(*actions.catch_up);
   if (!actions.finalized.empty()) finalize(actions);
-  // Store certificates after the commit, because a commit deletes earlier ones.
+  // Store these certificates after the commit, because a commit deletes all certificates stored before it.
   if (!actions.keep.empty()) keep_certificates(actions.keep);
   for (const auto& request : actions.verify) proposals_.verify(request);
   if (actions.build) build(*actions.build);
@@ -310,7 +313,8 @@ void Core::persist(std::vector<consensus::JournalRecord> records, std::vector<co
     eligibility_.record_vote(record);
     entries.push_back({record.sequence, encode_record(record)});
     if (record.vote.kind != consensus::VoteKind::kNotarize) continue;
-    // The body's write began when the block was executed. The block may have been evicted from memory since.
+    // Writing the body began when the block was executed, so only wait for that write. The block itself may have been
+    // evicted from memory since.
     if (bodies_.await_write(record.vote.block, done)) ++entry.outstanding;
   }
   if (!entries.empty()) {
@@ -344,8 +348,8 @@ void Core::wake_at(std::optional<TimeMs> time) {
   });
 }
 
-// Notifies consensus when the pool gains or loses work. Peers' envelopes are dry-run only until one passes, because
-// under load nearly all of them are executed in a block anyway.
+// Notifies consensus when the node starts or stops having something to propose. Envelopes from peers are dry-run only
+// until the first valid one is found, because under load nearly all of them are executed in a block anyway.
 void Core::update_work() {
   std::uint64_t work_bytes = 0;
   while (!pool_.has_work()) {
@@ -372,11 +376,11 @@ void Core::signal_more_work() {
 void Core::arm_heartbeat() {
   heartbeat_due_ = false;
   const std::int64_t due = execution_.final_state().tip().block_time_ms.value + parts_.heartbeat_ms;
-  // After a recovery, make a block immediately. Too few of the old validators may be left to sign a checkpoint of the
-  // recovery block, so proofs need a newer one.
+  // After a disaster recovery, make a block immediately. Proofs need a signed checkpoint, and too few of the old
+  // validators may be left to sign one for the recovery block itself.
   const bool just_recovered = newest_recovery_ && newest_recovery_->block == execution_.final_state().tip().block;
   const std::int64_t wait = just_recovered ? 0 : std::max<std::int64_t>(due - wall_now_ms().value, 0);
-  // The genesis time can be years in the past, so before the first block, count from now.
+  // Before the first block, measure the heartbeat interval from now, because the genesis time can be years in the past.
   const bool begun = execution_.final_state().tip().height.value > 0;
   heartbeat_timer_.expires_after(std::chrono::milliseconds(begun ? wait : parts_.heartbeat_ms));
   heartbeat_timer_.async_wait([this](const boost::system::error_code& error) {

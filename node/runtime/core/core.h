@@ -53,13 +53,15 @@ namespace kimberlite::runtime {
 inline constexpr std::int64_t kIdleCheckpointDelayMs = 20;
 /// While blocks keep coming, the node signs a checkpoint at every height that is a multiple of this.
 inline constexpr std::uint64_t kCheckpointEveryBlocks = 8;
-/// Maximum number of possible fork certificates that a node verifies or sends per connection. Each costs the
-/// verification of a quorum's signatures.
+/// Limit per connection on the certificates that may prove a fork after a disaster recovery. It counts those that the
+/// node verifies and those that it sends. Each costs the verification of a quorum's signatures.
 inline constexpr std::size_t kForkCertificatesMax = 8;
-/// Soft limit on the bytes of undecided bodies on disk. Above it, a validator proposes and votes for single-envelope
-/// blocks only. A hard limit could deadlock the network, because a node may not delete a body that it voted for.
+/// Soft limit on the disk space, in bytes, for the bodies of blocks that are not final. Above it, a validator proposes
+/// and votes for single-envelope blocks only. A hard limit could deadlock the network, because a node may not delete a
+/// body that it voted for.
 inline constexpr std::uint64_t kUndecidedBytesMax = 256UL * 1024 * 1024;
-/// Warn that the peer port may be unreachable after this long without an expected inbound connection.
+/// The node warns that its peer port may be unreachable if, this long after startup, none of the validators that should
+/// connect to it has done so.
 inline constexpr std::int64_t kNoInboundWarningMs = 10'000;
 
 /// This node's view of one validator, which may be the node itself.
@@ -91,7 +93,7 @@ struct CoreStatus {
   std::uint64_t pool_bytes{};
   std::uint64_t submissions_waiting{};
   std::uint64_t evidence{};
-  std::uint64_t recovery_conflicts{};  ///< conflicts that the operator has not dismissed
+  std::uint64_t recovery_conflicts{};  ///< disaster recovery conflicts that the operator has not dismissed
   std::uint64_t undecided_blocks{};
   std::uint64_t undecided_bytes{};  ///< the size of the undecided bodies on disk
   bool catching_up{};
@@ -104,7 +106,7 @@ struct NodeParts {
   const GenesisDocument& genesis;
   const SecretKey& key;
   std::map<std::string, std::string> addresses;  ///< participant -> host:port, overriding the ledger
-  std::map<std::string, PublicKey> known_keys;   ///< participant -> node key, if the log is too old
+  std::map<std::string, PublicKey> known_keys;   ///< participant -> current node key, for keys that the local log lacks
   storage::Store& store;
   std::unique_ptr<storage::VoteJournal> journal;  ///< null if the key may not vote
   std::string follower_reason;                    ///< why `journal` is null
@@ -117,7 +119,8 @@ struct NodeParts {
   std::uint64_t undecided_bytes_max{kUndecidedBytesMax};
   boost::asio::io_context& context;      ///< the event loop, run only by the core thread
   boost::asio::any_io_executor workers;  ///< verifies signatures and serves peers' requests
-  /// This executor and `store_thread` each have one thread, which must finish before the core is destroyed.
+  /// The executors for writes to the vote journal and to the store. Each has one thread, which must finish before the
+  /// core is destroyed.
   boost::asio::any_io_executor journal_thread;
   boost::asio::any_io_executor store_thread;
   /// Called on the core thread after each commit, with the new final state.
@@ -130,8 +133,8 @@ struct NodeParts {
   std::vector<StoredConflict> recovery_conflicts = {};  ///< the conflicts stored by earlier runs
   /// Stores a new serialised v1::RecoveryConflict durably. Called on the core thread; may be empty.
   std::function<void(const std::string&)> keep_conflict = {};
-  /// Called on the core thread, once, when a recovery contradicts the final log. `why` is the UNAVAILABLE error that
-  /// every query must get from then on. May be empty.
+  /// Called once, on the core thread, when a disaster recovery contradicts the final log. The argument is the
+  /// UNAVAILABLE error that every query must get from then on. May be empty.
   std::function<void(const Error& why)> halted = {};
 };
 
@@ -143,7 +146,8 @@ class Core {
     Metrics& metrics;
     /// Called on the core thread when an epoch begins, before consensus sends any message in it.
     std::function<void(Epoch, const ValidatorSet&)> epoch_begun;
-    /// Passes a frame back to the inbox, once the frame's epoch has begun.
+    /// Passes a buffered frame back to the inbox for verification. Called when the epoch of the frame's message has
+    /// begun.
     std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> replay_frame;
   };
   explicit Core(Parts parts);
@@ -174,11 +178,11 @@ class Core {
   [[nodiscard]] CoreStatus status() const;
   /// Probes validators that have been silent, and marks those that do not respond as offline. Call it once a second.
   void check_peer_liveness();
-  /// If the node is connected to less than a quorum, returns the addresses of the disconnected peers. Otherwise returns
-  /// an empty list.
+  /// Returns the addresses of the disconnected peers if the node is connected to fewer validators than it needs for a
+  /// quorum. Otherwise returns an empty list.
   [[nodiscard]] std::vector<std::string> unreachable_addresses() const;
-  /// Handles an epoch chain from ValidatorDiscovery: checks its recoveries against the log, and accepts its newest
-  /// validators as peers.
+  /// Handles the history of validator sets that ValidatorDiscovery fetched. Checks the disaster recoveries in that
+  /// history against the local log, and accepts the newest validators as peers.
   void on_validators_discovered(const EpochSets& epochs);
   /// Returns the current validators and peers. May also be called from another thread before start().
   [[nodiscard]] const Membership& membership() const { return membership_; }
@@ -288,7 +292,7 @@ class Core {
   RecoveryConflicts conflicts_;
   std::optional<consensus::QuorumCertificate> pending_recovery_;  // the recovery that `catch_up_` is fetching
   std::optional<consensus::QuorumCertificate> newest_recovery_;   // the newest recovery in the final log
-  Epoch next_unscanned_epoch_{1};  // the first epoch whose link scan_for_recoveries() has not read
+  Epoch next_unscanned_epoch_{1};  // the first epoch that scan_for_recoveries() has not examined
   std::unique_ptr<CatchUp> catch_up_;
   std::optional<consensus::Replica> replica_;
   std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // queued replica inputs, with their epochs
@@ -310,7 +314,7 @@ class Core {
   std::optional<TimeMs> wake_time_;
   bool announced_voting_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
-  bool had_inbound_connection_{};  // true once an expected inbound connection has arrived
+  bool had_inbound_connection_{};  // true once a validator that should connect to this node has done so
   bool work_signalled_{};
   bool work_update_posted_{};
   bool stopping_{};

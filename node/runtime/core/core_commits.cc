@@ -36,7 +36,8 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   stop_if_rules_unsupported(*snapshot);
   if (blocks.back()->ref().closes_epoch) scan_for_recoveries();
   recheck_pending_recovery();
-  // Publish the state first, so that a client that is notified of finality can read its event.
+  // Publish the new state before responding to clients, so that a client can read its event as soon as it learns that
+  // the event is final.
   parts_.committed(snapshot);
   if (parts_.blocks_final) parts_.blocks_final(blocks);
   for (const auto& block : blocks) {
@@ -52,8 +53,11 @@ void Core::on_committed(const std::vector<ExecutedPtr>& blocks,
   update_work();
 }
 
-// Signs a checkpoint now or after an idle delay. All nodes pick the same prefixes, so that their signatures add up:
-// those at regular heights, those that close an epoch, and the newest one when no block follows.
+// Signs a checkpoint of the log up to this block, now or after an idle delay. Signatures only add up to a quorum if all
+// nodes pick the same blocks, so each node picks:
+// - every block whose height is a multiple of kCheckpointEveryBlocks;
+// - every block that closes an epoch;
+// - the newest block, if no other follows within the delay.
 void Core::schedule_checkpoint(const BlockHeader& header, const Digest& root, bool closes_epoch) {
   parts_.checkpoints.add_local_root(header.log_size(), root);
   const bool due = header.height.value % kCheckpointEveryBlocks == 0 && !catch_up_->active();
@@ -65,7 +69,8 @@ void Core::schedule_checkpoint(const BlockHeader& header, const Digest& root, bo
   });
 }
 
-// Must not cancel `idle_checkpoint_timer_`: this may run in its handler after the timer was rearmed for a later block.
+// This function must not cancel `idle_checkpoint_timer_`. It may be called from that timer's handler when the timer has
+// already been restarted for a later block.
 void Core::sign_checkpoint(LogSize size, const Digest& root) {
   const auto vote = parts_.checkpoints.sign(size, root, parts_.key);
   parts_.metrics.signatures_made(2);  // the log signature and the witness cosignature

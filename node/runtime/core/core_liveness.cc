@@ -9,8 +9,9 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Released nodes close the connection on an unknown message, so the probe is a request that all of them support. It
-// passes through the peer's core thread and store. The response is a few bytes, because no epoch has this number.
+// Returns the message that tests whether a peer is alive. Earlier releases close the connection on an unknown message,
+// so the probe is an ordinary request that all releases support: one for the link of an epoch that does not exist.
+// Serving it involves the peer's core thread and store, and the response is only a few bytes.
 v1::PeerMessage liveness_probe() {
   v1::PeerMessage message;
   message.mutable_epoch_links_request()->set_first_epoch(std::numeric_limits<std::uint64_t>::max());
@@ -20,8 +21,8 @@ v1::PeerMessage liveness_probe() {
 }  // namespace
 
 void Core::check_peer_liveness() {
-  // A node without any block ignores the probe. Until the first block, expect frames only while there is work to vote
-  // on.
+  // A peer that has no block yet ignores the probe. So until the first block, a peer's silence counts only while there
+  // is something to vote on.
   const bool must_respond = execution_.final_state().tip().height.value > 0 || work_signalled_;
   const auto states = connections_.network().states();
   for (const std::size_t peer : connections_.peers()) {

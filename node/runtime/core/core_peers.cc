@@ -53,7 +53,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
 
 void Core::send_initial_state(std::size_t peer) {
   if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
-  // A new epoch may have no traffic yet from which the peer could learn that the previous one has ended.
+  // Inform the peer that the previous epoch has ended. The new epoch may have no traffic yet that would reveal this.
   epochs_.announce_epoch(peer);
   send_recoveries(peer);
   if (is_halted()) return;
@@ -74,15 +74,15 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   if (why.reason == Reason::UNKNOWN_KEY) note.key_error = why.message;
   note.disconnect_reason = why.message;
   log_event(Level::kInfo, "peer_disconnected", {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
-  // Report only validators that were connected, so that consensus keeps the full timeout for the others. If the journal
-  // was lost or rolled back, peers need that time to show this key's earlier votes, which a quick new vote could
-  // contradict.
+  // Report the disconnection to consensus only if the validator had been connected, so that consensus keeps waiting the
+  // full timeout for validators that it has not reached yet. This protects a node whose vote journal was lost or rolled
+  // back: peers need that time to send the key's earlier votes, which a quick new vote could contradict.
   const auto validator = membership_.validator_of(peer);
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }
 
-// A weak quorum of peers guarantees an honest one, but the node keeps searching until it has a full quorum. The peers
-// that it reaches may all have been replaced by a recovery that none of them has seen.
+// Reaching f + 1 peers guarantees an honest one, but the node keeps searching until it has a full quorum. A disaster
+// recovery may have replaced all of the reached peers without their knowledge.
 std::vector<std::string> Core::unreachable_addresses() const {
   std::vector<std::string> addresses;
   std::size_t reached = 0;
@@ -101,8 +101,8 @@ std::vector<std::string> Core::unreachable_addresses() const {
 
 void Core::on_validators_discovered(const EpochSets& epochs) {
   if (stopping_) return;
-  // If a recovery retired this node's key, no peer may accept its connections, so discovery is its only way to learn of
-  // the recovery.
+  // Check the disaster recoveries here too. If one of them retired this node's key, peers may all reject its
+  // connections, and discovery is then its only way to learn of that recovery.
   for (const Recovery& recovery : epochs.recoveries)
     if (const auto certificate = decode_certificate(recovery.certificate))
       static_cast<void>(conflicts_.examine_recovery(*certificate));
@@ -118,8 +118,8 @@ void Core::punish(std::size_t peer, const Error& why) {
   connections_.network().punish(peer, why);
 }
 
-// A signature that arrives right after connecting may be old, so its timestamp is ignored. The Hello message has
-// already supplied the peer's clock.
+// A signature's timestamp normally updates the estimate of the peer's clock. Right after connecting, the timestamp is
+// ignored: the signature may be old, and the Hello message has just supplied the peer's time.
 void Core::on_checkpoint_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature) {
   constexpr std::chrono::seconds kInitialStatePeriod{5};
   PeerInfo& note = peer_info_[peer];
@@ -186,7 +186,8 @@ void Core::send(const consensus::Outgoing& outgoing) {
                    message.mutable_vote()->set_final_view(vote.final_view.value);
                  },
                  [&](const consensus::QuorumCertificate& certificate) {
-                   // EpochManager sends recovery certificates when the next epoch begins
+                   // Do not send a disaster recovery certificate here. EpochManager sends it when the next epoch
+                   // begins.
                    sendable = certificate.recovery_proof.empty();
                    encode(certificate, *message.mutable_certificate());
                  },
@@ -221,8 +222,8 @@ bool Core::encode_proposal(const consensus::Proposal& proposal, v1::Proposal& ou
     return true;
   }
   if (proposals_.encode(proposal.block.digest, out)) return true;
-  // The block may be final here but re-proposed in a later view, which must be decided too (rule 3 of
-  // consensus/README.md).
+  // Look in the final log too. A block that is final on this node can be proposed again in a later view, and that view
+  // must also be decided (rule 3 of consensus/README.md).
   const auto final_one = final_block_in(execution_.final_state(), proposal.block.digest);
   if (!final_one) return false;
   out.set_record_leaf(final_one->record_leaf());
@@ -231,8 +232,8 @@ bool Core::encode_proposal(const consensus::Proposal& proposal, v1::Proposal& ou
   return true;
 }
 
-// Peers on release 0.1.0 get the signature without its cosignature, because they close the connection on an unknown
-// message. That release reports no rules version, and counts as version 1.
+// Peers on release 0.1.0 get the checkpoint signature without the timestamped cosignature, because they close the
+// connection on an unknown message. That release reports no rules version, and counts as version 1.
 void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t> peer) {
   v1::PeerMessage cosigned;
   encode(vote, *cosigned.mutable_cosigned_checkpoint());
@@ -269,8 +270,9 @@ void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   signal_more_work();
 }
 
-// Adds a peer's envelope to the pool, and dry-runs it if too many are unvalidated. Returns the cost of that dry run in
-// bytes, or nullopt if the envelope was dropped because the pool is full or no dry run is allowed.
+// Adds a peer's envelope to the pool. If the pool has too many unvalidated envelopes, dry-runs this one immediately.
+// Returns the cost of the dry run in bytes, or 0 if there was none. Returns nullopt if the envelope was dropped,
+// because the pool is full or because it needs a dry run and `may_dry_run` is false.
 std::optional<std::uint64_t> Core::admit_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run) {
   const Height height = execution_.final_state().tip().height;
   const bool crowded = pool_.unvalidated_limit_reached();
@@ -297,8 +299,8 @@ std::uint64_t Core::dry_run_envelope(const Pool::Unvalidated& unvalidated) {
   return dry_run.work_bytes;
 }
 
-// Revalidates the pool and forwards it to the leader. An envelope that has become invalid would otherwise count as work
-// forever, although no leader can propose it.
+// Revalidates the pool's envelopes and forwards them to the leader. Without revalidation, an envelope that has become
+// invalid would keep consensus running forever, although no leader can propose it.
 void Core::forward_pool(consensus::ValidatorIndex leader) {
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : pool_.unblocked(kForwardEnvelopesMax)) {

@@ -7,7 +7,8 @@
 
 namespace kimberlite::runtime {
 
-// Consensus cannot verify root keys, so a valid recovery certificate bypasses it and starts a catch-up directly.
+// A disaster recovery certificate is signed by root keys, which consensus cannot verify. A valid one therefore bypasses
+// consensus and starts a catch-up directly.
 void Core::on_recovery_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
   if (certificate.epoch != membership_.epoch() || catch_up_->is_target(certificate.block)) return;
   const auto end = conflicts_.examine_recovery(certificate);
@@ -19,8 +20,8 @@ void Core::on_recovery_certificate(std::size_t peer, const consensus::QuorumCert
   catch_up_->start(certificate, *end);
 }
 
-// Checks a past epoch's finalization whose block did not close that epoch here. Usually the peer is only behind, but a
-// block that is not in the local log may prove a fork.
+// Examines a peer's finalization from a past epoch, unless it is for the block that closed that epoch in the local log.
+// Usually the peer is only behind. But if the finalized block is missing from the local log, it may prove a fork.
 void Core::examine_past_certificate(std::size_t peer, const OtherEpochFrame& frame) {
   if (execution_.final_state().height_of(*frame.finalized)) return;
   if (++peer_info_[peer].fork_certificates > kForkCertificatesMax) return;
@@ -32,7 +33,8 @@ void Core::examine_past_certificate(std::size_t peer, const OtherEpochFrame& fra
   if (const auto examined = conflicts_.examine_recovery(*certificate); !examined) punish(peer, examined.error());
 }
 
-// Consensus keeps running during the catch-up, and may finalize a block that the recovery does not continue.
+// Compares the disaster recovery that is being fetched with the log again. Consensus keeps running during the catch-up,
+// and may have finalized a block that contradicts the recovery.
 void Core::recheck_pending_recovery() {
   if (!pending_recovery_) return;
   const auto end = conflicts_.examine_recovery(*pending_recovery_);
@@ -45,16 +47,17 @@ void Core::scan_for_recoveries() {
       newest_recovery_ = std::move(finalization);
 }
 
-// Sends the newest recovery certificate, and the one that halted this node. A peer on the other side of a fork cannot
-// verify this node's later epochs, but it can verify the recovery at which the logs diverge.
+// Sends the certificate of the newest disaster recovery. If a recovery halted this node, sends that certificate too. A
+// peer on the other side of a fork cannot verify this node's later epochs, but it can verify the recovery at which the
+// logs diverge.
 void Core::send_recoveries(std::size_t peer) {
   const bool sent_as_closing = newest_recovery_ && newest_recovery_->epoch.value + 1 == membership_.epoch().value;
   if (newest_recovery_ && !sent_as_closing) send_certificate(peer, *newest_recovery_);
   if (const auto& recovery = conflicts_.halted_by()) send_certificate(peer, *recovery);
 }
 
-// Sends the local finalization that contradicts a recovery. Call it only for a peer that has seen the recovery, because
-// any other peer would follow the finalization.
+// Sends this node's newest finalization as evidence against a disaster recovery. Call it only for a peer that has seen
+// the recovery. Any other peer would catch up to the finalized block instead.
 void Core::send_conflicting_finalization(std::size_t peer, Epoch epoch) {
   const auto newest = decode_certificate(parts_.store.finalization());
   if (newest && newest->epoch == epoch && ++peer_info_[peer].fork_certificates <= kForkCertificatesMax)

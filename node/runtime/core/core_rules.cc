@@ -41,17 +41,19 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
       "these have not said that they know rules number " + std::to_string(begun) + ": " + absl::StrJoin(behind, ", ")};
 }
 
-// Returns true if a peer's envelope must stay out of the pool. An event that needs inactive rules would be gossiped,
-// and release 0.1.0 disconnects its sender. An activation of unsupported rules is dropped so that this node cannot vote
-// for it. New rules therefore begin only if a quorum supports them, whatever the Chair signs.
+// Returns true if a peer's envelope must stay out of the pool, for one of two reasons:
+// - It needs a rules version that is not active yet. This node would forward it, and a peer on release 0.1.0
+//   disconnects the sender of such an envelope.
+// - It activates a rules version that this release does not support. Dropping it keeps this node from voting for it.
+//   New rules therefore begin only if a quorum supports them, whatever the Chair signs.
 bool Core::needs_future_rules(const OpenedEnvelope& envelope) const {
   return (envelope.required_rules_version() > kFirstRulesVersion &&
           envelope.required_rules_version() > execution_.rules_version()) ||
          ledger::rules_version_started_by(envelope.envelope()) > ledger::newest_supported_rules_version();
 }
 
-// Asks the owner to stop the node if the committed state has an unsupported rules version. The activating block is
-// stored, but this release cannot execute later ones.
+// Calls `on_unsupported_rules` to have the node stopped if the committed state has an unsupported rules version. The
+// block that activated the version is stored, but this release cannot execute later ones.
 void Core::stop_if_rules_unsupported(const storage::Snapshot& state) {
   const v1::RulesRecord rules = ledger::newest_rules(state);
   if (rules.number() <= ledger::newest_supported_rules_version() || !parts_.on_unsupported_rules) return;

@@ -43,8 +43,8 @@ std::int64_t Core::median_clock_offset() const {
   return median_offset(std::move(others));
 }
 
-// Returns nullopt if the validator can vote. Otherwise returns a short reason, which is empty if it is simply not
-// connected.
+// Returns nullopt if the validator can vote. Otherwise returns a short reason, or an empty string if the validator is
+// simply not connected.
 std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
   constexpr const char* kNoVote = "does not vote";
   const bool is_ours = validator == membership_.own_index();
@@ -59,8 +59,8 @@ std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex valida
   return skew_prevents_voting(ahead_ms) ? std::optional("its clock is " + format_clock_skew(ahead_ms)) : std::nullopt;
 }
 
-// Returns the height of the block that ends a log of this size. For a log longer than the local one, returns the lower
-// bound of one more block.
+// Returns the height of the block that ends a log of this size. If the size exceeds the local log, returns the local
+// height plus one as a lower bound.
 Height Core::height_of(LogSize size) const {
   const storage::Snapshot& state = execution_.final_state();
   const storage::Tip& tip = state.tip();
@@ -94,8 +94,8 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
   return out;
 }
 
-// Returns true if f + 1 validators, and so at least one honest one, reported a greater height when they connected.
-// Later reports are ignored, because under load every node is briefly behind some other.
+// Returns true if f + 1 validators, and so at least one honest one, reported a height above this node's when they
+// connected. Heights reported later are ignored, because under load every node is briefly behind some other.
 bool Core::is_behind() const {
   std::vector<Height> reported;
   for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
@@ -110,8 +110,8 @@ bool Core::should_connect_to_us(consensus::ValidatorIndex validator) const {
   return membership_.own_index() && membership_.validators()[validator].key < parts_.key.public_key();
 }
 
-// Returns a warning if no expected inbound connection has arrived. A firewall that blocks the peer port would otherwise
-// look like offline peers.
+// Returns a warning if none of the validators that should connect to this node has done so, and an empty string
+// otherwise. Without the warning, a firewall that blocks the peer port would look as if the peers were offline.
 std::string Core::inbound_connection_warning() const {
   if (had_inbound_connection_ || NodeClock::now() - started_ < std::chrono::milliseconds(kNoInboundWarningMs))
     return {};

@@ -10,8 +10,8 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Returns the checkpoint signers for the stored state. The previous epoch's validators sign log prefixes up to the
-// block that closed that epoch.
+// Returns the validator sets whose checkpoint signatures count, according to the stored state. The previous epoch's
+// validators sign the log up to and including that epoch's last block. The current validators sign everything after it.
 CheckpointSigners checkpoint_signers(const GenesisDocument& genesis, const storage::Store& store) {
   const auto state = store.snapshot();
   const auto set = ledger::voting_set(*state);

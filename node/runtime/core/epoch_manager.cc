@@ -47,7 +47,8 @@ void EpochManager::register_peers() {
             {{"peers", static_cast<std::uint64_t>(lost)}, {"why", "more keys than a process can name: start it anew"}});
 }
 
-// Most peers enter the new epoch by themselves. After a short delay, announce it only to those that have not shown it.
+// Announces the new epoch after a short delay, and only to peers that have sent no message in it by then. Most peers
+// enter the epoch without help.
 void EpochManager::schedule_announcement() {
   announce_timer_.expires_after(std::chrono::milliseconds(std::max<std::int64_t>(parts_.delta_ms / 4, 1)));
   announce_timer_.async_wait([this](const boost::system::error_code& error) {
@@ -62,7 +63,7 @@ void EpochManager::announce_epoch(std::size_t peer) const {
 }
 
 void EpochManager::on_other_epoch_frame(std::size_t peer, OtherEpochFrame frame) {
-  // The epoch began here while the frame was waiting for the core thread.
+  // The node entered the frame's epoch while the frame was queued for the core thread, so the inbox can verify it now.
   if (frame.epoch == current_epoch()) return parts_.replay_frame(peer, std::move(frame.frame));
   const bool is_next = frame.epoch.value == current_epoch().value + 1;
   if (is_next) buffer_for_next_epoch(peer, std::move(frame.frame));
@@ -91,8 +92,8 @@ void EpochManager::buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const
   parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
 }
 
-// Rate-limits replies to one peer. Returns true, and records the reply, if the interval has passed or if `epoch` is
-// later than the epoch of the previous reply.
+// Rate-limits replies to one peer. Returns true if a reply may be sent now, and records that reply. A reply is allowed
+// if kOtherEpochIntervalMs has passed since the previous one, or if it concerns a later epoch.
 bool EpochManager::acquire_reply_slot(std::size_t peer, Epoch epoch) {
   const auto now = NodeClock::now();
   PeerEpochState& known = peers_[peer];

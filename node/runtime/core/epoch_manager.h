@@ -27,7 +27,7 @@ namespace kimberlite::runtime {
 
 /// Maximum number of frames buffered per peer for the next epoch. The oldest frame is dropped first.
 inline constexpr std::size_t kNextEpochFramesMax = 8;
-/// Minimum interval between replies to a peer that keeps sending messages of the same other epoch.
+/// Minimum interval between replies to a peer that keeps sending messages for one epoch that is not the current one.
 inline constexpr std::int64_t kOtherEpochIntervalMs = 250;
 
 class EpochManager {
@@ -49,7 +49,8 @@ class EpochManager {
     std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> replay_frame;
     /// Sends a certificate to a peer, unless the peer's release is too old to understand it.
     std::function<void(std::size_t peer, const consensus::QuorumCertificate&)> send_certificate;
-    /// Checks for a fork. Called with a finalization from a past epoch whose block did not close that epoch here.
+    /// Checks whether a peer's finalization from a past epoch proves a fork. Not called for the block that closed that
+    /// epoch in the local log.
     std::function<void(std::size_t peer, const OtherEpochFrame&)> check_for_fork;
   };
   explicit EpochManager(Parts parts) : parts_(std::move(parts)), announce_timer_(parts_.context) {}
@@ -59,8 +60,8 @@ class EpochManager {
   /// Cancels the pending announcement of a new epoch, if there is one.
   void stop() { announce_timer_.cancel(); }
 
-  /// Enters the next epoch and returns true if the newest stored block closed the current one. Otherwise only updates
-  /// the candidate validators among the peers. Call it after every commit.
+  /// If the newest stored block closed the current epoch, enters the next epoch and returns true. Otherwise returns
+  /// false, and only updates the peer list with the nodes that wait to become validators. Call it after every commit.
   bool advance();
   /// Accepts the newest validators in `epochs` as peers, if their epoch is later than the current one.
   void admit_later_validators(const EpochSets& epochs);
@@ -73,14 +74,14 @@ class EpochManager {
 
   /// Records that the peer has reached at least `epoch`.
   void record_peer_epoch(std::size_t peer, Epoch epoch);
-  /// Returns the highest epoch that the peer has shown on its current connection, or 0 if it has shown none.
+  /// Returns the highest epoch seen in the peer's messages on the current connection, or 0 if there was none.
   [[nodiscard]] Epoch peer_epoch(std::size_t peer) const;
   /// Drops the peer's recorded epoch and buffered frames. Call it when the peer connects or disconnects.
   void reset_peer(std::size_t peer) { peers_[peer] = {}; }
 
  private:
   struct PeerEpochState {
-    Epoch highest;        // the highest epoch that the peer has shown
+    Epoch highest;        // the highest epoch seen in the peer's messages
     Epoch replied_epoch;  // the epoch of the last out-of-epoch message that got a reply
     SteadyTime replied_at;
     std::deque<std::shared_ptr<const net::Frame>> next_epoch_frames;

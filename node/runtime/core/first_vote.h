@@ -11,11 +11,12 @@
 
 namespace kimberlite::runtime {
 
-/// Returns true if a node at final height `tip` has reached the height that at least one honest validator reported.
-/// `validators` is the size of the set, including this node. `reported` holds the other validators' final heights.
+/// Returns true if a node at final height `tip` has caught up with at least one honest validator. `validators` is the
+/// size of the set, including this node. `reported` holds the final heights that the other validators reported.
 ///
-/// The result is true once a quorum (including this node) has reported, and f + 1 of the reported heights are at most
-/// `tip`. Once all honest validators have reported, f Byzantine ones cannot keep it false with inflated heights.
+/// Two conditions must hold: a quorum (including this node) has reported, and f + 1 of the reported heights are at most
+/// `tip`. Once all honest validators have reported, f Byzantine ones cannot keep the result false by inflating their
+/// heights.
 [[nodiscard]] bool has_caught_up(std::size_t validators, Height tip, std::vector<Height> reported);
 
 /// The range of (epoch, view) pairs in which the vote journal shows that a key has voted.
@@ -23,8 +24,8 @@ class JournalSpan {
  public:
   /// Extends the range with the journal's next record.
   void add(const consensus::JournalRecord& record);
-  /// Returns true if the view lies within the range. A proposal is journalled before it is sent, so the range covers
-  /// every block that was proposed with this journal.
+  /// Returns true if the view lies within the range. A leader journals each proposal before sending it, so the range
+  /// includes every view in which the node proposed a block while it used this journal.
   [[nodiscard]] bool covers(Epoch epoch, View view) const;
   [[nodiscard]] const std::pair<Epoch, View>& newest() const { return newest_; }
 

@@ -24,7 +24,7 @@ struct PeerInfo {
   bool punished{};                       ///< true once it has been penalized on this connection
   std::optional<std::string> key_error;  ///< set if either side rejected the other's key
   std::string disconnect_reason;         ///< empty if it is connected or no attempt has failed
-  std::size_t fork_certificates{};       ///< possible fork certificates verified or sent on this connection
+  std::size_t fork_certificates{};       ///< certificates that may prove a fork, verified or sent on this connection
 
   /// Returns a copy with only the fields that outlast a connection.
   [[nodiscard]] PeerInfo without_connection() const {

@@ -1,6 +1,6 @@
 // Decides when a connected peer is probed, and when it counts as hung. An open connection proves nothing, because the
 // kernel keeps it open for a stopped process. The class counts checks instead of reading a clock, so a pause of this
-// node does not count against its peers. A plain value.
+// node does not count against its peers. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@ inline constexpr std::uint64_t kHungAfterChecks = 15;
 
 class PeerLiveness {
  public:
-  /// Records one check. `frames_received` is the total from this peer. Silence counts only while `must_respond`.
-  /// Returns true if the caller should send a probe now.
+  /// Records one check. `frames_received` is the total number of frames from this peer. A check without new frames
+  /// counts against the peer only if `must_respond` is true. Returns true if the caller should send a probe now.
   bool check(std::uint64_t frames_received, bool must_respond) {
     silent_checks_ = must_respond && frames_received == frames_received_ ? silent_checks_ + 1 : 0;
     frames_received_ = frames_received;

@@ -12,8 +12,8 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Checks the rules that apply only to proposals: a plausible timestamp, the right view and proposer, and no recovery
-// flag.
+// Checks the rules that apply only to proposals. The timestamp must be plausible, the view and proposer must match the
+// proposal, and the block must not be marked as a disaster recovery.
 Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRequest& request,
                             const std::string& proposer, std::int64_t early_ms) {
   if (early_ms > 0) return fail(Reason::WRONG_CLOCK, "time_ms", "block time ahead of our clock");
@@ -44,8 +44,8 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
       request.parent.digest, block_template, parts_.pool.candidates(), heartbeat,
       [this](const EnvelopePtr& envelope, const ledger::Refusal&) { parts_.pool.mark_blocked(envelope->id()); });
   if (!block) {
-    // With no undecided blocks, the envelopes were rejected on the final state itself, so their submitters can get that
-    // result now.
+    // No envelope was accepted. If there are no undecided blocks, the envelopes failed on the final state itself, so
+    // their submitters can get the rejection now.
     const auto& tip = parts_.execution.final_state().tip();
     if (parts_.execution.newest() == tip.block) parts_.intake.revalidate_pool(tip.height);
     parts_.respond(consensus::Built{request.view, std::nullopt});
@@ -94,8 +94,8 @@ void Proposals::remember(const Key& key, Entry entry) {
   if (held > kProposalsPerLeaderMax) proposals_.erase(oldest);
 }
 
-// Returns the envelope limit for blocks that are not certified yet. A node over its disk limit proposes and accepts
-// only single-envelope blocks, which every other node accepts too.
+// Returns the maximum number of envelopes in a block that this node proposes or votes for. The limit is one while
+// non-final blocks take up too much disk space. Blocks of that size are acceptable to every node.
 std::size_t Proposals::envelopes_max() const {
   return parts_.bodies.bytes() < parts_.undecided_bytes_max ? kBlockEnvelopesMax : 1;
 }
@@ -158,7 +158,8 @@ void Proposals::try_verify(const Key& key) {
 }
 
 // Collects the proposal's envelopes from the pool, and requests missing ones from the leader. Returns true if all are
-// present. This runs on every arrival, so it rescans only after the envelope that was last missing has arrived.
+// present. The function runs whenever envelopes arrive. To stay cheap, it remembers one missing envelope and scans the
+// list again only once that envelope is in the pool.
 bool Proposals::collect_envelopes(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes) {
   if (entry.missing_envelope && !parts_.pool.find(*entry.missing_envelope)) return false;
   v1::PeerMessage request;
@@ -189,8 +190,8 @@ Proposals::Envelopes* Proposals::newest_incomplete() {
   return newest == nullptr ? nullptr : &newest->envelopes;
 }
 
-// Retries verification after a delay. If the parent's timestamp was at the limit, the next leader must choose a later
-// one, so a block that is slightly ahead of the local clock is early rather than invalid.
+// Retries verification after a delay, for a block whose timestamp is slightly too far ahead of the local clock. Its
+// leader may be honest: if the parent's timestamp was already at the limit, the leader had to choose a later one.
 void Proposals::wait_for_time(std::int64_t wait_ms) {
   const SteadyTime then = NodeClock::now() + std::chrono::milliseconds(wait_ms);
   if (early_until_ && *early_until_ <= then) return;  // an earlier timer will retry all proposals anyway

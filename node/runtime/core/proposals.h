@@ -30,11 +30,11 @@ class Proposal;
 
 namespace kimberlite::runtime {
 
-/// Maximum number of proposals kept per leader; the oldest is dropped first. A leader has five turns within the window
-/// of views that consensus accepts.
+/// Maximum number of proposals kept per leader; the oldest is dropped first. This leaves a margin, because a leader has
+/// only five turns within the range of views that consensus accepts.
 inline constexpr std::size_t kProposalsPerLeaderMax = 8;
-/// Under load, a leader waits until this long after the parent's timestamp, to batch more envelopes. Every block costs
-/// each node votes and disk syncs, however small it is. Load means a parent with at least two envelopes.
+/// If the parent block has at least two envelopes, which indicates load, a leader waits until this long after the
+/// parent's timestamp to batch more envelopes. Even a small block costs each node votes and disk syncs.
 inline constexpr std::int64_t kBatchingDelayMs = 20;
 /// A validator votes for a block only if its timestamp is at most this far ahead of the local clock.
 inline constexpr std::int64_t kBlockTimeAheadMaxMs = 2'000;
@@ -56,7 +56,8 @@ class Proposals {
     Metrics& metrics;
     boost::asio::io_context& context;
     std::int64_t delta_ms{};
-    std::uint64_t undecided_bytes_max{};  ///< above this many bytes, blocks are limited to one envelope
+    /// with more bytes of non-final blocks on disk, a block may have only one envelope
+    std::uint64_t undecided_bytes_max{};
     std::function<void(const ExecutedPtr& block)> executed;  ///< called when a block has been executed
     std::function<void(consensus::Input)> respond;           ///< delivers a build or verify result to consensus
     std::function<void(const consensus::BuildRequest& request)> build_now;  ///< called when the batching delay ends
@@ -66,8 +67,8 @@ class Proposals {
       : parts_(std::move(parts)), early_timer_(parts_.context), build_timer_(parts_.context) {}
 
   /// Builds a block on the requested parent, if the pool has valid envelopes or `heartbeat` is set. Returns true if the
-  /// result was delivered to consensus. Returns false if building is delayed for batching; `build_now` is then called
-  /// later.
+  /// result was delivered to consensus. Returns false if building is delayed to batch more envelopes; the callback
+  /// Parts::build_now then runs when the delay ends.
   bool build(const consensus::BuildRequest& request, bool heartbeat);
   /// Stores the record and envelope ids that a leader sent for a block. A repeated proposal from that leader is
   /// ignored.

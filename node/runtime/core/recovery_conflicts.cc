@@ -90,8 +90,8 @@ void RecoveryConflicts::record_divergence(const consensus::QuorumCertificate& re
   if (!is_contradicted(recovery.block)) record_own(recovery);
 }
 
-// Records a conflict between the recovery and the local log. The local side is the block that closed the recovery's
-// epoch here, or else the newest final block.
+// Records a conflict between the recovery and the local log. The conflict names one local block: the last block of the
+// recovery's epoch if that epoch has ended locally, and otherwise the newest final block.
 void RecoveryConflicts::record_own(const consensus::QuorumCertificate& recovery) {
   const storage::Snapshot& state = parts_.execution.final_state();
   if (const auto link = state.epoch_link(recovery.epoch)) {
@@ -118,9 +118,9 @@ void RecoveryConflicts::examine_finalization(const consensus::QuorumCertificate&
     record(recovery, finalization.block, finalization);
 }
 
-// Returns true if a quorum of the recovery's signers have keys that are neither revoked nor expired. The certificate
-// only proves the root keys as of its base block, which may be years old. Keys that were revoked since then, perhaps
-// after a theft, must not be able to halt a node.
+// Returns true if a quorum of the recovery's signers have root keys that are neither revoked nor expired today. The
+// certificate only proves that the keys were valid at the block on which the recovery builds, which may be years old.
+// Keys that were revoked since then, perhaps after a theft, must not be able to halt a node.
 bool RecoveryConflicts::signers_are_current(const consensus::QuorumCertificate& recovery) const {
   const storage::Snapshot& state = parts_.execution.final_state();
   const ledger::Transaction records(state);

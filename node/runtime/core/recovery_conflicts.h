@@ -1,6 +1,6 @@
 // Detects disaster recoveries that contradict final blocks, and keeps both sides as evidence. Such a conflict is a
-// fork, which no protocol rule can resolve. A node whose own final log contradicts a recovery halts: it stops voting
-// and gives no verdicts until its operator acts. Only the core thread may use this class.
+// fork, which no protocol rule can resolve. A node whose own final log contradicts a recovery halts: it stops voting,
+// and fails all submissions and queries until its operator acts. Only the core thread may use this class.
 #pragma once
 
 #include <cstddef>
@@ -44,14 +44,16 @@ class RecoveryConflicts {
   /// Restores the conflicts of earlier runs. The node halts again if its log still has the contradicting block.
   void restore(const std::vector<StoredConflict>& stored);
 
-  /// Verifies a recovery certificate and compares it with the final log. If the node should catch up to the recovery,
-  /// returns the constraints on its block. Returns nullopt if the log already has the block, contradicts it, or has not
-  /// reached its epoch. Fails with the errors of `verify_recovery_certificate`.
+  /// Verifies a disaster recovery certificate and compares it with the final log.
+  /// - If the node should catch up to the recovery, returns the conditions that the recovery's block must meet.
+  /// - Returns nullopt if the log already has that block, contradicts it, or has not reached its epoch.
+  /// - Fails with the errors of `verify_recovery_certificate`.
   Result<std::optional<ExpectedLastBlock>> examine_recovery(const consensus::QuorumCertificate& recovery);
-  /// Records that a verified recovery continues a longer log that does not begin with this node's.
+  /// Records a conflict that catch-up found: a verified recovery builds on a longer log, and the local log is not a
+  /// prefix of that log.
   void record_divergence(const consensus::QuorumCertificate& recovery);
-  /// Keeps a valid finalization as evidence if a recovery in this node's log discarded its block. It never halts the
-  /// node, because the keys that signed it may be those of lost machines.
+  /// Keeps a valid finalization as evidence if a recovery in this node's log discarded the finalized block. Such a
+  /// conflict never halts the node, because the finalization may have been signed with the keys of the lost machines.
   void examine_finalization(const consensus::QuorumCertificate& finalization);
 
   /// The recovery that halted the node, if one did.
@@ -85,7 +87,8 @@ class RecoveryConflicts {
   std::string halt_reason_;
 };
 
-/// Returns the block on which an epoch began. REQUIRES: the state has reached that epoch.
+/// Returns the digest of the previous epoch's last block, or the chain id for the first epoch. REQUIRES: the state has
+/// reached `epoch`.
 Digest epoch_began_on(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch epoch);
 
 }  // namespace kimberlite::runtime

@@ -85,7 +85,8 @@ std::string VotingEligibility::not_voting_reason() const {
       .to_string();
 }
 
-// Consensus has already stopped voting. Persist that, and log the reason.
+// Consensus has already stopped voting at this point. Store the key's retirement so that it survives a restart, and log
+// the reason.
 void VotingEligibility::revoke() {
   may_vote_ = false;
   parts_.ineligible_reason = key_retired_error().to_string();
@@ -109,7 +110,7 @@ bool VotingEligibility::has_caught_up_with_peers() const {
   std::vector<Height> reported;
   for (const auto& [peer, height] : reported_heights_)
     if (membership.validator_of(peer)) reported.emplace_back(height);
-  // include this node even if it is only a candidate
+  // Count this node even if it is still waiting to become a validator.
   const std::size_t nodes = membership.validators().size() + (membership.own_index() ? 0 : 1);
   return has_caught_up(nodes, parts_.execution.final_state().tip().height, std::move(reported));
 }
@@ -146,7 +147,8 @@ void VotingEligibility::reevaluate() {
   if (!awaiting_first_vote_ || stopped_ || !has_caught_up_with_peers()) return;
   if (const auto participant = parts_.membership.candidate_participant()) return request_validator_slot(*participant);
   if (!parts_.membership.own_index()) return;
-  // Voting restarts the replica from the store. Wait for pending commits, or their blocks would be finalized twice.
+  // Starting to vote restarts the replica from the stored state. Wait for pending commits first, or their blocks would
+  // be finalized twice.
   if (parts_.storing()) return;
   awaiting_first_vote_ = false;
   reported_heights_.clear();
@@ -164,8 +166,8 @@ bool VotingEligibility::is_unjournaled_proposal(const BlockHeader& header) const
          !voted_.covers(header.epoch, header.view);
 }
 
-// Searches the stored blocks of this epoch for a proposal that the journal does not cover. Views decrease with height,
-// so the search stops at the journal's newest vote.
+// Returns true if this node's key proposed a stored block of this epoch in a view that the journal does not cover. The
+// search runs backwards from the newest block, and stops at the view of the journal's newest vote.
 bool VotingEligibility::log_has_unjournaled_proposal() const {
   if (!voting_index()) return false;
   const auto& state = parts_.execution.final_state();

@@ -27,10 +27,10 @@
 
 namespace kimberlite::runtime {
 
-/// Minimum interval between a candidate node's requests for a validator slot.
+/// Minimum interval between the `node.ready` events with which a registered node requests to become a validator.
 inline constexpr std::int64_t kSlotRequestIntervalMs = 5'000;
 
-/// Returns the error that is reported for a key that cast votes which are missing from its journal.
+/// Returns the error for a key that may never vote again, because some of its votes are missing from its journal.
 Error key_retired_error();
 
 class VotingEligibility {
@@ -66,9 +66,14 @@ class VotingEligibility {
   [[nodiscard]] bool awaits_first_vote() const { return awaiting_first_vote_; }
   /// Records the final height that a peer reported when it connected.
   void on_peer_height(std::size_t peer, std::uint64_t height);
-  /// Retires the key, because a peer sent a vote that it signed although the journal is empty.
+  /// Retires this node's key. Call it when a peer sends a vote signed by that key while the journal is empty, which
+  /// shows that the journal has lost votes.
   void on_own_vote_seen();
-  /// If the node awaits its first vote and has caught up, requests a validator slot, starts voting, or retires the key.
+  /// Decides the next step for a node that has not voted yet and has caught up:
+  /// - a node that is not a validator yet requests a validator slot;
+  /// - a validator retires its key if the log shows that the key proposed a block before;
+  /// - any other validator starts voting.
+  ///
   /// Call it whenever the log or the peers change.
   void reevaluate();
   /// Retires the key permanently. The decision is stored and survives restarts.

@@ -1,4 +1,4 @@
-// Checks when the TLS certificate of the client ports expires. Operators who renew it by hand can forget to, and
+// Checks when the TLS certificate of the client ports expires. An operator may forget to renew the certificate, and
 // clients then cannot connect. Thread-safe.
 #pragma once
 

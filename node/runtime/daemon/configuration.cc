@@ -181,7 +181,8 @@ class SettingsReader {
     return value;
   }
 
-  /// Replaces `all` with the configured list of reader addresses. Leaves it unchanged if the key is absent.
+  /// Replaces the contents of the vector `all` with the configured reader addresses. Leaves the vector unchanged if the
+  /// key is absent.
   void readers(std::string_view key, std::vector<access::ReaderAddresses>& all) {
     const auto* node = find(key);
     if (node == nullptr) return;

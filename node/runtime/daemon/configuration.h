@@ -27,15 +27,15 @@ struct Configuration {
   std::string public_address;                    ///< for example "https://ledger.example"; empty if not set
   std::vector<access::ReaderAddresses> readers;  ///< the addresses that may read a members-only log without a key
   std::map<std::string, std::string> peers;      ///< participant -> host:port, overriding the ledger
-  std::map<std::string, PublicKey> peer_keys;    ///< participant -> current node key, if the local log is too old
+  std::map<std::string, PublicKey> peer_keys;    ///< participant -> current node key, for keys that the local log lacks
   std::string log_level;
   std::string log_format;
   bool production{};
-  bool libsodium_only{};  ///< never use the fast signature path
+  bool libsodium_only{};  ///< verify every signature with libsodium instead of the faster built-in code
   std::size_t pool_envelopes_max{};
   std::size_t submissions_max{};
   std::size_t verify_threads{};
-  bool sync_by_snapshot{};              ///< if there is no store: true joins by snapshot, false replays from genesis
+  bool sync_by_snapshot{};              ///< how a node without a store starts: from a snapshot, or else from genesis
   std::size_t snapshot_every_blocks{};  ///< 0 disables snapshots
 };
 

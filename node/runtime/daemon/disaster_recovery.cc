@@ -64,7 +64,8 @@ EpochProgress read_epoch_progress(const storage::Store& store, const std::vector
   return known;
 }
 
-/// Adds the stored bodies of the chain that ends at `newest` to the statement, oldest first.
+/// Adds stored block bodies to the statement, oldest first: the block with the digest `newest`, and its ancestors that
+/// are not final.
 void add_blocks(const storage::Store& store, const Digest& newest, v1::Testimony& out) {
   std::map<Digest, v1::BlockBody> bodies;
   store.for_each_body([&bodies](const storage::Store::Body& body) {
@@ -110,8 +111,8 @@ void execute_all(Execution& execution, const google::protobuf::RepeatedPtrField<
   }
 }
 
-/// Returns the state keys of all root key records, by participant, including those in the unstored changes `later`. The
-/// root keys may be expired or revoked.
+/// Returns, for each participant, the state keys under which its root key records are stored. Searches both `state` and
+/// the changes in `later`, which are not stored yet. Expired and revoked root keys are included.
 std::map<std::string, std::vector<std::string>> root_keys(const storage::Snapshot& state, const StateChanges& later) {
   std::map<std::string, std::vector<std::string>> keys;
   const auto take = [&keys](const std::string& key, const std::string& value) {

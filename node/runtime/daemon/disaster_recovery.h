@@ -1,10 +1,12 @@
 // The steps of disaster recovery that run on a stopped node (kimberlite/v1/rescue.proto): making a recovery statement,
 // building the proposal, and storing the signed block. Not thread-safe.
 //
-// Statements come from recovery_threshold validators, so every quorum of the epoch includes one of them. This gives two
-// guarantees, provided that the statements are honest and come from disks that were not restored from a backup. One
-// statement shows the newest final block, or a block that extends it. And because each of these nodes has written a
-// fence record into its vote journal, the epoch has no quorum left, even if the lost nodes return.
+// A recovery statement is a validator's signed report of its newest blocks. A recovery needs statements from
+// recovery_threshold validators, so that every quorum of the epoch includes one of those validators. This gives two
+// guarantees, provided that the statements are honest and come from disks that were not restored from a backup:
+// - At least one statement shows the newest final block, or a block that extends it.
+// - The epoch has no quorum left, even if the lost nodes return. Each node that made a statement has written a fence
+//   record into its vote journal, which stops it from voting in that epoch.
 #pragma once
 
 #include <string>
@@ -32,9 +34,11 @@ struct StoppedNode {
 
 struct StatementOptions {
   TimeMs now;
-  /// The operator declares that the key never voted from any disk. A node cannot tell a new key from a lost disk.
+  /// Set if the operator declares that the key has never voted, on any machine. A node with an empty journal cannot
+  /// distinguish a new key from a lost disk.
   bool new_key{};
-  /// Writes no fence record, and marks the statement so that a proposal containing it cannot be signed.
+  /// Set for a practice run. The node writes no fence record and so can keep voting. The statement is marked, so that a
+  /// proposal containing it cannot be signed.
   bool drill{};
 };
 
@@ -45,9 +49,9 @@ struct Statement {
   RecoveryStatement summary;
 };
 
-/// Writes the fence record, after which the node does not vote in its epoch, and returns a signed statement of the
-/// node's progress. Safe to repeat. Fails with BAD_REQUEST if this node's statement would not count, or with a journal
-/// I/O error.
+/// Returns a signed statement of how far the node got in its epoch. First writes a fence record into the vote journal,
+/// which stops the node from voting in that epoch. Safe to repeat. Fails with BAD_REQUEST if the node cannot make a
+/// valid statement (for example, because it is not a validator), or with a journal I/O error.
 Result<Statement> make_recovery_statement(const StoppedNode& node, const StatementOptions& options);
 
 struct RecoveryProposal {
@@ -55,12 +59,13 @@ struct RecoveryProposal {
   RecoveryPlan plan;
 };
 
-/// Builds the block that ends the epoch. `files` are statements, and signed envelopes that register or retire nodes.
-/// Errors: BAD_REQUEST, those of check_recovery_proposal, and the reason why the rules refuse an envelope.
+/// Builds the block that ends the epoch. Each entry of `files` holds either a recovery statement, or a signed envelope
+/// that registers or retires nodes. Fails with BAD_REQUEST, with the errors of check_recovery_proposal, or with the
+/// rejection reason of an envelope.
 Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
 
-/// Stores the recovery block that a quorum of root keys signed. With `dry_run`, only checks that it could. `proposals`
-/// are copies of one proposal, each with some of the signatures.
+/// Stores the recovery block that a quorum of root keys signed. If `dry_run` is set, runs all checks but stores
+/// nothing. `proposals` are copies of one proposal, each with some of the signatures.
 ///
 /// Fails with BAD_REQUEST, with the errors of `check_recovery_proposal`, with NOT_ENOUGH_SIGNATURES (naming the missing
 /// participants), or with RECOVERY_LOSES_BLOCKS if this node's final log contradicts the proposal.

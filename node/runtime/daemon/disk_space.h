@@ -19,8 +19,9 @@ inline constexpr std::int64_t kDiskWarningDays = 90;
 /// Returns the bytes that this process may still write to the folder's file system, or nullopt if that is unknown.
 std::optional<std::uint64_t> free_bytes(const std::filesystem::path& folder);
 
-/// Returns a warning if free space is low or will run out soon, and an empty string otherwise. The growth rate is
-/// `used_bytes` over the time since `began`, and is ignored for a log younger than a week.
+/// Returns a warning if free space is low or will run out soon, and an empty string otherwise. The projection assumes
+/// that the log keeps growing at its average rate: `used_bytes` divided by the time since its first block (`began`). No
+/// projection is made for a log younger than a week.
 std::string disk_warning(std::optional<std::uint64_t> free_bytes, std::uint64_t used_bytes, TimeMs began, TimeMs now);
 
 }  // namespace kimberlite::runtime

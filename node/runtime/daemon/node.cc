@@ -45,7 +45,7 @@ constexpr std::int64_t kDeltaDefaultMs = 1'000;
 constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
 /// The query tables count as stale if they lack a final block that is older than this.
 constexpr std::int64_t kTablesLateMs = 5'000;
-/// Number of readiness checks between checks of the disk and the TLS certificate, which makes one per minute.
+/// The disk and the TLS certificate are checked once per this many readiness checks, which is once a minute.
 constexpr std::uint64_t kHostCheckEveryTicks = 60'000 / kReadinessEveryMs;
 
 // The queues for client calls. Lookups share a queue with submissions, so a lookup never overtakes its submission.
@@ -293,7 +293,8 @@ class RunningNode final : public Node {
  private:
   Core& core() { return engine_->core(); }
 
-  // If the file cannot be written, the node still halts. After a restart it finds the conflict again through its peers.
+  // Writes a disaster recovery conflict to its file. A write failure is only logged: the node halts regardless, and
+  // after a restart its peers reveal the conflict again.
   void keep_conflict(const std::string& conflict) const {
     if (const auto stored = store_conflict(configuration_.data_dir, conflict); !stored)
       log_event(Level::kError, "evidence_not_copied", {{"file", stored.error().field}});
@@ -374,7 +375,8 @@ class RunningNode final : public Node {
     const TimeMs began = header ? header->time_ms : wall_now_ms();
     auto warning = disk_warning(free_bytes(configuration_.data_dir), startup_.store->statistics().bytes_on_disk, began,
                                 wall_now_ms());
-    // This also creates the notes file at start-up, before a backup that runs as root can.
+    // notes_file_warning() also creates the notes file if it is missing. Doing so at startup keeps a backup that runs
+    // as root from creating the file first.
     boost::asio::post(context_, [this, disk = std::move(warning), notes_file = tables::notes_file_warning(notes())] {
       disk_warning_ = disk;
       notes_warning_ = notes_file;
@@ -421,13 +423,15 @@ class RunningNode final : public Node {
     report_readiness(out.core.progressing);
     const auto now = snapshot();
     out.tip = now->tip();
-    // The next event will be in a new block, so report the ledger time as of now, even if the newest block is old.
+    // A client's next event will go into a new block. So report the ledger time that a block made now would have, even
+    // if the newest block is old.
     out.ledger_time_ms = ledger::ledger_time(*now, std::max(out.tip.block_time_ms, wall_now_ms()));
     out.checkpoint = engine_->checkpoints().newest();
     const auto peers = network_ ? network_->states() : std::vector<net::PeerState>();
     for (std::size_t peer = 0; peer < peers.size(); ++peer) {
       add(peers[peer], out.peer_totals);
-      // A replaced key stays a peer so that its node can learn of the change. List it only while it is connected.
+      // A node whose key was replaced stays a peer, so that it can learn of the change. List such a peer only while it
+      // is connected.
       const bool expected = core().membership().validator_of(peer).has_value();
       if (peers[peer].configured && (expected || peers[peer].connected)) out.peers.push_back(peers[peer]);
     }
@@ -453,7 +457,7 @@ class RunningNode final : public Node {
   std::function<void(const Error&)> ended_;
   const access::ReadAccess read_access_;
   boost::asio::io_context context_{1};
-  boost::asio::thread_pool workers_;  // runs on `worker_threads_`, which have lowered priority
+  boost::asio::thread_pool workers_;  // runs on `worker_threads_`, which have a lowered priority
   std::vector<std::thread> worker_threads_;
   boost::asio::thread_pool journal_thread_{1};
   boost::asio::thread_pool store_thread_{1};

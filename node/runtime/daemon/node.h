@@ -84,14 +84,19 @@ class Node {
   /// Returns the status, bypassing the queue of client calls. Blocks until the core thread responds, so never call it
   /// from that thread.
   virtual NodeStatus status() = 0;
-  /// Registers a callback that reports whether the node is making progress. It runs on the core thread at the next
-  /// check and on every change, no later than status() shows the change, and must not block. Pass an empty function to
-  /// unregister. The previous callback is not called after this function returns.
+  /// Registers a callback that receives whether the node is making progress. It is called at the next readiness check,
+  /// and then on every change, before status() returns that change. It runs on the core thread and must not block. Pass
+  /// an empty function to unregister. The previous callback is not called after this function returns.
   virtual void watch_readiness(std::function<void(bool progressing)> on_change) = 0;
 
-  /// Authenticates the caller and applies the access check `may`. Every port calls this before it returns log entries
-  /// or state. Denials are counted in the metrics. Fails with the errors of `may`, with PASS_REFUSED for an invalid
-  /// access token, or with UNAVAILABLE once a recovery conflict has halted the node.
+  /// Authenticates the caller, and passes the resulting reader to the callback `may`, which decides whether access is
+  /// allowed. The gRPC and HTTP servers call this before they return log entries or state. Denials are counted in the
+  /// metrics.
+  ///
+  /// Fails with:
+  /// - the callback's error if it denies access;
+  /// - PASS_REFUSED for an invalid access token;
+  /// - UNAVAILABLE once a disaster recovery conflict has halted the node.
   virtual Result<access::Reader> reader(const access::Caller& caller, const access::AccessCheck& may) = 0;
   virtual std::shared_ptr<const storage::Snapshot> snapshot() const = 0;
   /// Returns the path of the SQLite file with the query tables (node/tables/).
@@ -109,7 +114,7 @@ class Node {
   virtual Checkpoints& checkpoints() = 0;
   virtual std::string metrics() = 0;
 
-  /// Registers `changed` to run on the core thread after each commit. Returns the id to pass to remove_listener().
+  /// Registers a callback that runs on the core thread after each commit. Returns the id to pass to remove_listener().
   virtual std::uint64_t add_listener(std::function<void()> changed) = 0;
   virtual void remove_listener(std::uint64_t listener) = 0;
 };

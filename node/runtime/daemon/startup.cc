@@ -53,8 +53,9 @@ Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
   return {};
 }
 
-// Opens the key's vote journal, or creates it on the key's first use. If the journal is later missing or damaged, the
-// key may have cast votes that the node cannot recall. The node then gets no journal and starts as a follower.
+// Opens the key's vote journal, or creates it on the key's first use. If a journal that once existed is missing or
+// damaged, the key may have cast votes of which the node has no record. The node then gets no journal, and starts as a
+// follower that does not vote.
 Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   const PublicKey& key = out.key.public_key();
   if (out.store->key_retired(key)) {
@@ -115,7 +116,7 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
   while (!text.empty()) {
     std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
-    if (line.ends_with('\r')) line.remove_suffix(1);  // saved on Windows
+    if (line.ends_with('\r')) line.remove_suffix(1);  // the file has Windows line endings
     if (line.starts_with(kProtectedKeyLinePrefix))
       return fail(Reason::BAD_CONFIGURATION, file.string(),
                   "this key has a passphrase, and a node starts without people; take it away with `kimberlite keys "

@@ -18,8 +18,9 @@ struct Identity {
   GenesisDocument genesis;
   SecretKey key;
 };
-/// Tests signature verification, applies node.libsodium_only to the process, and reads the genesis document and the key
-/// file. Errors: BAD_CONFIGURATION, UNKNOWN_KEY, or those of parse_genesis.
+/// Reads the genesis document and the key file. First runs a self-test of signature verification, and applies the
+/// setting node.libsodium_only to the whole process. Fails with BAD_CONFIGURATION, UNKNOWN_KEY, or the errors of
+/// parse_genesis.
 Result<Identity> read_identity(const Configuration& configuration);
 
 /// Everything that a node needs to start, opened and checked.
@@ -27,7 +28,7 @@ struct Startup {
   GenesisDocument genesis;
   SecretKey key;
   std::unique_ptr<storage::Store> store;
-  std::unique_ptr<storage::VoteJournal> journal;  ///< null if the node may only follow
+  std::unique_ptr<storage::VoteJournal> journal;  ///< null if the node may follow the log but not vote
   std::string follower_reason;                    ///< why `journal` is null; an unregistered key still has a journal
 };
 
@@ -51,7 +52,8 @@ StoreChecks check_stopped_node(const Configuration& configuration, const Identit
 
 /// Reads the identity, opens the store and the vote journal, and checks them. Fails with the errors of Node::start.
 Result<Startup> prepare(const Configuration& configuration, TimeMs now);
-/// Like the overload above, but with an identity that was read earlier, possibly under other permissions.
+/// Like the overload above, but takes an identity that the caller has already read, possibly while it had other file
+/// permissions.
 Result<Startup> prepare(Identity identity, const Configuration& configuration, TimeMs now);
 
 }  // namespace kimberlite::runtime

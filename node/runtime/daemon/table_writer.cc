@@ -21,7 +21,7 @@ namespace kimberlite::runtime {
 namespace {
 
 constexpr std::size_t kLeavesPerBatch = 4'096;
-constexpr std::size_t kLeavesBytesMax = 1024UL * 1024;  // parsed events take ten times as much memory
+constexpr std::size_t kLeavesBytesMax = 1024UL * 1024;  // small, because parsed events take ten times as much memory
 constexpr std::size_t kRecordsPerBatch = 4'096;
 /// Number of changed keys read per batch. It is large because each batch rescans the changes of all missed blocks.
 constexpr std::size_t kChangedKeysPerBatch = 65'536;
@@ -141,8 +141,9 @@ void TableWriter::report_read_error(const Error& why) {
   changed_.notify_one();
 }
 
-// Deletes whichever database file is damaged, and returns true if one needs rebuilding. An SQLite error does not name
-// the file, and the error may even come from the ledger's store, so both files are checked.
+// Checks the tables file and the refusals file, and deletes any that is damaged. Returns true if a file needs
+// rebuilding. Both are checked because an SQLite error does not name its file, and the reported error may even come
+// from the ledger's store.
 bool TableWriter::remove_damaged() {
   corruption_suspected_ = false;
   bool removed = false;

@@ -37,8 +37,8 @@ inline constexpr std::size_t kRefusalsWaitingMax = 1'000;
 class TableWriter {
  public:
   using Newest = std::function<std::shared_ptr<const storage::Snapshot>()>;
-  /// Starts the thread. `file` must be in a folder of its own, which is made private to this account. `newest` returns
-  /// the current final state. `genesis` must outlive this object.
+  /// Starts the thread. `file` must be in a folder of its own, which is made private to this account. The callback
+  /// `newest` returns the current final state. `genesis` must outlive this object.
   TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest);
   ~TableWriter();
   TableWriter(const TableWriter&) = delete;

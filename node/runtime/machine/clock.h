@@ -16,7 +16,7 @@ class SimulatedTime {
   [[nodiscard]] virtual std::chrono::steady_clock::time_point steady_now() const = 0;
   /// Returns the simulated wall clock's time, in UTC milliseconds.
   [[nodiscard]] virtual TimeMs wall_now_ms() const = 0;
-  /// Called instead of sleeping, with the time until the event loop's next timer is due.
+  /// Called where the event loop would sleep. `wait` is the time until the loop's next timer is due.
   virtual void sleeps(std::chrono::steady_clock::duration wait) = 0;
 };
 

@@ -61,8 +61,8 @@ void StoreWriter::retire_key(const PublicKey& key) {
   batches_.add(Retirement{key});
 }
 
-// Writes one batch. Bodies go first, because votes wait for them. If the same batch commits a body's block, the commit
-// deletes the body again.
+// Writes one batch. Block bodies go first, because votes wait for them. If a block is also committed in this batch, the
+// commit deletes its separately stored body again.
 void StoreWriter::write(std::vector<Task> tasks) {
   std::vector<BodyTask> bodies;
   std::vector<Commit> commits;

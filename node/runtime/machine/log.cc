@@ -102,7 +102,8 @@ void flush_log() {
   if (const LogQueue* queue = log_queue) queue->flush(kLogFlushTimeout);
 }
 
-// The handler was reset on entry, so the signal ends the process when the handler returns.
+// Handles SIGABRT by flushing the log and raising the signal again. SA_RESETHAND has restored the default action, so
+// the signal ends the process when this handler returns.
 void flush_log_and_abort(int signal_number) {
   flush_log();
   raise(signal_number);
@@ -138,7 +139,8 @@ void log_fatal_message(std::string_view text) {
 void start_daemon_log() {
   fatal_message_writer = log_fatal_message;
   std::set_terminate(log_termination);
-  // A regular file has no reader that could stall, and a direct write loses no line when the process is killed.
+  // Skip the queue if standard error is a regular file. Writes to a file cannot be stalled by a reader, and direct
+  // writes lose no lines when the process is killed.
   struct stat file{};
   if (fstat(STDERR_FILENO, &file) != 0 || S_ISREG(file.st_mode)) return;
   log_queue = new LogQueue(STDERR_FILENO, kLogQueueBytesMax, [](std::uint64_t lines) {

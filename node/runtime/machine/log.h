@@ -32,9 +32,9 @@ using LogFields = std::initializer_list<std::pair<std::string_view, LogValue>>;
 /// Sets the process's log level ("debug", "info", "warn", "error") and format ("text", "json"). Logs go to standard
 /// error.
 void configure_log(const std::string& level, const std::string& format);
-/// Makes logging non-blocking: if standard error is a pipe, socket or terminal, lines pass through a bounded queue,
-/// which is flushed when the process exits or aborts. Fatal messages (proto/base/fatal_message.h) take the same path,
-/// and have error priority in the systemd journal. Call it once, before other threads start.
+/// Makes logging non-blocking. If standard error is a pipe, socket or terminal, log lines pass through a bounded queue,
+/// which is flushed when the process exits or aborts. Fatal messages (proto/base/fatal_message.h) use that queue too,
+/// and have error priority in the systemd journal. Call this once, before other threads start.
 void start_daemon_log();
 /// Returns the number of lines that the queue has dropped.
 std::uint64_t log_lines_dropped();

@@ -69,7 +69,8 @@ struct LogQueue::State {
       if (!write_log_line(descriptor, *line)) {
         ++dropped;
       } else if (const std::uint64_t total = dropped; total > reported && unwritten == 1) {
-        // The report is a log line too. It waits for an empty queue, so that it displaces no other line.
+        // The report of dropped lines is itself a log line. It is made only when the queue is empty, so that it
+        // displaces no other line.
         report_dropped(total - std::exchange(reported, total));
       }
       --unwritten;
@@ -83,7 +84,7 @@ LogQueue::LogQueue(int descriptor, std::size_t bytes_max, ReportDropped report_d
   state_->descriptor = fcntl(descriptor, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
   state_->bytes_max = bytes_max;
   state_->report_dropped = std::move(report_dropped);
-  // A new thread inherits the signal mask of its creator.
+  // Block all signals while creating the thread. It inherits the mask, and so never receives a signal.
   sigset_t all;
   sigset_t previous;
   sigfillset(&all);

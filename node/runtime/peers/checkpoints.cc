@@ -42,7 +42,7 @@ void Checkpoints::begin_epoch(CheckpointSigners signers) {
       record_vote(early.second);
       return true;
     });
-    // Go from newest to oldest, so that only the newest ready prefix is published.
+    // Go from the longest prefix to the shortest, so that only the longest one with a quorum is published.
     for (auto own = local_roots_.rbegin(); own != local_roots_.rend() && own->first >= note_.size; ++own) {
       auto callbacks = publish_if_ready(own->first);
       std::ranges::move(callbacks, std::back_inserter(calls));
@@ -119,7 +119,8 @@ void Checkpoints::record_vote(const CheckpointVote& vote) {
   if (vote.size >= complete_.size) {
     auto& signatures =
         collected_[vote.size][vote.root].try_emplace(vote.key, Signatures{vote.signature, {}}).first->second;
-    if (!signatures.cosignature) signatures.cosignature = vote.cosignature;  // the signer may have been upgraded since
+    // a repeated vote can add a cosignature if its signer has upgraded
+    if (!signatures.cosignature) signatures.cosignature = vote.cosignature;
   }
   if (votes.size() <= kCheckpointVotesPerSignerMax) return;
   forget(votes.front());
@@ -146,7 +147,8 @@ void Checkpoints::forget(const CheckpointVote& vote) {
   if (of_size->second.empty()) collected_.erase(of_size);
 }
 
-// Formats a checkpoint note with the signatures of the responsible validator set, in that set's order.
+// Formats a checkpoint note. It includes only signatures from the validator set that signs logs of this size, in that
+// set's order.
 Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, const Signers& signers) const {
   std::vector<KeyAndSignature> signatures;
   std::vector<NoteSignature> cosignatures;
@@ -164,9 +166,13 @@ Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, cons
   return {std::move(bytes), size, signatures.size(), std::move(cosigned), cosignatures.size()};
 }
 
-// Publishes the prefix of this size if it is in the local log, a quorum signed it, and it improves on the published
-// note. Only this size is examined, so signatures on bogus sizes cause no extra work. Returns the waiters' callbacks,
-// which the caller must run after releasing the lock.
+// Publishes the log prefix of this size if all of the following hold:
+// - it is in the local log;
+// - a quorum signed it;
+// - it is longer than the published prefix, or is the same prefix with more signatures.
+//
+// Only this size is examined, so signatures on bogus sizes cause no extra work. Returns the waiters' callbacks, which
+// the caller must run after releasing the lock.
 std::vector<std::function<void()>> Checkpoints::publish_if_ready(LogSize size) {
   const auto own = local_roots_.find(size);
   const auto of_size = collected_.find(size);

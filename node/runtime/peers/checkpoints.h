@@ -1,6 +1,7 @@
 // Checkpoints signs prefixes of the log, collects the other validators' signatures, and publishes the newest prefix
-// that has 2f+1 of them. Late signatures are added to the published note. Some log clients trust only one validator's
-// key, so readers are served the newest prefix that all validators signed, as long as it is recent.
+// that has 2f+1 of them. The published form is a signed note: the checkpoint's text followed by signature lines. Late
+// signatures are added to that note. Some log clients trust only one validator's key, so readers are served the newest
+// prefix that all validators signed, as long as it is recent.
 //
 // Invariant (S6 in consensus/README.md): only the final, durable prefixes passed to sign() are signed, and only
 // prefixes passed to sign() or add_local_root() are published. Thread-safe.
@@ -25,8 +26,8 @@ namespace kimberlite::runtime {
 /// Maximum number of signatures kept per validator. A validator's own oldest signature is evicted first, so it cannot
 /// displace those of others.
 inline constexpr std::size_t kCheckpointVotesPerSignerMax = 256;
-/// How long readers keep getting an older checkpoint that all validators signed after a newer one is published. This
-/// gives the slowest validator time to sign the newer one.
+/// A checkpoint that has every validator's signature is served to readers for up to this long after a newer checkpoint
+/// is published. This gives the slowest validator time to sign the newer one.
 inline constexpr std::int64_t kCompletePreferredMs = 5'000;
 /// Maximum number of proof requests that may wait for a checkpoint. Further ones are rejected.
 inline constexpr std::size_t kCheckpointWaitersMax = 1'024;
@@ -60,8 +61,8 @@ struct CheckpointSigners {
 
 class Checkpoints {
  public:
-  /// Receives each new or extended note, with its cosignatures, in order. It runs under the lock, so it must only hand
-  /// the note on.
+  /// Receives the published checkpoint note, with its cosignatures, each time it is replaced or gains a signature.
+  /// Calls are made in order and under the lock, so the callback must only queue the note for later processing.
   using Published = std::function<void(const std::string& note)>;
   /// Receives one contradiction for each additional root that a validator signs for the same size. It runs under the
   /// lock.
@@ -70,8 +71,9 @@ class Checkpoints {
   Checkpoints(std::string origin, CheckpointSigners signers, std::string stored, Published published,
               Contradicted contradicted);
 
-  /// Switches to a new epoch's signers. Signatures that arrived early now count if their keys are in the new set. That
-  /// includes each peer's newest signature by a previously unknown key.
+  /// Switches to a new epoch's signers. Signatures that arrived before the switch count from now on if their keys are
+  /// in the new set. This includes signatures by keys that were unknown on arrival, of which the newest from each peer
+  /// was kept.
   void begin_epoch(CheckpointSigners signers);
 
   /// Records a final and durable prefix without signing it, and publishes it if a quorum has signed it. From then on,
@@ -100,13 +102,15 @@ class Checkpoints {
     Note note;
     ValidatorSet validators;
   };
-  /// Returns the newest note that all validators signed, if it was superseded less than kCompletePreferredMs ago.
-  /// Otherwise returns the newest note. The size never decreases between calls.
+  /// Returns the checkpoint note to serve to log readers. This is the newest note, unless one with every validator's
+  /// signature was superseded less than kCompletePreferredMs ago; then it is that fully signed note. The log size never
+  /// decreases between calls.
   [[nodiscard]] Served served(NodeClock::time_point now);
   /// Returns this node's newest signature, or nullopt if it has not signed yet.
   [[nodiscard]] std::optional<CheckpointVote> own_newest() const;
-  /// Calls `ready` once the published checkpoint covers `size`, immediately if it already does. Returns false, without
-  /// calling `ready`, if the request would have to wait and the waiter limit is reached or close() was called.
+  /// Runs the callback `ready` once the published checkpoint covers a log of `size` leaves, immediately if it already
+  /// does. Returns false and drops the callback if it would have to wait but cannot: too many are waiting, or close()
+  /// was called.
   bool when_covered(LogSize size, std::function<void(const Note&)> ready);
   /// Prepares for shutdown: calls every waiter with an empty note, and accepts no new waiters.
   void close();
@@ -140,7 +144,7 @@ class Checkpoints {
   std::optional<CheckpointVote> own_newest_;
   Note note_;
   Note complete_;                         ///< the newest note that all validators signed; never larger than `note_`
-  NodeClock::time_point complete_until_;  ///< the last time that `complete_` was completed or was the newest note
+  NodeClock::time_point complete_until_;  ///< when `complete_` was last signed or superseded by a newer note
   LogSize served_size_;                   ///< the largest size served to readers so far
   bool closed_{};
   std::multimap<LogSize, std::function<void(const Note&)>> waiters_;

@@ -20,8 +20,8 @@ class FairQueue {
   using Post = std::function<void(std::function<void()>)>;
   /// Processes all or part of an item. Returns false if work remains, which continues after the other sources' turns.
   using Work = std::function<bool(std::size_t source, Item& item)>;
-  /// `lane_max` limits the items per source, including the one in progress. Set it for sources that have no other
-  /// bound.
+  /// `lane_max` limits the number of items per source, including the one in progress. Set it if nothing else limits how
+  /// many items a source can add.
   FairQueue(Post post, Work work, std::size_t lane_max = std::numeric_limits<std::size_t>::max())
       : post_(std::move(post)), work_(std::move(work)), lane_max_(lane_max) {}
   FairQueue(const FairQueue&) = delete;

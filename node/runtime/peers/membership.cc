@@ -61,8 +61,8 @@ void Membership::list_peers() {
   if (const auto index = set_.validators.index_of(own_key_))
     own_index_ = static_cast<consensus::ValidatorIndex>(*index);
   peers_.clear();
-  // A node that is not a validator yet opens all its connections itself, because validators do not connect to an
-  // address that only its own participant has vouched for.
+  // A node that is not a validator yet opens all its connections itself. Validators do not connect to its address,
+  // because only the node's own participant has vouched for that address.
   const bool newcomer = !own_index_ && !previous_validators_.index_of(own_key_);
   const net::Initiator initiator = newcomer ? net::Initiator::kSelf : net::Initiator::kSmallerKey;
   for (const Validator& validator : set_.validators.all()) {
@@ -74,8 +74,8 @@ void Membership::list_peers() {
   }
   for (const Validator& validator : previous_validators_.all()) {
     if (validator.key == own_key_ || set_.validators.index_of(validator.key)) continue;
-    // If the participant replaced its key, the address belongs to the new key, so the old key gets none. A validator
-    // that left is contacted at its last address.
+    // This key was a validator only in the previous epoch. If its participant now has a new key, the address belongs to
+    // that key, and the old key gets none. If the participant left the set, its last known address is used.
     const bool replaced = set_.addresses.contains(validator.participant);
     const auto known = previous_addresses_.find(validator.participant);
     peers_.push_back(

@@ -23,8 +23,8 @@ ValidatorSet validators_of(const GenesisDocument& genesis, const storage::Snapsh
 class Membership {
  public:
   /// `addresses` maps participants to host:port, and overrides the addresses in the ledger. `known_keys` maps
-  /// participants to their current node keys, which a log that is far behind may not contain yet. `previous_validators`
-  /// is the validator set of the epoch before `set`, and is empty in the first epoch.
+  /// participants to their current node keys, which a log that is far behind may not contain yet. `set` describes the
+  /// current epoch. `previous_validators` is the validator set of the epoch before, and is empty in the first epoch.
   Membership(const PublicKey& own_key, std::map<std::string, std::string> addresses,
              std::map<std::string, PublicKey> known_keys, ledger::VotingSet set, ValidatorSet previous_validators);
 
@@ -47,8 +47,8 @@ class Membership {
   /// Returns this node's participant if the node is waiting for a validator slot, and nullopt otherwise.
   [[nodiscard]] std::optional<std::string> candidate_participant() const;
 
-  /// Returns the peers to register with the network, excluding this node: the current validators, then the previous
-  /// epoch's, the candidates, and any other known keys.
+  /// Returns the peers to register with the network, excluding this node. In order, they are the current validators,
+  /// the previous epoch's validators, the nodes that wait to become validators, and any other known keys.
   [[nodiscard]] const std::vector<net::PeerAddress>& peers() const { return peers_; }
   /// Sets the network's index for each entry of peers(); nullopt means that the network could not register the peer.
   /// Until this is called, positions in peers() serve as the indices.

@@ -209,10 +209,10 @@ void PeerInbox::receive(std::size_t peer, std::shared_ptr<const net::Frame> fram
   if (small) {
     if (!may_process_inline(peer)) return static_cast<void>(overflow_queue_.add(peer, std::move(job)));
     if (!parse(peer, job)) return;
-    // A certificate has a quorum's signatures and any peer can replay it, so verifying it inline could stall the
-    // network thread.
+    // Leave certificates to the workers. Each has a quorum's signatures, and any peer can replay one, so verifying them
+    // here could stall the network thread.
     const bool costly = job.message->has_certificate();
-    // Queue a small frame for the workers if it cannot be finished inline.
+    // Try to finish the frame on this thread. If work remains, the workers take over.
     if (!costly && process(peer, job)) return;
   }
   worker_queue_.add(peer, std::move(job));
@@ -287,8 +287,8 @@ Result<bool> PeerInbox::open_envelopes(std::size_t peer, FrameJob& job) {
   return done;
 }
 
-// Verifies a message that carries no envelopes. Returns nullopt if the core has nothing to do: for checkpoint
-// signatures, and for late responses to the snapshot sync that created this node's store.
+// Verifies a message that carries no envelopes. Returns nullopt for two kinds that need not go to the core thread:
+// checkpoint signatures, and late responses to the snapshot download that created this node's store.
 Result<std::optional<PeerInput>> PeerInbox::open_without_envelopes(std::size_t peer, const FrameJob& job) const {
   const v1::PeerMessage& message = *job.message;
   if (message.has_snapshot_offer() || message.has_state_chunk() || message.has_epoch_links()) return std::nullopt;

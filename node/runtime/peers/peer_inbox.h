@@ -101,11 +101,12 @@ Result<LogRangeFrame> open_range(const v1::LogRange& message);
 /// Frames up to this size (votes, requests, one or two envelopes) are verified inline on the network thread, because
 /// waking a worker costs more than their few signatures. Certificates always go to the workers.
 inline constexpr std::size_t kInlineFrameBytesMax = 1'024;
-/// The inline size limit for proposals, which fits kEnvelopeIdsMax ids. A proposal has only one signature and the whole
-/// network waits for it, so it must not queue behind its sender's envelopes.
+/// Proposals up to this size are verified directly on the network thread. The size fits kEnvelopeIdsMax envelope ids. A
+/// proposal has only one signature and the whole network waits for it, so it must not queue behind its sender's
+/// envelopes.
 inline constexpr std::size_t kInlineProposalBytesMax = 144 * 1'024;
-/// Maximum number of consecutive frames from one peer that are verified inline. Further ones go to the workers, so that
-/// a flood does not delay the other peers' votes.
+/// Maximum number of consecutive frames from one peer that are verified directly on the network thread. Further ones go
+/// to the workers, so that a flood does not delay the other peers' votes.
 inline constexpr std::size_t kConsecutiveInlineMax = 16;
 /// Number of envelopes from one frame that are verified and delivered before the other peers get a turn.
 inline constexpr std::size_t kEnvelopesPerTurn = 64;
@@ -149,8 +150,8 @@ class PeerInbox {
     std::size_t opened{};  ///< the number of envelopes processed so far
     bool unreadable{};     ///< true if an envelope needs a newer rules version
   };
-  /// A message queued for the core thread. It holds its frame, so that it counts against the peer's inbound byte
-  /// budget.
+  /// A message queued for the core thread. It keeps its frame alive, so that the frame's bytes count against the peer's
+  /// inbound limit until the message is handled.
   struct Arrival {
     std::shared_ptr<const net::Frame> frame;
     PeerInput input;
@@ -159,7 +160,7 @@ class PeerInbox {
   bool may_process_inline(std::size_t peer);
   /// Parses the job's frame. If it is malformed, penalizes the peer and returns false.
   bool parse(std::size_t peer, FrameJob& job);
-  /// Runs one turn of the job. Returns true when the job is finished.
+  /// Processes the job's frame, or its next kEnvelopesPerTurn envelopes. Returns true when the frame is finished.
   bool process(std::size_t peer, FrameJob& job);
   Result<bool> open_envelopes(std::size_t peer, FrameJob& job);
   Result<EnvelopePtr> open_or_find(const std::string& signed_bytes);
@@ -175,10 +176,9 @@ class PeerInbox {
   Deliver deliver_;
   Punish punish_;
   VerifiedEnvelopeCache verified_cache_;
-  FairQueue<FrameJob> worker_queue_;  ///< large frames and certificates; runs on the workers
-  FairQueue<FrameJob>
-      overflow_queue_;  ///< small frames over the inline limit, kept apart from large ones; runs on the workers
-  FairQueue<Arrival> core_queue_;  ///< verified messages; runs on the core thread
+  FairQueue<FrameJob> worker_queue_;    ///< large frames and certificates; runs on the workers
+  FairQueue<FrameJob> overflow_queue_;  ///< small frames beyond kConsecutiveInlineMax; runs on the workers
+  FairQueue<Arrival> core_queue_;       ///< verified messages; runs on the core thread
 };
 
 }  // namespace kimberlite::runtime

@@ -53,9 +53,9 @@ void BodyFetch::request_finalized_block(const consensus::QuorumCertificate& fina
   if (const auto peer = choose_peer(finalization.validators, {}, attempt)) send_request(*peer, finalization.block);
 }
 
-// Chooses the peer for an attempt. Voters come first, but they may be unresponsive, so all connected peers get a turn.
-// Among equals, the last peer that responded is preferred, so an unresponsive peer costs one timeout in total rather
-// than one per block.
+// Chooses the peer to request a block from. Peers that voted for the block come first, but they may be unresponsive, so
+// later attempts cycle through all connected peers. Within each group, the peer that last delivered a block comes
+// first. An unresponsive peer then costs one timeout in total rather than one per block.
 std::optional<std::size_t> BodyFetch::choose_peer(const std::vector<consensus::ValidatorIndex>& voters,
                                                   const std::set<std::size_t>& refused, std::size_t attempt) const {
   if (parts_.connections.peers().empty()) return std::nullopt;
@@ -83,8 +83,8 @@ void BodyFetch::arm_timer() {
   timer_.async_wait([this](const boost::system::error_code& error) {
     timer_armed_ = false;
     if (error) return;
-    // Expire fetches that consensus has stopped renewing. Their blocks have lost, and in an idle network no commit
-    // would clean them up.
+    // Expire fetches that consensus has stopped renewing. Their blocks will not become final, and in an idle network no
+    // commit would clean the fetches up.
     const std::size_t rounds_max = kFetchRoundsMin + parts_.connections.peers().size();
     for (auto& [digest, fetch] : fetches_) ++fetch.rounds;
     std::erase_if(fetches_, [rounds_max](const auto& item) { return item.second.rounds > rounds_max; });
@@ -104,7 +104,8 @@ bool BodyFetch::on_body(std::size_t peer, BlockFrame body) {
   return try_execute(digest) || parent_came;
 }
 
-// A block can come before its parent in this pass, so the caller repeats the call while it returns true.
+// This loop may try a block before its parent has been executed. The caller therefore calls the function again until it
+// returns false.
 bool BodyFetch::execute_waiting() {
   std::vector<Digest> waiting;
   for (const auto& [digest, fetch] : fetches_)

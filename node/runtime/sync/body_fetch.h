@@ -26,7 +26,8 @@ namespace kimberlite::runtime {
 
 /// Timeout after which a block is requested from the next peer.
 inline constexpr std::int64_t kFetchTimeoutMs = 500;
-/// A fetch that consensus does not renew is abandoned after this many timeouts, plus one per connected peer.
+/// If consensus does not request a block again, its fetch is abandoned after (kFetchRoundsMin + the number of connected
+/// peers) timeouts.
 inline constexpr std::size_t kFetchRoundsMin = 8;
 
 class BodyFetch {
@@ -45,8 +46,8 @@ class BodyFetch {
   };
   BodyFetch(Parts parts, boost::asio::io_context& context) : parts_(std::move(parts)), timer_(context) {}
 
-  /// Starts or renews the fetch of a block. Returns true if a downloaded block was executed, which may unblock its
-  /// children.
+  /// Starts or renews the fetch of a block. Returns true if a downloaded block was executed; the caller should then
+  /// retry the blocks that wait for a parent.
   bool fetch(const consensus::FetchBlock& request);
   /// Handles a body from a peer, and ignores it if it was not requested. Returns true if a block was executed.
   bool on_body(std::size_t peer, BlockFrame body);

@@ -102,7 +102,8 @@ void CatchUp::on_range(std::size_t peer, LogRangeFrame range) {
 }
 
 // Returns true if a valid range proves that the local log is not a prefix of the target's log. The first range starts
-// at the end of the local log, so its peaks must equal the local ones.
+// at the end of the local log. If the logs agree, the Merkle peaks that it gives for the earlier leaves equal the local
+// log's peaks.
 bool CatchUp::proves_other_prefix(const LogRangeFrame& range) const {
   const storage::Snapshot& state = execution_.final_state();
   return target_header_ && range.first.value == state.tip().log_size.value &&
@@ -110,7 +111,8 @@ bool CatchUp::proves_other_prefix(const LogRangeFrame& range) const {
          verify_range(range, target_header_->events_root);
 }
 
-// Advances every stage as far as possible. Runs when leaves arrive, a segment is verified, or a commit completes.
+// Advances verification, execution and committing as far as possible. Runs when leaves arrive, a segment is verified,
+// or a commit completes.
 void CatchUp::pump() {
   if (!target_header_) return;
   open_segments();
@@ -212,7 +214,8 @@ void CatchUp::finish() {
   target_header_.reset();
   finishing_ = true;
   const auto block = executed_.back()->ref();
-  // The finalization's view can be later than the block's if the block was re-proposed. The digest is the same.
+  // The finalization can be from a later view than the block, if the block was proposed again. It still names the same
+  // block digest.
   commit(target_, [this, target = *target_, block] {
     target_.reset();
     finishing_ = false;
@@ -221,8 +224,8 @@ void CatchUp::finish() {
   });
 }
 
-// Ends a catch-up whose target became final by other means. Consensus must still be notified, because it finalizes
-// nothing while it waits for the result.
+// Ends a catch-up whose target block is already final on this node. Consensus must still be notified, because it
+// finalizes nothing while it waits for a catch-up.
 void CatchUp::end_early(const BlockHeader& header) {
   const consensus::QuorumCertificate target = *target_;
   const consensus::BlockRef block{target.block, header.parent, header.height, header.view,

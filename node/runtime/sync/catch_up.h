@@ -22,10 +22,10 @@
 
 namespace kimberlite::runtime {
 
-/// Maximum number of segments that are being verified or waiting for execution.
+/// Maximum number of log segments (see range_fetch.h) that are being verified or waiting for execution.
 inline constexpr std::size_t kSegmentsOpenMax = 4;
-/// A batch is committed, with one Merkle map update, once it has this many blocks or changed values. An event changes
-/// one to three values.
+/// Executed blocks are committed in batches, with one Merkle map update each. A batch ends once it has this many
+/// blocks, or this many changed state values. An event changes one to three values.
 inline constexpr std::size_t kCatchUpBlocksPerCommit = 64;
 inline constexpr std::size_t kCatchUpChangesPerCommit = 32'768;
 /// Maximum number of unfinished commits. Their blocks stay in memory until they are durable.
@@ -43,23 +43,24 @@ class CatchUp {
     std::function<void(const consensus::QuorumCertificate& finalization, std::size_t attempt)> request_block;
     std::function<void(std::size_t peer, LogIndex first, std::uint64_t count, LogSize target)> request_range;
     std::function<void(std::size_t peer, const Error& why)> punish;
-    /// Commits executed blocks that follow the final one. `done` runs after Execution::advance. Commits finish in the
-    /// order of the calls.
+    /// Commits executed blocks that follow the final one. The callback `done` runs once Execution has advanced to the
+    /// committed state. Commits finish in the order of the calls.
     std::function<void(std::vector<ExecutedPtr>, const std::optional<consensus::QuorumCertificate>& finalization,
                        std::function<void()> done)>
         commit;
     std::function<void(const consensus::BlockRef&, const consensus::QuorumCertificate&)> caught_up;
-    /// Called if the local log is not a prefix of the log that a recovery continues. The catch-up has ended without
-    /// executing anything.
+    /// Called if the target is a disaster recovery block, and the local log is not a prefix of that block's log. The
+    /// catch-up has then ended without executing anything.
     std::function<void(const consensus::QuorumCertificate& recovery)> diverged;
     std::function<std::vector<std::size_t>()> connected_peers;
   };
   CatchUp(Digest chain_id, Execution& execution, boost::asio::io_context& core, boost::asio::any_io_executor workers,
           std::size_t verify_threads, Parts parts);
 
-  /// Starts catching up to the block that `finalization` certifies, and calls Parts::caught_up when it is stored. A new
-  /// epoch can request a catch-up while one is running; the latest such request starts afterwards. For a disaster
-  /// recovery, `end` holds the constraints that the block must meet.
+  /// Starts catching up to the block that `finalization` certifies, and calls Parts::caught_up when that block is
+  /// stored. If a catch-up is already running, as can happen when a new epoch begins, the new one starts afterwards;
+  /// only the latest waiting request is kept. For a disaster recovery, the argument `end` holds the conditions that the
+  /// block must meet.
   void start(const consensus::QuorumCertificate& finalization,
              const std::optional<ExpectedLastBlock>& end = std::nullopt);
   /// Handles a block from a peer. Returns true if it is the awaited target block.
@@ -76,9 +77,9 @@ class CatchUp {
   struct Leaf {
     std::string bytes;
     EnvelopePtr envelope;  // null if the leaf is a block record
-    bool unreadable{};     // true if it failed to decode, as under newer rules; it must never be executed
+    bool unreadable{};     // true if decoding failed (it may need newer rules); never execute it
   };
-  // A segment of leaves that the workers parse and verify, in slices.
+  // A segment of the log. Each worker parses and verifies one slice of its leaves.
   struct SegmentJob {
     std::vector<Leaf> leaves;
     std::atomic<std::size_t> slices_left;

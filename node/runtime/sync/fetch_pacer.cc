@@ -16,7 +16,8 @@ FetchPacer::FetchPacer(std::size_t window_max)
 bool FetchPacer::on_response(Time requested_at, Time now) {
   const auto latency = now - requested_at;
   const bool in_time = latency <= timeout_;
-  if (in_time) window_ = std::min(window_ + 1, window_max_);  // a late response suggests a saturated link
+  // a late response suggests a saturated link, so do not grow
+  if (in_time) window_ = std::min(window_ + 1, window_max_);
   last_response_at_ = now;
   latencies_[responses_++ % latencies_.size()] = latency;
   timeout_ = std::clamp(std::chrono::duration_cast<milliseconds>(2 * median()), kTimeoutMin,

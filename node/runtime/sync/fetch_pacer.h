@@ -5,8 +5,8 @@
 // As in TCP congestion control (RFC 5681), the window grows with each timely response and halves on a timeout. It does
 // not halve if other peers respond promptly meanwhile, because then one peer is slow rather than the link.
 //
-// The timeout is twice the median of recent latencies. A median resists the third of the peers that may be slow on
-// purpose. The timeout doubles while no response arrives.
+// The timeout is twice the median of recent latencies. The median is used because up to a third of the peers may be
+// slow on purpose. The timeout doubles while no response arrives.
 //
 // The caller chooses the peers, and should prefer the least recently used. Not thread-safe.
 #pragma once

@@ -92,8 +92,9 @@ void PeerRequestHandler::handle(std::size_t peer, const LogRangeRequestFrame& re
   handle(peer, PendingRangeRequest{request, NodeClock::now()});
 }
 
-// A peer may learn of a finalization before this node has stored the block. Defer such a request until the log covers
-// it. Dropping it would cost the peer a full timeout and make it avoid this node.
+// A peer may learn of a finalization before this node has stored the block, and so request a range beyond the local
+// log. Hold such a request until the log is long enough. Dropping it would cost the peer a full timeout and make it
+// avoid this node.
 void PeerRequestHandler::handle(std::size_t peer, const PendingRangeRequest& pending) {
   if (pending.request.target > parts_.execution.final_state().tip().log_size) {
     auto& early = early_ranges_[peer];

@@ -56,12 +56,13 @@ class PeerRequestHandler {
   void handle(std::size_t peer, const SnapshotRequestFrame& request);
   void handle(std::size_t peer, const StateChunkRequestFrame& request);
   void handle(std::size_t peer, const EpochLinksRequestFrame& request);
-  /// Serves the deferred range requests that the log now covers. Call it after each commit.
+  /// Serves the range requests that arrived before the local log was long enough, if it now is. Call it after each
+  /// commit.
   void on_log_extended();
   void disconnected(std::size_t peer) { early_ranges_.erase(peer); }
 
  private:
-  // Builds a response frame on a worker. Returns null if there is nothing to send.
+  // A function that builds a response frame. It runs on a worker, and returns null if there is nothing to send.
   using ResponseBuilder = std::function<std::shared_ptr<const std::string>(const storage::Snapshot&)>;
   struct PendingRangeRequest {
     LogRangeRequestFrame request;

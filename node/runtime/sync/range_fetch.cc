@@ -62,9 +62,9 @@ void RangeFetch::add_segments() {
   }
 }
 
-// Chooses the peer with the fewest outstanding requests, and among equals the least recently used, so that unresponsive
-// peers do not always come first. A peer in backoff is chosen only if all peers are, starting with the backoff that
-// ends first.
+// Chooses the peer with the fewest outstanding requests. Ties go to the least recently used peer, so that unresponsive
+// peers do not always come first. If all peers are in backoff, chooses the one whose backoff ends first; otherwise
+// peers in backoff are skipped.
 std::optional<std::size_t> RangeFetch::choose_peer() const {
   const Time now = NodeClock::now();
   std::optional<std::size_t> best;
@@ -137,8 +137,8 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
     parts_.punish(peer, verified.error());
     return send_requests();
   }
-  // Discard a partial response if another peer may still send the whole segment. Accepting it would invalidate that
-  // peer's response.
+  // Discard a partial response if another peer may still send the whole segment. Accepting it would move the first
+  // missing index, and the other peer's response would then no longer match.
   if (segment->first_requested_at.size() > 1 && !is_full_response(*segment, range)) {
     back_off(peers_[peer], true);
     segment->first_requested_at.erase(peer);

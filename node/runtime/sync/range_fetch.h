@@ -33,14 +33,18 @@ inline constexpr std::size_t kSegmentsMax = 16;
 inline constexpr std::size_t kSegmentsPerPeerMax = 2;
 /// Maximum bytes of buffered leaves. Above it, no new segments are started.
 inline constexpr std::size_t kSegmentBytesMax = 64 * 1024 * 1024;
-/// Initial and maximum backoff for a peer that timed out. The backoff ends early if the peer responds in time or no
-/// other peer is available. It doubles each time the peer times out while others respond.
+/// Initial and maximum backoff: the time for which a peer that timed out gets no requests. The backoff doubles each
+/// time the peer times out while others respond. It ends early if the peer responds in time, or if no other peer is
+/// available.
 inline constexpr std::int64_t kRangeBackoffMs = 10'000;
 inline constexpr std::int64_t kRangeBackoffMaxMs = 320'000;
 
-/// Verifies that `range` is part of the log with `range.target` leaves and this root. Fails with MALFORMED (wrong
-/// number of peaks), PROOF_TRUNCATED (no leaves), FIELD_OUT_OF_RANGE (beyond the target), or an error of
-/// verify_consistency. Thread-safe.
+/// Verifies that the leaves in `range` belong to a Merkle log whose size is `range.target` and whose root is `root`.
+/// Thread-safe. Fails with:
+/// - MALFORMED if the number of peaks is wrong;
+/// - PROOF_TRUNCATED if there are no leaves;
+/// - FIELD_OUT_OF_RANGE if the leaves go beyond the end of that log;
+/// - an error of verify_consistency.
 Result<void> verify_range(const LogRangeFrame& range, const Digest& root);
 
 class RangeFetch {
@@ -55,8 +59,8 @@ class RangeFetch {
   };
   RangeFetch(boost::asio::io_context& core, Parts parts);
 
-  /// Starts fetching the leaves from `first` to the end of the log with `target` leaves and this root. Cancels any
-  /// earlier fetch.
+  /// Starts fetching the leaves from index `first` to the end of a log. `target` is the size of that log, and `root` is
+  /// its Merkle root. Cancels any earlier fetch.
   void start(LogIndex first, LogSize target, const Digest& root);
   void stop();
   /// Handles a peer's response. Ignores responses that were not requested.
@@ -75,7 +79,8 @@ class RangeFetch {
     std::vector<std::string> leaves;            // the verified leaves received so far
     std::optional<std::size_t> requested_from;  // the peer with the outstanding request, if any
     Time requested_at;
-    // For each peer whose response is still acceptable, when it was first sent the request. Cleared when leaves arrive.
+    // Maps each peer that was asked for the missing leaves to the time of the first request to that peer. Only these
+    // peers' responses are accepted, even after a timeout. Cleared when leaves arrive.
     std::map<std::size_t, Time> first_requested_at;
 
     [[nodiscard]] bool complete() const { return leaves.size() == count; }
@@ -87,7 +92,8 @@ class RangeFetch {
     Time backoff_until;
     std::int64_t backoff_ms{};  // the length of the last backoff; reset by a full response
   };
-  /// Starts a backoff for the peer. If `longer` is set, it lasts twice as long as the previous one.
+  /// Starts a backoff, during which the peer is avoided. If the flag `longer` is true, the backoff lasts twice as long
+  /// as the previous one.
   static void back_off(PeerState& peer, bool longer);
   void send_requests();
   void add_segments();

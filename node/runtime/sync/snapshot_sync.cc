@@ -121,8 +121,8 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
   if (byzantine_peers_.contains(peer)) return;
   auto header = decode_block_leaf(message.record_leaf());
   if (!header) return parts_.punish(peer, header.error());
-  // Honest nodes take no snapshot at a block that closes an epoch. The imported store would lack that epoch's link, and
-  // so the current validator set.
+  // Honest nodes take no snapshot at a block that closes an epoch. A store imported from it would lack that epoch's
+  // link, which names the current validator set.
   if (!header->next_validators.is_zero())
     return parts_.punish(peer,
                          Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf", "a record that ends an epoch"});
@@ -137,15 +137,17 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
               block_digest(message.record_leaf()),
               *std::move(finalization),
               now()};
-  // Count a withdrawn target as a failure, although an honest peer may just have taken a newer snapshot. Otherwise a
-  // Byzantine peer could switch offers before each timeout and keep a clean record.
+  // If the peer stops offering the snapshot that is being downloaded, count that as a failure, although an honest peer
+  // may just have taken a newer snapshot. Otherwise a Byzantine peer could switch offers before each timeout and keep a
+  // clean record.
   const auto existing = offers_.find(peer);
   if (existing != offers_.end() && is_target(existing->second) && !is_target(offer)) ++failures_[peer];
   offers_.insert_or_assign(peer, std::move(offer));
   if (fetching_) request_chunks();
 }
 
-// Returns true if the offer has the target's block and chunk depth.
+// Returns true if the offer is for the snapshot being downloaded: it has the same block, and is split into chunks at
+// the same tree depth.
 bool SnapshotSync::is_target(const Offer& offer) const {
   return target_ && offer.block == target_->block && offer.manifest.depth == target_->manifest.depth;
 }
@@ -159,8 +161,8 @@ std::vector<std::size_t> SnapshotSync::offering_peers() const {
   return peers;
 }
 
-// Picks the snapshot to download. It prefers the peers with the fewest failures, then a partly imported snapshot, then
-// the greatest height.
+// Picks the snapshot to download. Offers from the peers with the fewest failures come first. Among those, a snapshot
+// that is already partly imported is preferred, and then the one with the greatest height.
 void SnapshotSync::choose_target() {
   const auto begun = import_.manifest() ? std::optional(block_digest(import_.manifest()->record_leaf)) : std::nullopt;
   const auto rank = [&](const auto& one) {
@@ -179,7 +181,8 @@ void SnapshotSync::choose_target() {
   restart_link_download();
 }
 
-// Once all chunks have arrived, the target is never abandoned: its block is final, so every node can serve the log.
+// Once all chunks have arrived, the snapshot is never abandoned. Only the log remains to be fetched, and every node can
+// serve that.
 bool SnapshotSync::should_abandon_target() const {
   if (fetching_ && missing_chunks_.empty()) return false;
   return now() - target_offered_at_ >= ms(kSnapshotLostMs) || now() - progress_at_ >= ms(kSnapshotStuckMs) ||
@@ -198,8 +201,8 @@ bool SnapshotSync::sole_offer_timed_out() const {
   return now() - chosen_at_ >= ms(kSoleOfferTimeoutMs << doublings);
 }
 
-// Abandons the target. If `fault` is set, penalizes every peer that offered the identical manifest. Peers that offered
-// the same block with another manifest may be honest.
+// Abandons the snapshot that is being downloaded. If `fault` is set, the offer was invalid, and every peer that offered
+// the identical manifest is penalized. Peers that offered the same block with another manifest may be honest.
 void SnapshotSync::drop_target(const std::optional<Error>& fault) {
   for (auto offer = offers_.begin(); offer != offers_.end();) {
     const bool same = fault ? offer->second.manifest == target_->manifest : is_target(offer->second);
@@ -273,10 +276,11 @@ void SnapshotSync::on_links(std::size_t peer, const v1::EpochLinks& message) {
     links_.push_back(serialize_canonical(link));
   }
   if (links_.size() >= message.epochs_ended()) return finish_link_download();
-  // Only the last page may be short. If the peer sent a short page but claims more links, let the request time out and
-  // try another peer.
+  // Only the last response may be well below the size limit. If the peer sent a short response but claims to have more
+  // links, let the request time out and try another peer.
   if (message.ByteSizeLong() < kEpochLinksBytesMax / 2) return;
-  // Verifying decades of links takes time and counts as progress. Verifying the same links again does not.
+  // Verifying the links of decades of epochs takes time, so each new link counts as download progress. Links that an
+  // earlier attempt already verified do not.
   if (links_.size() > longest_walk_) {
     longest_walk_ = links_.size();
     progress_at_ = now();

@@ -32,8 +32,9 @@ namespace kimberlite::runtime {
 
 /// How long to wait for more snapshot offers after the first one arrives.
 inline constexpr std::int64_t kOfferWaitMs = 1'000;
-/// Intervals for requesting an offer again: from a peer that made none, and from a peer that offered a different
-/// snapshot. The second is longer because an offer can be as large as a chunk.
+/// Intervals for requesting a snapshot offer again. The first applies to a peer that made no offer, and the second to a
+/// peer that offered a snapshot other than the chosen one. The second is longer because an offer can be as large as a
+/// chunk.
 inline constexpr std::int64_t kOfferIntervalMs = 2'000;
 inline constexpr std::int64_t kOtherOfferIntervalMs = 30'000;
 /// An incomplete snapshot is abandoned if no connected peer has offered it for this long.
@@ -41,11 +42,11 @@ inline constexpr std::int64_t kSnapshotLostMs = 10'000;
 /// An incomplete snapshot is abandoned if its download has made no progress for this long. Other peers' offers are then
 /// preferred.
 inline constexpr std::int64_t kSnapshotStuckMs = 60'000;
-/// A snapshot that only one peer offers is abandoned after this long, if other snapshots are on offer. The limit
-/// doubles with each retry of the same peer, so a slow peer eventually succeeds and a Byzantine one cannot stall the
-/// sync forever.
+/// The download of a snapshot that only one peer offers is abandoned after this long, if other snapshots are on offer.
+/// This keeps a Byzantine peer from stalling the sync forever. The limit doubles with each retry of the same peer, so
+/// that a slow but honest peer eventually succeeds.
 inline constexpr std::int64_t kSoleOfferTimeoutMs = 600'000;
-/// Backoff for a peer whose chunk request timed out.
+/// How long a peer gets no chunk requests after one has timed out.
 inline constexpr std::int64_t kChunkBackoffMs = 10'000;
 /// Maximum number of outstanding chunk requests, per peer and in total.
 inline constexpr std::size_t kChunksPerPeerMax = 2;
@@ -126,20 +127,20 @@ class SnapshotSync {
   std::optional<Offer> target_;
   Time target_offered_at_;               // the last time that a connected peer offered the target
   Time progress_at_;                     // the last time that the target's download made progress
-  std::map<std::size_t, int> failures_;  // per peer, how often its offer was abandoned or withdrawn as the target
+  std::map<std::size_t, int> failures_;  // per peer, how many downloads of its offers were not completed
   Time chosen_at_;
   std::vector<std::string> links_;  // the verified epoch links, serialised
   EpochSets sets_;                  // the validator sets that `links_` proves
   std::optional<PendingRequest> link_request_;
   std::size_t link_attempts_{};
-  std::size_t longest_walk_{};  // the most links that any attempt has verified for this target
+  std::size_t longest_walk_{};  // the most epoch links verified in one attempt for this target
   bool fetching_{};             // true once the target is verified and the import has begun
   std::set<std::uint32_t> missing_chunks_;
   std::map<std::uint32_t, PendingRequest> chunk_requests_;
   std::map<std::uint32_t, std::map<std::size_t, Time>>
       // For each missing chunk, when it was first requested from each peer. Includes requests that timed out.
       first_requested_at_;
-  std::pair<Digest, unsigned> requested_snapshot_;  // the block and depth that `first_requested_at_` refers to
+  std::pair<Digest, unsigned> requested_snapshot_;  // the block and chunk depth that `first_requested_at_` refers to
   std::map<std::size_t, Time> last_requested_at_;   // the time of each peer's last chunk request
   FetchPacer pacer_{kChunksInFlightMax};
   FetchPacer links_pacer_{1};

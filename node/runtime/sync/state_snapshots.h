@@ -15,7 +15,8 @@
 
 namespace kimberlite::runtime {
 
-/// A response with epoch links ends with the link that reaches this size. That takes 2 s at 1 Mbit/s.
+/// Size limit for a response with epoch links, in bytes. The last link may cross the limit. Sending this much takes 2 s
+/// at 1 Mbit/s.
 inline constexpr std::size_t kEpochLinksBytesMax = 256 * 1024;
 
 class StateSnapshots {

@@ -44,7 +44,8 @@ class ValidatorDiscovery {
   Found found_;
   net::OneShotClient inquiry_;
   std::size_t attempts_{};
-  std::optional<NodeClock::time_point> last_attempt_at_;  ///< or the time when the list first became non-empty
+  /// before the first attempt, when poll() first got an address
+  std::optional<NodeClock::time_point> last_attempt_at_;
   std::atomic<bool> busy_{};
   boost::asio::thread_pool thread_{1};
 };
