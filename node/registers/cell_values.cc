@@ -21,8 +21,8 @@ namespace {
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
-/// Returns true if `text` begins with a new list entry, so that the comma before it is a separator. Other commas are
-/// decimal separators, as in "710231:12,50:500,25", or belong to a sentence.
+/// Returns true if `text`, which follows a comma, begins with a new list entry. Only such a comma separates entries.
+/// Other commas are decimal separators, as in "710231:12,50:500,25", or belong to a sentence.
 bool begins_entry(const FieldDescriptor& list, std::string_view text) {
   const std::size_t colon = text.find(':');
   if (list.message_type() == nullptr || colon == std::string_view::npos) return false;

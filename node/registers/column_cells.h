@@ -21,7 +21,8 @@ class ColumnCells {
   [[nodiscard]] const std::string& example() const { return example_; }
   /// Returns true if at least half of the sampled cells parse as this field, or if the column is empty.
   [[nodiscard]] bool may_be(const google::protobuf::FieldDescriptor& field) const;
-  /// Returns true if the format of the cells, without the heading, identifies this field or another of the same kind.
+  /// Returns true if the format of the cells alone shows that they hold this kind of field, such as HS codes or amounts
+  /// with a unit. The heading is not used.
   [[nodiscard]] bool clearly_match(const google::protobuf::FieldDescriptor& field) const;
   /// Returns true if any cell of the column marks a certificate as cancelled.
   [[nodiscard]] bool any_cancelled() const;

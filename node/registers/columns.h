@@ -9,7 +9,7 @@
 
 namespace kimberlite::registers {
 
-/// The column in which failed_rows writes the error. An import ignores it.
+/// The heading of the column in which failed_rows() writes each row's error. An import ignores this column.
 inline constexpr std::string_view kProblemKey = "problem";
 
 struct Columns {

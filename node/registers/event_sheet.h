@@ -13,7 +13,8 @@
 namespace kimberlite::registers {
 
 struct EventSheet {
-  std::vector<ImportLine> lines;    ///< each has only its raw `fields`, or a fault
+  /// one per row; only the raw `fields` or the `fault` is set, and no event is parsed yet
+  std::vector<ImportLine> lines;
   std::vector<std::string> unread;  ///< headings that match no field of any event
 };
 
@@ -21,7 +22,8 @@ struct EventSheet {
 /// misspelled field name. REQUIRES: has_event_column(table.names).
 Result<EventSheet> read_event_sheet(Table table);
 
-/// Drops empty cells after the last of `names` columns. Returns an error if the row then has too many or too few cells.
+/// Checks a row against the number of headings, `names`. Drops surplus empty cells at its end, and returns an error if
+/// the row still has too many or too few cells.
 std::optional<Error> check_row_width(Row& row, std::size_t names);
 /// Returns the error for a cell that is not UTF-8.
 Error not_utf8_error(const std::string& field);

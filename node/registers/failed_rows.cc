@@ -56,7 +56,7 @@ std::string failed_objects(std::string_view text, const Problems& problems) {
       (*object)[kProblemKey] = problem->second;
       rows += json::serialize(*object) + "\n";
     } else {
-      rows.append(row).append("\n");  // a line that is not a JSON object has no place for the error
+      rows.append(row).append("\n");  // the line is not a JSON object, so copy it without adding the error
     }
   }
   return rows;

@@ -86,7 +86,8 @@ std::string_view markup_message(std::string_view bytes) {
 bool is_lock_file(std::string_view bytes, std::string_view name) {
   name.remove_prefix(name.find_last_of("/\\") + 1);
   if (name.starts_with("~$") || name.starts_with(".~lock.")) return true;
-  // Excel's lock file holds a name twice, each time after its length: in single bytes, and in UTF-16 from byte 55.
+  // Excel's lock file holds the same name twice, each time preceded by its length. The first copy uses single bytes,
+  // and the second uses UTF-16 and starts at byte 55.
   constexpr std::size_t kBytes = 165;
   constexpr std::size_t kWideName = 55;
   return bytes.size() == kBytes && bytes[0] != '\0' && bytes[0] == bytes[kWideName] && bytes[kWideName + 1] == '\0';

@@ -9,8 +9,9 @@
 
 namespace kimberlite::registers {
 
-/// Returns a BAD_REQUEST error that names the unsupported file type and the fix. Returns nullopt if the file may be
-/// text, or a ZIP archive for read_workbook. `name` is the file name, and may be empty.
+/// If the file has a known unsupported type, returns a BAD_REQUEST error that names the type and the fix. Returns
+/// nullopt if the file may be text or a ZIP archive, which read_workbook examines further. `name` is the file name, and
+/// may be empty.
 std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_view name);
 
 }  // namespace kimberlite::registers

@@ -18,7 +18,8 @@ struct Heading {
 
 struct Headings {
   std::vector<Heading> columns;
-  std::vector<Heading> units;        ///< suffixes that may follow a heading, each with the field that it applies to
+  /// units that may follow a heading, such as "ct", each with the field that it applies to
+  std::vector<Heading> units;
   std::vector<Heading> other_units;  ///< units that no field uses, each with its usual symbol
   std::vector<std::string> totals;
   std::vector<std::string> cancelled;
@@ -85,8 +86,8 @@ std::string heading_words(std::string_view name) {
   return words;
 }
 
-/// Removes `word` from the start or end of `words`: "value" for "value eur" and "eur value". Returns nullopt if it is
-/// at neither end.
+/// Removes `word` from the start or end of the heading `words`. For example, removing "eur" turns "value eur" and "eur
+/// value" into "value". Returns nullopt if the word is at neither end.
 std::optional<std::string> without_word(std::string_view words, std::string_view word) {
   if (word.empty() || words.size() <= word.size()) return std::nullopt;
   if (words.ends_with(" " + std::string(word)))

@@ -26,7 +26,8 @@ namespace {
 constexpr std::string_view kGenesisActor = "GENESIS";
 constexpr std::size_t kFormatSniffBytes = 4096;  // format detection looks at this many bytes
 
-/// Parses the line's fields into its event. If `of_sheet` is set, goods may be given as an HS code without amounts.
+/// Parses `line.fields` into `line.event`. If the line comes from a spreadsheet (`of_sheet`), goods may be given as an
+/// HS code without amounts.
 void read_event(ImportLine& line, const Notations& notations, bool of_sheet, FilledFieldSets& field_sets) {
   if (line.fault || event_kind_named(line.action) == nullptr || line.actor == kGenesisActor) return;
   auto event = event_from_json(line.fields, notations);

@@ -27,12 +27,13 @@ enum class ImportFormat { kNdjson, kSheet };
 /// Guesses the format from the file name, or from the first bytes if the extension is unknown.
 ImportFormat format_of(std::string_view file_name, std::string_view bytes = {});
 
-/// Returns the saved map for a register with these column labels, or an empty map if there is none.
+/// A callback that returns the saved column mapping for a register with these column labels, or an empty map if there
+/// is none.
 using KnownColumns = std::function<Result<RegisterMap>(const std::vector<std::string>& labels)>;
 
 struct ReadingOptions {
   ImportFormat format = ImportFormat::kSheet;
-  TableSource source;             ///< its file name and encoding also apply to NDJSON
+  TableSource source;             ///< the file name and encoding in it also apply to NDJSON
   std::string event;              ///< the event that each register row becomes; empty: inferred from the columns
   std::string party;              ///< code of the participant whose office keeps the register; empty if unknown
   ParticipantNames participants;  ///< empty if unknown
@@ -52,7 +53,8 @@ struct RegisterReading {
 };
 
 struct ImportFile {
-  /// SHA-256 of the file and, for a register, its map. Envelope nonces derive from this digest and the line number.
+  /// SHA-256 of the file and, for a register, of its column mapping. Envelope nonces derive from this digest and the
+  /// line number.
   Digest digest;
   std::vector<ImportLine> lines;
   std::vector<std::string> unread;               ///< event sheets only: headings that match no field

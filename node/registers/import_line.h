@@ -20,17 +20,17 @@ class Event;
 namespace registers {
 
 struct ImportLine {
-  std::uint64_t number{};      ///< line number in the file, from 1
-  std::uint64_t last{};        ///< line number of its last row, if a certificate spans several rows; else `number`
-  std::string actor;           ///< participant or observer code, GENESIS or UNSC; empty if not given
-  std::string action;          ///< dotted event name; empty if not given
-  std::optional<TimeMs> time;  ///< time of the event, used on replay networks
-  std::string expect;          ///< expected outcome: "accepted", "refused" or empty
-  std::string reason;          ///< expected reason code of a refusal
-  boost::json::object fields;  ///< the raw JSON object; cleared once `event` has been parsed from it
+  std::uint64_t number{};  ///< line number in the file, from 1
+  std::uint64_t last{};    ///< line number of the certificate's last row; equal to `number` if it has only one row
+  std::string actor;       ///< who signs the event: a participant or observer code, GENESIS or UNSC; empty if not given
+  std::string action;      ///< dotted event name; empty if not given
+  std::optional<TimeMs> time;        ///< time of the event, used on networks that replay historical data
+  std::string expect;                ///< expected outcome: "accepted", "refused" or empty
+  std::string reason;                ///< expected reason code of a refusal
+  boost::json::object fields;        ///< the raw JSON object; cleared once `event` has been parsed from it
   std::shared_ptr<v1::Event> event;  ///< null if the action is unknown or `fault` is set
-  /// An object whose keys are the fields that the user filled in, including those set to 0. It is set if `event` is,
-  /// and shared between lines that fill in the same fields.
+  /// An object whose keys are the fields that the user filled in, including those set to 0. It is non-null whenever
+  /// `event` is non-null. Lines that fill in the same fields share one object.
   std::shared_ptr<const boost::json::object> filled_fields;
   std::optional<Error> fault;
 };
@@ -43,7 +43,8 @@ class FilledFieldSets {
  public:
   /// Sets `line.filled_fields` from `line.fields`, and clears `line.fields`. REQUIRES: `line.event` is set.
   void record_names(ImportLine& line);
-  /// Adds the filled fields of `more` to those of `line`, after their rows were joined into one event.
+  /// Adds the filled-in fields of the line `more` to `line.filled_fields`. Call it after the two rows were joined into
+  /// one event.
   void join(ImportLine& line, const ImportLine& more);
 
  private:

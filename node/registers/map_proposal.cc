@@ -25,7 +25,7 @@ constexpr std::string_view kIssue = "cert.issue";
 constexpr std::string_view kReceipt = "receipt.confirm";
 /// The events that a register can hold, the most likely first.
 constexpr std::array<std::string_view, 3> kEvents{kIssue, kReceipt, "cert.ship"};
-/// The headings of the empty register. All of them are recognized on import.
+/// The headings of the register template that offices can download. All of them are recognized on import.
 constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
                                                      "Date of issue",
                                                      "Date of expiry",
@@ -55,8 +55,11 @@ std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
   return fields;
 }
 
-/// How strongly a heading indicates a field, from weakest to strongest. kNameOnly means that the heading matches but
-/// the cells do not. kStated means that the heading is the field's own name or includes its unit.
+/// How strongly a heading indicates a field, from weakest to strongest:
+/// - kNone: the heading does not match.
+/// - kNameOnly: the heading matches, but the cells do not.
+/// - kSynonym: the heading is a known synonym, and the cells match.
+/// - kStated: the heading is the field's own name or includes its unit, and the cells match.
 enum class NameMatch { kNone, kNameOnly, kSynonym, kStated };
 
 struct ProposedColumn {
@@ -98,8 +101,8 @@ class Proposer {
     std::erase_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == column.key; });
   }
 
-  /// Applies the user's earlier answers. Undecided columns are examined again, because other answers may have resolved
-  /// them.
+  /// Assigns columns as the user chose earlier. Columns that were left undecided are examined again, because other
+  /// answers may have resolved them.
   void assign_known() {
     for (ProposedColumn& column : columns_) {
       if (column.own_key == kProblemKey) column.settled = true;
@@ -161,8 +164,8 @@ class Proposer {
     }
   }
 
-  /// Assigns the field to the first candidate if all candidates have identical cells. Otherwise asks the user to
-  /// choose.
+  /// Assigns the field to the first candidate column if all candidate columns have identical cells. Otherwise adds a
+  /// question, so that the user chooses.
   void choose(const std::vector<ProposedColumn*>& candidates, const FieldDescriptor& field) {
     const bool same = std::ranges::all_of(
         candidates, [&](const ProposedColumn* one) { return one->cells.equal(candidates[0]->cells); });
@@ -190,8 +193,8 @@ class Proposer {
     assign_traders();
   }
 
-  /// Assigns columns of trader codes. Exporters have the same country prefix as the certificates, and importers have
-  /// other prefixes.
+  /// Assigns columns of trader codes, such as "BW-TRADER-01". Exporters' codes have the same country prefix as the
+  /// certificate numbers, and importers' codes have other prefixes.
   void assign_traders() {
     const auto number = std::ranges::find(columns_, kNumberKey, &ProposedColumn::key);
     if (number == columns_.end()) return;
@@ -226,8 +229,8 @@ class Proposer {
     }
   }
 
-  /// Asks about unassigned columns that hold cancellations, or dates, amounts or countries that fit an unassigned
-  /// field.
+  /// Adds a question for each unassigned column that may hold needed data. That is a column with cancellation marks, or
+  /// with dates, amounts or countries that fit an unassigned field.
   void ask_about_rest() {
     const auto wanted = [&](const ProposedColumn& column, auto is_kind) {
       std::vector<std::string> keys;

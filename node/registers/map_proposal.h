@@ -19,8 +19,8 @@ struct MappingHints {
   std::string event;              ///< the event that each row becomes; empty: inferred from the columns
   RegisterMap known;              ///< the user's earlier answers, possibly for other registers; may be empty
   ParticipantNames participants;  ///< empty if unknown
-  /// The participant whose office keeps the register, or empty if unknown. Certificates of other participants are read
-  /// as arrivals.
+  /// The participant whose office keeps the register, or empty if unknown. If the register lists certificates of other
+  /// participants, its rows are read as receipts (receipt.confirm) instead of newly issued certificates.
   std::string party;
 };
 
@@ -29,8 +29,8 @@ struct MapProposal {
   std::vector<Question> questions;
 };
 
-/// Proposes a map for the columns with the headings `names`. Fails with BAD_REQUEST if no column holds certificate
-/// numbers.
+/// Proposes a mapping from columns to event fields. `names` holds the column headings. Fails with BAD_REQUEST if no
+/// column holds certificate numbers.
 Result<MapProposal> propose_register_map(const std::vector<std::string>& names, const std::vector<Row>& rows,
                                          const MappingHints& hints);
 

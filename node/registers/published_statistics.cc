@@ -15,7 +15,7 @@ constexpr std::string_view kCountry = "iso2";
 
 struct Meaning {
   std::string_view column;
-  std::string_view field;  ///< JSON key of an event field or of line metadata
+  std::string_view field;  ///< JSON key that the column becomes: an event field, or "actor"
 };
 constexpr std::array kMeanings{Meaning{"year", "period"}, Meaning{kCountry, "actor"}, Meaning{"carats", "carats"},
                                Meaning{"usd", "usd"}, Meaning{"source", "source"}};

@@ -10,8 +10,8 @@ namespace kimberlite::registers {
 bool is_published_statistics(const Table& table);
 
 /// Converts the table to an event sheet with one `stats.production` event per participant and year. Rows without a
-/// country code, such as the world total, are dropped. An import is not affected by rows of participants whose keys it
-/// lacks. REQUIRES: is_published_statistics(table).
+/// country code, such as the world total, are dropped. Rows of other participants are kept, because an import is not
+/// affected by rows that it has no key to sign. REQUIRES: is_published_statistics(table).
 Table as_event_sheet(Table table);
 
 }  // namespace kimberlite::registers

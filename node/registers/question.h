@@ -9,9 +9,9 @@
 namespace kimberlite::registers {
 
 struct Question {
-  std::string part;                  ///< section of the map that takes the answer, or "sheet" for the choice of a sheet
-  std::string name;                  ///< key of the answer in that section: a column label, or the ambiguous text
-  std::string_view why;              ///< a code such as "other_unit", by which the console translates `text`
+  std::string part;      ///< section of the RegisterMap that stores the answer, or "sheet" for the choice of a sheet
+  std::string name;      ///< key of the answer in the section `part`: a column label, or the ambiguous text
+  std::string_view why;  ///< a code such as "other_unit", which the console uses to look up a translation of `text`
   boost::json::object values;        ///< named values for the translated text
   std::string text;                  ///< the question in English
   std::vector<std::string> choices;  ///< possible answers, the most likely first; empty: free text

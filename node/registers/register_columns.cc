@@ -14,8 +14,9 @@ bool is_day_sample(const std::string& sample) {
   return sample.find('/') != std::string::npos;
 }
 
-/// Completes `known` from the sample notation in the user's answer. The notation inferred from the cells takes
-/// precedence, because the answer may have been given for another file.
+/// Fills in a missing decimal separator or date order in the notation `known`. The user's answer `sample` is an example
+/// such as "1234,56" or "31/12/2026". Values already inferred from the cells are kept, because the answer may have been
+/// given for another file.
 Notation with_saved_notation(Notation known, const std::string& sample) {
   if (!is_day_sample(sample) && known.decimal_separator == '\0')
     known.decimal_separator = sample.find(',') == std::string::npos ? '.' : ',';
@@ -57,7 +58,8 @@ RegisterColumns::RegisterColumns(const Table& table, const RegisterMap& map, con
   }
 }
 
-/// Infers the notation separately for each column, because scales and spreadsheets format numbers differently.
+/// Infers the decimal separator and date order separately for each column, because weighing scales and spreadsheets
+/// format numbers differently.
 FileNotationLearner RegisterColumns::learn(const Table& table, const EventKind& event) {
   FileNotationLearner learner;
   for (const Row& row : table.rows) {

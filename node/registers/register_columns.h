@@ -1,5 +1,5 @@
-// Reads cell values from the columns of a register, using each column's inferred notation and the user's answers. Not
-// thread-safe.
+// Reads cell values from the columns of a register. It applies the user's answers and each column's notation, which is
+// the decimal separator and date order inferred from its cells. Not thread-safe.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -20,14 +20,15 @@ namespace kimberlite::registers {
 
 struct ReadColumn {
   std::string label;
-  std::string key;                                   ///< JSON key of the field; empty if the column is ignored
-  const google::protobuf::FieldDescriptor* field{};  ///< null for line metadata and for ignored columns
+  std::string key;  ///< JSON key of the field; empty if the column is ignored
+  /// null if the column is ignored or is not an event field, such as "actor"
+  const google::protobuf::FieldDescriptor* field{};
 };
 
 class RegisterColumns {
  public:
-  /// Infers each column's notation from all rows, and appends a question for each ambiguity. REQUIRES: `map` outlives
-  /// this object.
+  /// Infers each column's notation (decimal separator and date order) from all rows, and appends a question for each
+  /// ambiguity. REQUIRES: `map` outlives this object.
   RegisterColumns(const Table& table, const RegisterMap& map, const EventKind& event, std::vector<Question>& questions);
 
   [[nodiscard]] const std::vector<ReadColumn>& all() const { return columns_; }
@@ -36,15 +37,16 @@ class RegisterColumns {
   [[nodiscard]] const Notations& notations() const { return notations_; }
   [[nodiscard]] std::vector<RegisterSums::Column> summable_columns() const;
 
-  /// Returns the text of a cell after applying the map: the office's own codes, swapped dates and the meaning of empty
-  /// cells. Call it for the rows in file order.
+  /// Returns the text of a cell with the user's answers applied. It translates the office's own codes, corrects dates
+  /// with swapped day and month, and fills empty cells from the row above where requested. Call it for the rows in file
+  /// order.
   std::string cell_value(const Row& row, std::size_t column);
 
  private:
   /// Properties of one column that affect how its cells are read.
   struct ColumnTraits {
     bool has_days{};             ///< some cells are stored as workbook dates rather than text
-    bool swaps_day_and_month{};  ///< the spreadsheet swapped day and month in those dates
+    bool swaps_day_and_month{};  ///< the spreadsheet swapped day and month in the cells that it stores as dates
     bool repeats_above{};        ///< an empty cell repeats the value above it
     std::string above;
   };

@@ -105,7 +105,8 @@ std::vector<std::string> RegisterMap::missing() const {
     const bool needed = (option.form() != v1::FieldOption::ANY && !option.optional()) || option.asked();
     const bool has = defaults.contains(key) ||
                      std::ranges::any_of(columns, [&](const auto& column) { return column.second == key; });
-    if (needed && !has && field.name() != "body") names.push_back(key);  // the signing office follows from the party
+    // `body` is the signing office, which needs no column
+    if (needed && !has && field.name() != "body") names.push_back(key);
   }
   return names;
 }

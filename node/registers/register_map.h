@@ -30,12 +30,12 @@ struct RegisterMap {
   using Answers = std::map<std::string, std::string>;
 
   std::string event;  ///< the event of each row, such as "cert.issue"
-  /// column label and field key; an empty key ignores the column
+  /// Pairs of a column label and the JSON key of its field. An empty key means that the column is ignored.
   std::vector<std::pair<std::string, std::string>> columns;
   Answers defaults;  ///< by field key: the value for rows that omit the field
   Answers values;    ///< translations of the office's own codes: "ANTW" -> "EC"
-  Answers notation;  ///< by column: "1234.56", "1234,56", "31/12/2026" or "12/31/2026"
-  Answers empty;     ///< by column: the meaning of empty cells, "above" or "none"
+  Answers notation;  ///< by column: an example of its format, "1234.56", "1234,56", "31/12/2026" or "12/31/2026"
+  Answers empty;     ///< by column: whether empty cells repeat the value above ("above") or have none ("none")
   Answers totals;    ///< totals that the user allows to differ from the rows; each value is "differs"
 
   /// Returns the required fields of the event that have neither a column nor a default.
@@ -64,8 +64,8 @@ boost::json::object register_map_to_json(const RegisterMap& map);
 /// Parses a map from JSON. Every section is optional. Fails with BAD_REQUEST, which names the invalid section.
 Result<RegisterMap> register_map_from_json(const boost::json::object& object);
 
-/// Returns the path in `folder` of the map for registers with these headings. `event` is the event that the user chose,
-/// or empty.
+/// Returns the path of the file in `folder` that stores the map for registers with the headings `names`. `event` is the
+/// event that the user chose, or empty.
 std::filesystem::path register_map_path(const std::filesystem::path& folder, const std::vector<std::string>& names,
                                         const std::string& event);
 

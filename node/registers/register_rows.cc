@@ -72,8 +72,9 @@ class RegisterReader {
   }
 
  private:
-  /// Asks what an empty cell below a filled one means, because the two may have been merged. Only asks for fields whose
-  /// absence would go unnoticed: dates that have a default, and optional fields that users normally fill in.
+  /// Adds a question for each column that has an empty cell below a filled one, because the two cells may have been
+  /// merged. This is done only for fields whose absence would go unnoticed: dates that have a default, and optional
+  /// fields that users normally fill in.
   void ask_about_empty_cells() {
     for (std::size_t at = 0; at < columns_.all().size(); ++at) {
       const auto& [label, key, field] = columns_.all()[at];
@@ -137,7 +138,7 @@ class RegisterReader {
     return !last_number_.empty() && last_number_ == number_in_cell(cell_text(row, columns_.number()));
   }
 
-  /// Returns the key of the first amount whose cell is merged with the row above, or an empty string.
+  /// Returns the field key of the first amount in the row whose cell is merged with the cell above, or an empty string.
   [[nodiscard]] std::string shared_amount(const Row& row) const {
     for (const auto& [place, field] : columns_.summable_columns())
       if (row.is_merged(place)) return json_name(*field);
@@ -203,8 +204,8 @@ class RegisterReader {
       result_.notices.insert(std::move(notice));
   }
 
-  /// Returns an error if the cell is not a valid certificate number, country or trader code. For the last two, it also
-  /// asks the user what the text means.
+  /// Returns an error if the cell is not a valid certificate number, country or trader code. For a country or trader
+  /// code, it also adds a question about what the text means.
   std::optional<Error> code_fault(const ReadColumn& column, const std::string& cell) {
     if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
     const v1::FieldOption& option = field_option(*column.field);

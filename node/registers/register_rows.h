@@ -28,22 +28,23 @@ struct SkippedRow {
 /// A summary of the parsed events, which the user checks before signing.
 struct Totals {
   std::uint64_t certificates{};
-  std::map<std::string, std::int64_t> sums;  ///< by field key: hundredths of carats and dollars, and parcels
-  /// earliest and latest value of the event's first date field
+  /// by field key: total carats and dollars, in hundredths, and total parcels
+  std::map<std::string, std::int64_t> sums;
+  /// The earliest and latest value of the events' first date field, such as the issue date, in days since 1970.
   std::optional<std::pair<std::int32_t, std::int32_t>> days;
-  std::uint64_t matching_totals{};  ///< number of totals in the register that match its rows
+  std::uint64_t matching_totals{};  ///< number of totals written in the register that equal the sum of its rows
 };
 
 struct RegisterRows {
   std::vector<ImportLine> lines;  ///< in file order; each has the line number of its certificate's first row
   std::vector<SkippedRow> skipped;
   std::vector<Question> questions;
-  std::set<std::string> notices;  ///< notes on member states that the European Community signs for
+  std::set<std::string> notices;  ///< notes for the user on member states that were replaced by the European Community
   Totals totals;
 };
 
-/// Converts the rows to events. Consecutive rows with the same number, and rows without a number below them, form one
-/// event. An error in any of these rows fails the whole event. REQUIRES: `map.event` is a known event.
+/// Converts the rows to events. A row joins the event above it if it has the same certificate number or none. An error
+/// in any row of an event fails that whole event. REQUIRES: `map.event` is a known event.
 RegisterRows read_register_rows(Table table, const RegisterMap& map, const ParticipantNames& participants);
 
 }  // namespace kimberlite::registers

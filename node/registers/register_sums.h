@@ -26,8 +26,8 @@ class RegisterSums {
   /// Returns true for fields that can be summed: amounts and counts.
   static bool can_sum(const google::protobuf::FieldDescriptor& field);
 
-  /// `accepted` holds the totals that the user allows to differ. REQUIRES: `accepted` and `notations` outlive this
-  /// object.
+  /// `accepted` holds the written totals that the user allows to differ from the sum of the rows. REQUIRES: `accepted`
+  /// and `notations` outlive this object.
   RegisterSums(std::vector<Column> columns, const Notations& notations, const RegisterMap::Answers& accepted);
 
   /// Adds a row to the running sums. `is_sent` is false for a cancelled row, which the office's totals may or may not
@@ -37,13 +37,13 @@ class RegisterSums {
   [[nodiscard]] bool is_sum(const Row& row) const;
   /// Treats the row as a total, and appends a question for each amount that differs from the running sums.
   void compare(const Row& row, std::vector<Question>& questions);
-  /// Returns the number of compared amounts that matched.
+  /// Returns how many of the totals passed to compare() equalled the sum of their rows.
   [[nodiscard]] std::uint64_t matching_totals() const { return matching_totals_; }
 
  private:
   struct Sum {
     std::int64_t sent{};
-    std::int64_t written{};  ///< includes cancelled rows
+    std::int64_t written{};  ///< sum of all rows; unlike `sent`, it includes cancelled rows
   };
   struct Sums {
     Sum all;

@@ -22,7 +22,8 @@ bool is_heading(const Row& row, const std::vector<std::string>& names) {
   return filled > 1 && (equal == filled || running == filled);
 }
 
-/// The number of mapped columns other than the certificate number, and how many of them a row fills.
+/// `read` is the number of columns mapped to a field, excluding the certificate number. `full` is how many of those are
+/// non-empty in a row.
 struct Filled {
   std::size_t read{};
   std::size_t full{};

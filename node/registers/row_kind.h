@@ -18,7 +18,8 @@ enum class RowKind {
 
 RowKind kind_of_row(const Row& row, const RegisterColumns& columns, const std::vector<std::string>& names);
 
-/// Returns true if the row has no data other than amounts and counts. Totals often look like this, without a label.
+/// Returns true if the row has no data other than amounts and counts. A row of totals that lacks a label looks like
+/// this.
 bool has_only_sums(const Row& row, const RegisterColumns& columns);
 
 }  // namespace kimberlite::registers

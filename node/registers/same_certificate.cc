@@ -82,7 +82,8 @@ class RowJoiner {
   [[nodiscard]] bool is_count(const FieldDescriptor& field) const {
     return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
   }
-  /// Returns true for the event's total carats and dollars, which each entry of the goods also has.
+  /// Returns true if the field is the event's total carats or dollars. Each entry in the list of goods has a field of
+  /// the same name.
   [[nodiscard]] bool is_amount(const FieldDescriptor& field) const {
     return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_INT64 &&
            goods_->message_type()->FindFieldByName(field.name()) != nullptr;

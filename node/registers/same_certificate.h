@@ -8,12 +8,12 @@
 
 namespace kimberlite::registers {
 
-/// Merges `next` into `first`: appends its list entries, and adds up carats, dollars and parcels. Sets `first.fault` if
-/// either row has an error, or if the rows are contradictory or ambiguous.
+/// Merges the line `next` into the line `first`: appends its list entries, and adds up carats, dollars and parcels.
+/// Sets `first.fault` if either row has an error, or if the rows are contradictory or ambiguous.
 void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets);
 
-/// Fails all lines that share a certificate number. A number that appears in non-adjacent rows is mistyped in one of
-/// them.
+/// Sets a fault on all lines that share a certificate number. Adjacent rows with the same number are already joined, so
+/// a remaining duplicate is a typing error.
 void reject_duplicate_numbers(std::vector<ImportLine>& lines);
 
 }  // namespace kimberlite::registers

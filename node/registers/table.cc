@@ -73,8 +73,11 @@ struct Header {
   [[nodiscard]] auto rank() const { return std::tuple(has_event_column, above_certificates, known, filled); }
 };
 
-/// Picks the row with an "event" heading, or else the row with the most known headings. If no heading is known, picks
-/// the row above the first certificate, or the first row with the most filled cells.
+/// Picks the header row. In order of preference, it is:
+/// - the row with an "event" heading;
+/// - the row with the most known headings;
+/// - the row above the first certificate;
+/// - the first row with the most filled cells.
 Header find_header(const std::vector<Row>& rows) {
   Header best;
   std::optional<std::size_t> first_certificate;
@@ -143,8 +146,8 @@ Result<Table> table_of_text(std::string_view text) {
     header = found;
     separator = tried;
   }
-  // Quotes that are broken under the real separator may parse under another one, giving a single column. Report the
-  // original error in that case.
+  // A file with broken quotes may fail under its real separator, but parse as a single column under another one. Report
+  // the quoting error in that case.
   if (!header || (fault && !header->has_event_column && header->filled < 2))
     return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "there is no header row"}));
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
@@ -153,8 +156,9 @@ Result<Table> table_of_text(std::string_view text) {
   return table;
 }
 
-/// Reconstructs the text of a CSV file that was opened with the wrong separator and saved as a workbook, so that each
-/// row is in its first cell. Returns an empty string for any other sheet.
+/// Reconstructs the CSV text from a sheet in which each row has only its first cell filled. Such a sheet results from
+/// opening a CSV file with the wrong separator and saving it as a workbook. Returns an empty string for any other
+/// sheet.
 std::string text_in_one_column(const Grid& sheet) {
   std::string text;
   std::uint64_t line = 1;
@@ -223,8 +227,8 @@ Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
     const auto converted = text_of_file(bytes, encoding, name);
     auto table = converted ? table_of_text(*converted) : std::unexpected(converted.error());
     const std::size_t words = table ? words_in(*table) : 0;
-    // If only the headings prevented parsing, accept the first encoding that parses. Unknown headings are ignored
-    // anyway.
+    // If the file could not be read as UTF-8, accept the first encoding that parses, even if it yields no known words.
+    // Garbled headings do no harm, because unknown headings are ignored.
     const bool is_first = !best && table && !table->rows.empty();
     if (words <= most && !is_first) continue;
     most = words;

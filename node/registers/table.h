@@ -19,19 +19,20 @@ struct Table {
   std::string sheet;                ///< workbooks only: name of the sheet that was read
   std::vector<std::string> sheets;  ///< workbooks only: names of all visible sheets
   std::vector<std::string>
-      other_candidates;            ///< other sheets with certificates or events, if the caller chose no sheet
-  char separator = ',';            ///< text files only: the cell separator
-  std::string encoding;            ///< the guessed legacy encoding, such as "windows-1252"; usually empty
-  std::uint64_t line{};            ///< line number of the header row
+      other_candidates;  ///< names of other sheets with certificates or events; set only if the caller chose no sheet
+  char separator = ',';  ///< text files only: the cell separator
+  std::string encoding;  ///< the guessed legacy encoding, such as "windows-1252"; usually empty
+  std::uint64_t line{};  ///< line number of the header row
   std::vector<std::string> names;  ///< trimmed column headings; may be empty or repeated
   std::vector<Row> rows;           ///< the rows below the header
 };
 
 /// Options for reading a table.
 struct TableSource {
-  std::string name;      ///< file name; may be empty
-  std::string encoding;  ///< empty: UTF-8, UTF-16, or the legacy encoding that yields the most known words
-  std::string sheet;     ///< sheet to read; empty: the sheet that holds events or certificates
+  std::string name;  ///< file name; may be empty
+  /// if empty, it is detected: UTF-8, UTF-16, or the legacy encoding that yields the most known words
+  std::string encoding;
+  std::string sheet;  ///< sheet to read; empty: the sheet that holds events or certificates
 };
 
 /// Reads a workbook, or text separated by commas, semicolons, tabs or vertical bars. Fails with BAD_REQUEST if the file

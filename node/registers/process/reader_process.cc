@@ -26,7 +26,8 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-/// The first command-line argument of the child process. Its limits follow, in megabytes and seconds.
+/// The first command-line argument of the child process. The next two are its memory limit in megabytes and its time
+/// limit in seconds.
 constexpr std::string_view kReaderArgument = "read-register";
 constexpr int kReaderArguments = 4;
 constexpr std::size_t kMegabyte = 1024 * 1024;
@@ -102,7 +103,8 @@ std::unexpected<Error> spawn_failed() {
 
 // ------------------------------------------------------------------ child process
 
-/// Limits the address space to its current size plus `megabytes`. The current size is huge under sanitizers.
+/// Limits the address space to its current size plus `megabytes`. The limit is relative because sanitizers reserve a
+/// huge address space at startup.
 void limit_memory(std::size_t megabytes) {
   std::size_t pages = 0;
   std::ifstream("/proc/self/statm") >> pages;

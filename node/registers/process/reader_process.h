@@ -14,7 +14,7 @@
 
 namespace kimberlite::registers {
 
-/// The maximum number of files that are uploaded and parsed at the same time.
+/// The maximum number of files that can be in upload or parsing at the same time.
 inline constexpr int kReadersMax = 4;
 /// The maximum size of a request: the file and the line of JSON before it.
 inline constexpr std::size_t kReaderRequestBytesMax = kFileBytesMax + 1024 * 1024;
@@ -28,7 +28,8 @@ struct ReaderLimits {
   std::string program = "/proc/self/exe";
 };
 
-/// A handle to one of the kReadersMax slots. The slot is released when the last copy is destroyed.
+/// A permit to upload and parse one file. At most kReadersMax such slots exist. The slot is released when the last copy
+/// is destroyed.
 using ReaderSlot = std::shared_ptr<void>;
 /// Acquires a slot, or fails with UNAVAILABLE if all are in use. Call it before receiving a file, and hold the slot
 /// until the file has been parsed.

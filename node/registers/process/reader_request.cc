@@ -31,7 +31,8 @@ json::object to_json(const Question& question) {
           {"must", question.blocking}};
 }
 
-/// Returns the line's event as JSON. Fields that the user set to 0 are included, so that they get no default later.
+/// Returns the line's event as JSON. Fields that the user set to 0 are included, so that no default replaces them
+/// later.
 json::object event_as_typed(const ImportLine& line) {
   const auto content = open_event(*line.event);
   std::vector<int> typed;

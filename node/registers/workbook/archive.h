@@ -14,8 +14,8 @@ struct zip;
 
 namespace kimberlite::registers {
 
-/// Limits on the number of files in an archive, and on the total bytes and XML elements of its parts. A sheet with a
-/// million rows needs about half of the last two.
+/// Limits on the number of files in an archive, and on the total bytes and XML elements in those files. A sheet with a
+/// million rows uses about half of the byte limit and of the element limit.
 inline constexpr std::size_t kPartsMax = 20'000;
 inline constexpr std::size_t kUnpackedBytesMax = std::size_t{1024} * 1024 * 1024;
 inline constexpr std::size_t kElementsMax = 50'000'000;
@@ -63,7 +63,7 @@ class PartReader {
 
 /// Appends `more` to `text`. Fails with BAD_REQUEST if the result would exceed kCellBytesMax.
 Result<void> add_text(std::string& text, std::string_view more);
-/// Parses an attribute value as a number. Returns `otherwise` if it is not one.
+/// Parses an attribute value as a number. Returns the fallback `otherwise` if the value is not a number.
 std::size_t number_in(std::string_view attribute, std::size_t otherwise);
 
 class WorkbookArchive {

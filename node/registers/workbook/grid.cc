@@ -8,7 +8,7 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Subtracts `amount` from `left`. Returns false, and changes nothing, if too little is left.
+/// Subtracts `amount` from the remaining budget `left`. Returns false, and changes nothing, if the budget is too small.
 bool spend_budget(std::size_t& left, std::size_t amount) {
   if (left < amount) return false;
   left -= amount;
@@ -43,7 +43,8 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
     if (!spend_budget(budget_.rows, 1)) return budget_exceeded();
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
     grid_.rows.push_back({.line = line, .cells = {}});
-    grid_.rows.back().cells.reserve(cells);  // automatic growth could double the memory use
+    // reserve the previous row's size, because automatic growth could double the memory use
+    grid_.rows.back().cells.reserve(cells);
   }
   return set(grid_.rows.back(), column, std::move(value));
 }

@@ -18,7 +18,7 @@ namespace kimberlite::registers {
 inline constexpr std::size_t kColumnsMax = 16'384;
 inline constexpr std::uint64_t kLinesMax = 1'048'576;
 
-/// The remaining size limits, shared by all sheets of one file.
+/// How many more rows, cells, merged areas and text bytes may be read. All sheets of one file share this budget.
 struct GridBudget {
   std::size_t rows = kRowsMax;
   std::size_t cells = std::size_t{16} * kRowsMax;

@@ -105,7 +105,8 @@ std::string collapse_spaces(std::string_view text) {
   return plain;
 }
 
-/// Parses the first section of a format code that displays a number. Other sections hide zeros or display text.
+/// Parses an .xlsx format code. Of its semicolon-separated sections, it uses the first that displays a number. Other
+/// sections hide zeros or display text.
 class FormatReader {
  public:
   explicit FormatReader(std::string_view code) : code_(code) {}
@@ -152,7 +153,7 @@ class FormatReader {
       literal_ += take_until('"');
     } else if (sign == "\\" || sign == "!") {
       if (!code_.empty()) literal_ += take_character();
-    } else if (sign == "_" || sign == "*") {  // padding as wide as the next character, or filling the cell
+    } else if (sign == "_" || sign == "*") {  // "_x" pads by the width of x, and "*x" fills the cell with x
       if (!code_.empty()) take_character();
       literal_ += " ";
     } else if (sign == "[") {
@@ -299,7 +300,8 @@ CellValue format_cell(std::string_view number, const NumberFormat& format, bool 
   round_digits(digits, is_whole ? NumberFormat::kAllDecimals : format.decimals_max);
   const bool is_zero = digits.digits.find_first_not_of('0') == std::string::npos;
   std::string text = value < 0 && !is_zero ? "-" : "";
-  // A number with a unit is parsed as text later, where "12.500" is ambiguous. So pad it to at most two decimals.
+  // A number with a unit is parsed as text later, where "12.500" is ambiguous. So do not add trailing zeros beyond the
+  // second decimal.
   const int decimals_min = has_unit ? std::min(format.decimals_min, 2) : format.decimals_min;
   text += format.before + written_digits(digits, format, decimals_min) + format.after;
   if (format.is_percent) text += '%';

@@ -27,9 +27,9 @@ struct NumberFormat {
   int decimals_min{};
   int decimals_max{kAllDecimals};
   int thousands{};  ///< how often the format divides by 1,000: once for "#,##0,"
-  /// Literal text before, after and between the digits. Each entry of `within` has the number of digits that follow it.
-  /// A currency or unit must not be lost, so it stays in the cell's text, which is then not exact: "€ 10508.82", "24.90
-  /// g".
+  /// Literal text that the format displays before, after and between the digits. Each entry of `within` also has the
+  /// number of digits that follow it. A currency or unit must not be lost, so it stays in the cell's text, as in "€
+  /// 10508.82" or "24.90 g". CellValue::exact is false for such a cell.
   std::string before;
   std::string after;
   std::vector<std::pair<int, std::string>> within;
@@ -42,7 +42,8 @@ struct NumberFormat {
 std::string unit_before(std::string_view literal);
 std::string unit_after(std::string_view literal);
 
-/// Parses an .xlsx format code such as "#,##0.00 [$€-407]". Uses the first section of the code that displays a number.
+/// Parses an .xlsx format code such as "#,##0.00 [$€-407]". A code can have several sections, separated by semicolons;
+/// the first one that displays a number is used.
 NumberFormat number_format(std::string_view code);
 /// Returns the code of the built-in .xlsx format with this id, or "General" if the id is unknown.
 std::string_view built_in_format(int id);

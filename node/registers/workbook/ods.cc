@@ -104,7 +104,7 @@ class OdsContent : public PartReader {
   std::vector<Grid> grids;
 
  private:
-  /// The default cell style of a run of columns that ends before the column `end`.
+  /// The default cell style of consecutive columns. The member `end` is the index of the first column after them.
   struct ColumnStyle {
     std::size_t end{};
     std::string style;
@@ -165,7 +165,8 @@ class OdsContent : public PartReader {
   }
 
   [[nodiscard]] CellValue value_of(const OdsCell& cell) const {
-    // Some versions store a failed formula with the value 0, and the error only as its text.
+    // Some program versions store the value 0 for a failed formula, and show the error only in the cell's displayed
+    // text.
     const bool has_failed = cell.text.starts_with('#') || cell.text.starts_with("Err:");
     if (!cell.formula.empty() && (cell.kind.empty() || has_failed))
       return {.text =
@@ -178,7 +179,8 @@ class OdsContent : public PartReader {
     if (cell.kind == "float" || cell.kind == "percentage" || cell.kind == "currency") {
       const NumberFormat& format = styles_.cell_format(style_of(cell));
       CellValue number = format_cell(cell.value, format);
-      // A currency format without a symbol uses the currency of the author's locale. Only the displayed text shows it.
+      // A currency format without a symbol uses the currency of the author's locale. If the cell names no currency,
+      // take it from the displayed text.
       if (cell.kind == "currency" && format.before.empty() && format.after.empty())
         number = {.text = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " " + number.text};
       return number;
@@ -210,7 +212,8 @@ class OdsContent : public PartReader {
   std::size_t row_times_{1};
   std::size_t next_column_{};
   bool row_has_cells_{};
-  // The current nesting depth, and the depth of each kind of open element. 0 means that no such element is open.
+  // `depth_` is the current XML nesting depth. Each member that ends in `_at_` is the depth of the open element of that
+  // kind, or 0 if none is open.
   std::size_t depth_{};
   std::size_t spreadsheet_at_{};
   std::size_t cell_at_{};

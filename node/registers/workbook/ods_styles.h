@@ -35,7 +35,7 @@ class OdsStyles : public PartReader {
   std::string style_;        ///< name of the style that is being read
   std::string format_name_;  ///< name of the number format that is being read; empty outside a format
   NumberFormat format_;
-  std::string literal_;  ///< literal text in that format since the last digits
+  std::string literal_;  ///< literal text in the current number format since its last digits
   bool in_literal_{};
   int digits_behind_{};  ///< number of digits after a literal that is embedded between digits
   bool has_digits_{};
