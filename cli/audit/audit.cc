@@ -42,7 +42,7 @@ class Auditor {
   /// Returns whether the tile exists and, for a hash tile, has the expected length. Adds a finding if not.
   Result<bool> check_tile_complete(const TileId& tile, const Result<std::string>& bytes);
   /// Restores the state that an earlier audit saved in the resume file, if the file is usable. Returns false, and adds
-  /// a finding, if the presented log is a fork of the saved one.
+  /// a finding, if the log being audited is a fork of the log that the earlier audit verified.
   Result<bool> try_resume(const ObservedCheckpoint& presented, const EpochSets& epochs);
   Result<void> read_bundles();
   Result<void> process_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
@@ -222,8 +222,8 @@ void Auditor::compare_leaves_and_tiles() {
          .found = by_leaves_.range.root().hex(),
          .cause = "the signers vouch for another log than this copy holds: leaves and tiles were replaced together"});
   }
-  // Report a rule violation only for leaves that the checkpoint covers. A damaged copy does not incriminate the
-  // signers.
+  // Report the replay's finding only if the leaves are the ones that the checkpoint signs. A violation in a damaged
+  // copy is not the signers' fault.
   if (replay_finding_ && (leaves_match_root || (tiles_match_root && mismatches_.empty())))
     add(std::move(*replay_finding_));
 }
@@ -266,8 +266,8 @@ Result<void> Auditor::check_genesis_copy() {
   return {};
 }
 
-/// Checks that the checkpoint was signed by the validators of the last block. Otherwise the holders of an old epoch's
-/// keys could sign the log again and omit the later epoch links.
+/// Checks that the checkpoint was signed by the validators of the last block. Otherwise the validators of an old epoch
+/// could sign the log and omit the epoch links, which prove that the validator set has changed since.
 void Auditor::check_signing_set(const ValidatorSet& signing) {
   const auto& last = replay_->last_block();
   if (!last || replay_->stopped() || last->validators == signing.digest()) return;

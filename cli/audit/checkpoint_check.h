@@ -13,8 +13,8 @@
 
 namespace kimberlite::cli {
 
-/// Returns the verified checkpoint, or a finding. The checkpoint needs signatures from at least f + 1 validators of the
-/// epoch that its log size belongs to. Signatures of other keys, such as those of witnesses, are ignored.
+/// Returns the verified checkpoint, or a finding. The checkpoint's log size determines its epoch, and at least f + 1
+/// validators of that epoch must have signed it. Signatures of other keys, such as those of witnesses, are ignored.
 std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view note, const GenesisDocument& genesis,
                                                             const EpochSets& epochs);
 

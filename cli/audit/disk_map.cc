@@ -13,8 +13,9 @@
 namespace kimberlite::cli {
 namespace {
 
-constexpr std::uint32_t kPageMarker = 0;         // Index 0 is the root, which is never a child.
-constexpr RecordFile::Location kNoLocation = 0;  // No record has this location, because it encodes size 0.
+constexpr std::uint32_t kPageMarker = 0;  // Index 0 is the root, which is never a child.
+// No record has location 0, because a location includes the record's size, which is never 0.
+constexpr RecordFile::Location kNoLocation = 0;
 /// Maximum leaves per page. Larger pages take longer to rehash, and smaller pages need more inner nodes in memory.
 constexpr std::size_t kPageLeavesMax = 8;
 /// Returns how many leaves belong to the left child of a node at `depth`. REQUIRES: `leaves` is sorted by path.
@@ -76,7 +77,7 @@ Result<void> DiskMap::update(const StringMap<std::string>& changes) {
     const std::lock_guard lock(mutex_);
     for (std::size_t at = 0; at < leaves.size(); ++at) {
       const auto [known, is_new] = locations_.try_emplace(path_prefix(leaves[at].path), locations[at]);
-      // Replace each new location in the vector with the record's old location, which is freed below.
+      // Reuse `locations` to collect the records' old locations, which are freed below.
       if (is_new)
         locations[at] = kNoLocation;
       else

@@ -34,8 +34,8 @@ class DiskState : public StateReader {
   /// Applies the changes in memory. They reach the disk with the next commit.
   void apply(const StateChanges& changes);
 
-  /// Starts writing and hashing the uncommitted changes in the background. If the write fails or the root differs from
-  /// `expected`, all later commits are skipped, so that the stored state stays as this commit left it.
+  /// Starts writing and hashing the uncommitted changes in the background. If the write fails or the new state root
+  /// differs from `expected`, all later commits are skipped. The stored state then stays as this commit left it.
   void begin_commit(const std::optional<Digest>& expected);
   /// Waits for the oldest pending commit and returns its root. Fails with STORE_IO. REQUIRES: a commit is pending.
   Result<Digest> end_commit();
@@ -57,7 +57,9 @@ class DiskState : public StateReader {
   void work();
   void add_to_cache(std::string_view key, std::optional<std::string> value) const;
 
-  DiskMap map_;  ///< Written by the background thread. The caller reads only keys that no pending commit changes.
+  /// The committed records. The background thread writes them, and the calling thread reads only keys that no pending
+  /// commit changes.
+  DiskMap map_;
   StringMap<std::string> changed_;
   mutable StringMap<std::optional<std::string>> cache_;
   mutable std::size_t cache_bytes_{};

@@ -11,7 +11,8 @@
 
 namespace kimberlite::cli {
 
-/// A compact range over the leaves so far, plus the subtree hashes that the hash tiles above level 0 must contain.
+/// The hashes of the log read so far. `range` is a compact Merkle range over its leaves. `levels` holds, for each tile
+/// level above 0, the hashes that the tiles of that level must contain.
 struct LogHashes {
   CompactRange range;
   std::map<unsigned, std::vector<Digest>> levels;

@@ -31,14 +31,15 @@ Result<VerifiedCheckpoint> verify_mirror_checkpoint(std::string_view note, const
   return std::move(*verified);
 }
 
-/// Checks that the presented log extends the log in the folder. Returns the size of the folder's log, or 0 if it has
-/// none.
+/// Checks that the source's log (`presented`) extends the log in the folder. Returns the number of leaves in the
+/// folder's log, or 0 if the folder has no log yet.
 Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocument& genesis,
                                      const ObservedCheckpoint& presented) {
   const auto note = read_file(folder / "checkpoint");
   if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<LogSize>{} : std::unexpected(note.error());
   TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
-  // Verify the folder's checkpoint with the folder's own epoch links, because the source's links may belong to a fork.
+  // Verify the folder's checkpoint with the validator history (epoch links) stored in the folder, because the source's
+  // history may belong to a fork.
   TRY_ASSIGN(const auto epochs, read_epochs(*copy, genesis));
   TRY_ASSIGN(const auto old, verify_mirror_checkpoint(*note, genesis, epochs, (folder / "checkpoint").string()));
   const ObservedCheckpoint stored{.note = *note, .checkpoint = old.checkpoint, .log = copy.get()};
@@ -170,7 +171,8 @@ class MirrorVerifier {
   const Checkpoint& checkpoint_;
 };
 
-/// Returns whether a log of `size` leaves contains the full tile. An earlier mirror run has verified such a tile.
+/// Returns whether the tile is already full in a log of `size` leaves. If that log is the existing mirror, an earlier
+/// run has verified the tile.
 bool is_within(const TileId& tile, LogSize size) {
   std::uint64_t leaves = (tile.index + 1) * kTileWidth;
   for (unsigned level = 0; level < tile.level; ++level) leaves *= kTileWidth;
@@ -202,7 +204,8 @@ Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize mirr
 Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genesis, const fs::path& folder,
                                 const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
   TRY_ASSIGN(const auto note, source.get("checkpoint"));
-  // Fetch the epoch links after the checkpoint, so that they reach at least the checkpoint's epoch.
+  // Fetch the proofs of validator changes (epoch links) after the checkpoint, so that they cover the checkpoint's
+  // epoch.
   const auto chain = source.get(std::string(kEpochsFile));
   if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
   TRY_ASSIGN(const auto epochs, verify_epoch_chain(genesis, chain ? *chain : std::string()));

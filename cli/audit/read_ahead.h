@@ -27,8 +27,8 @@ namespace kimberlite::cli {
 
 /// Maximum number of fetched bundles that wait for the consumer. A bundle can be as large as 15 MB.
 inline constexpr std::size_t kBundlesAheadMax = 2;
-/// Limit on the encoded size of parsed leaves that wait for the consumer, exceeded by at most one batch. Parsed leaves
-/// take about twenty times their encoded size in memory.
+/// Limit on the parsed leaves that wait for the consumer, measured by their encoded size. One batch may exceed it. A
+/// parsed leaf takes about twenty times its encoded size in memory.
 inline constexpr std::size_t kLeafBytesAheadMax = 2UL * 1024 * 1024;
 /// Size of the batch of leaves that a worker thread parses at a time.
 inline constexpr std::size_t kLeafBatchBytes = 64UL * 1024;

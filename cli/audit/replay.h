@@ -46,9 +46,9 @@ class Replay {
   /// `sink` receives each block after it is verified, and may be null.
   Replay(const GenesisDocument& genesis, AuditSink* sink);
 
-  /// Processes the next leaf. `before` is the log up to that leaf. Returns the first finding, and ignores all later
-  /// leaves, because their findings would only be consequences of the first. Fails with STORE_IO if the state cannot be
-  /// written.
+  /// Replays the next leaf. The range `before` covers all earlier leaves. Returns a finding for the first failed check.
+  /// Leaves after that failure are ignored, because their findings would only be its consequences. Fails with STORE_IO
+  /// if the state cannot be written.
   Result<std::optional<Finding>> feed(const OpenedLeaf& leaf, const CompactRange& before);
   /// Ends the replay. Returns a finding if a remaining state root is wrong, or if the last envelopes have no block
   /// record.
@@ -56,9 +56,9 @@ class Replay {
   /// Writes the state that load() needs to continue the replay. REQUIRES: the log is valid and ends with a block
   /// record.
   void save(ResumeFileWriter& resume_file) const;
-  /// Restores the state that save() wrote, and checks it against the state root in `last_leaf`, the last block record.
-  /// Fails with STORE_CORRUPT, STATE_ROOT_DIFFERS or STORE_IO, after which this object is unusable. REQUIRES: feed()
-  /// has not been called.
+  /// Restores the state that save() wrote. `last_leaf` is the last block record, whose state root the restored state
+  /// must match. Fails with STORE_CORRUPT, STATE_ROOT_DIFFERS or STORE_IO, after which this object is unusable.
+  /// REQUIRES: feed() has not been called.
   Result<void> load(std::string last_leaf, ResumeFileReader& resume_file);
 
   /// Writes all applied changes to disk. Call it before state(), save() and certificates(). Fails with STORE_IO.
@@ -89,8 +89,8 @@ class Replay {
     tables::TableBlock block;
   };
   Result<std::optional<Finding>> validate_leaf(const OpenedLeaf& leaf, const CompactRange& before);
-  /// Waits for the state roots of the oldest blocks and compares them with the block records, until at most
-  /// `unverified_max` blocks remain.
+  /// Verifies executed blocks, oldest first, until at most `unverified_max` remain unverified. Waits for each block's
+  /// state root to be computed, and returns a finding if it differs from the root in the block record.
   Result<std::optional<Finding>> check_state_roots(std::size_t unverified_max);
   Result<std::optional<Finding>> process_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index);
   Result<std::optional<Finding>> process_block(const OpenedLeaf& leaf, const CompactRange& before);

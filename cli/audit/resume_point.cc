@@ -30,7 +30,8 @@ std::vector<Digest> digests(ResumeFileReader& resume_file) {
   return digests;
 }
 
-/// Returns the hashes up to the end of the last full bundle, because the next audit reads whole bundles.
+/// Returns the log's hashes, cut back to the end of the last full entry bundle. The next audit resumes there, because
+/// it reads whole bundles.
 LogHashes truncate_to_full_bundles(LogSize size, std::vector<Digest> peaks,
                                    std::map<unsigned, std::vector<Digest>> levels) {
   const LogSize full{size.value / kTileWidth * kTileWidth};

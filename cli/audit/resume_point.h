@@ -1,6 +1,6 @@
-// Saves and loads the point at which an audit ended, so that the next audit reads only the new leaves. On loading, the
-// presented log must extend the saved log, and the saved state must match the state root of the saved log's last block.
-// An attacker who edits the file can therefore suppress only the checks of old leaves. Not thread-safe.
+// Saves and loads the point at which an audit ended, so that the next audit reads only the new leaves. Loading checks
+// that the log being audited extends the saved log, and that the saved state matches the state root in the last saved
+// block. An attacker who edits the file can therefore only make the audit skip old leaves. Not thread-safe.
 #pragma once
 
 #include <filesystem>

@@ -19,7 +19,7 @@
 
 namespace kimberlite::cli {
 
-/// Limit on the size of the envelopes or records queued for writing, exceeded by at most one block.
+/// Limit on the bytes of envelopes or state records that are queued for writing. One block may exceed it.
 inline constexpr std::size_t kUnwrittenBytesMax = 2UL * 1024 * 1024;
 
 class TableFile : public AuditSink {
@@ -43,7 +43,8 @@ class TableFile : public AuditSink {
   /// Waits until the queue has space, calls `add` under the lock, and wakes the writer thread.
   void enqueue(std::size_t bytes, const std::function<void()>& add);
   void enter_phase(Phase phase);
-  /// Waits for entries in `queue` and returns all of them. Returns an empty queue once `phase` has ended.
+  /// Waits for entries in `queue`, then removes and returns all of them. An empty result means that `phase` has ended
+  /// and no more entries will come.
   template <typename Queue>
   Result<Queue> dequeue(Queue& queue, Phase phase);
 

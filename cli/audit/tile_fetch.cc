@@ -9,8 +9,8 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// Returns how many bytes of the full tile belong to the partial `tile`. Returns the full size if the bundle is
-/// damaged.
+/// Returns the length of the prefix of `full`, a full tile's bytes, that makes up the partial `tile`. Returns the whole
+/// length if `full` is a damaged entry bundle.
 std::size_t partial_bytes(const TileId& tile, std::string_view full) {
   if (!tile.entries) return std::min<std::size_t>(full.size(), tile.width * Digest::kSize);
   const LeafBundle beginning = split_bundle(full, tile.width, true);
