@@ -74,7 +74,8 @@ Result<std::unique_ptr<TileSource>> open_source(const Context& context, const Au
                     : std::unexpected(access_key.error());
 }
 
-/// Fetches the genesis document from the tile source. Fails with WRONG_NETWORK if it does not match --fingerprint.
+/// Fetches the genesis document from the tile source. Fails with WRONG_NETWORK if its chain id differs from the value
+/// of --fingerprint.
 Result<GenesisDocument> fingerprinted_genesis(const Context& context, const AuditOptions& options) {
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
@@ -247,8 +248,8 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
   return ExitCode::kOk;
 }
 
-/// Returns the validator set that signs the newest checkpoint, verified from the genesis document through the epoch
-/// links.
+/// Returns the validator set that signs the newest checkpoint. Verifies every change of validators since the genesis
+/// document.
 Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& options, const GenesisDocument& genesis) {
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto note, source->get("checkpoint"));
@@ -258,7 +259,8 @@ Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& op
   return epochs.checkpoint_signers(verified->checkpoint.size);
 }
 
-/// Prints the signers of the newest checkpoint in a command's format. `origin` is the log's name.
+/// A callback that prints the signers of the newest checkpoint, in the format of `log-keys` or `log-policy`. `origin`
+/// is the log's name.
 using PrintSigners =
     std::function<void(const Context& context, const ValidatorSet& signers, const std::string& origin)>;
 

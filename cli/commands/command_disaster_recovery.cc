@@ -26,14 +26,14 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// Size limit of a proposal file. It is large because a proposal contains an epoch's non-final blocks with their
-/// events.
+/// Size limit of a recovery proposal file. It is large because a proposal includes the blocks that were not final yet,
+/// with their events.
 constexpr std::size_t kProposalBytesMax = 64UL * 1024 * 1024;
 
 struct RecoveryArguments {
   std::string file;
   std::string party;       ///< the signing participant; empty to only show the proposal
-  std::string superseded;  ///< fingerprint of a proposal signed earlier from this home folder
+  std::string superseded;  ///< --supersede: fingerprint of an earlier signed proposal that this one replaces
   LowerBoundPaths bounds;
   bool dry_run{};
   bool yes{};

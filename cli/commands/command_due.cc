@@ -1,4 +1,4 @@
-// The command `due`, which lists the overdue entries of `kimberlite today`.
+// The command `due`, which lists the participants' overdue duties. They are a subset of what `kimberlite today` shows.
 #include <absl/strings/ascii.h>
 
 #include <CLI/CLI.hpp>
@@ -48,8 +48,11 @@ Result<std::vector<Row>> overdue_duties(const Context& context, const std::strin
   return all;
 }
 
-/// Returns a duty's "report" value for JSON output: the kind of record, the event that submits a report, "receipt" if
-/// the importer is late, or "certificate" if the exporter is.
+/// Returns the kind of an overdue duty, for the "report" key of the JSON output. The first matching case applies:
+/// - The duty concerns a record such as a motion: the record's kind.
+/// - The duty is to file a periodic report: the name of the event that files it.
+/// - The importer must record an arrival or confirm a receipt: "receipt".
+/// - Any other duty: "certificate".
 std::string report_kind(const Row& duty) {
   if (!duty.at("record").empty()) return duty.at("record");
   const std::string& event = duty.at("event");

@@ -90,7 +90,8 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
   }
   if (!verdict) {
     const ExitCode code = exit_code_of(verdict.error().reason);
-    // These errors come from local checks before anything was sent, so they are usage errors and not ledger refusals.
+    // These errors come from local checks, before anything was sent. Report them as usage errors, not as refusals by
+    // the ledger.
     const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
     return context.report(verdict.error(), own ? ExitCode::kUsage : code);
   }
@@ -137,7 +138,8 @@ void add_option(CLI::App& command, const EventOption& option, EventArguments& ar
   if (field.cpp_type() != FieldDescriptor::CPPTYPE_BOOL) added->type_name(value_name_of(field));
 }
 
-/// Returns the command under which `verb` is registered, such as `motion` for `motion open`. Creates it on first use.
+/// Returns the parent command for an event's command, such as `motion` for `motion open`. Creates the parent on first
+/// use.
 CLI::App& parent_of(CLI::App& app, const EventVerb& verb) {
   if (verb.group.empty()) return app;
   const auto known = app.get_subcommands([&](const CLI::App* command) { return command->get_name() == verb.group; });
@@ -148,8 +150,8 @@ CLI::App& parent_of(CLI::App& app, const EventVerb& verb) {
   return *app.add_subcommand(verb.group, verb.name)->group("Governance")->require_subcommand(1);
 }
 
-/// Returns whether one command may apply the event to several certificates. That requires that no option, such as a
-/// weight or a second number, is specific to one certificate.
+/// Returns whether the command may take several certificate numbers and submit the same event for each. It may not if
+/// one of its options, such as a weight, applies to only one certificate.
 bool accepts_several_certificates(const EventVerb& verb) {
   const auto is_certificate_specific = [](const EventOption& option) {
     const v1::FieldOption& field = field_option(*option.field);
@@ -159,8 +161,8 @@ bool accepts_several_certificates(const EventVerb& verb) {
   return is_about_certificate(verb) && std::ranges::none_of(verb.options, is_certificate_specific);
 }
 
-/// Submits the event for each certificate in turn, and returns the exit code of the first failure. Continues after a
-/// failure, unless a hardware token has rejected its PIN.
+/// Submits the event for the first certificate and then for each number in `others`. Returns the exit code of the first
+/// failure. Continues after a failure, unless a hardware token has rejected its PIN.
 ExitCode submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
                     const std::vector<std::string>& others) {
   const Submit submit = [&verb](EventSubmission& submission, const EventArguments& typed) {
@@ -191,7 +193,8 @@ void add_proposal(CLI::App& command, ProposalArguments& arguments) {
       ->needs(propose);
 }
 
-/// The event whose fields can come from a signed offer (--offer). Only --decision must still be typed.
+/// The admission event can take its fields from the applicant's signed offer file (--offer). The user then gives only
+/// --decision.
 constexpr std::string_view kAdmissionEvent = "participant.admit";
 constexpr std::string_view kDecisionFlag = "--decision";
 

@@ -85,7 +85,7 @@ struct StoredEvidence {
   v1::EvidencePair pair;
   std::vector<std::string> nodes;
   std::string fault;   ///< why verification failed; empty if the pair is valid
-  std::string ledger;  ///< result of --report; set for only one pair per node key
+  std::string ledger;  ///< outcome of reporting the pair to the ledger (--report); set for only one pair per node key
 };
 
 /// The evidence collected from all configured nodes.
@@ -124,7 +124,8 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
   }
 }
 
-/// Submits one verified pair for each node key. The ledger refuses further evidence against the same key.
+/// Reports the verified evidence to the ledger. Submits only one pair of conflicting signatures per node key, because
+/// the ledger refuses further evidence against the same key.
 Result<void> report_proven(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
                            const EvidenceArguments& arguments, CollectedEvidence& all) {
   TRY_ASSIGN(const auto status,

@@ -61,7 +61,8 @@ Result<std::string> parse_public_key_option(const std::string& option, const std
   return std::string(key->view());
 }
 
-/// Fills `entry` from "NAME:KEY", or from "NAME" with a key that is loaded from or generated in the home folder.
+/// Fills `entry` with the name and public key of an office or trader. The option value `typed` is "NAME:KEY" or just
+/// "NAME". Without KEY, the key is loaded from the home folder, or generated there.
 Result<void> add_holder(Wallet& wallet, const std::string& party, const std::string& kind, const std::string& typed,
                         v1::GenesisKey& entry) {
   const std::size_t colon = typed.find(':');
@@ -72,7 +73,7 @@ Result<void> add_holder(Wallet& wallet, const std::string& party, const std::str
   return {};
 }
 
-/// Parses "LOT:ORIGIN:CARATS" and adds the lot to `part`.
+/// Parses an opening stock lot given as "LOT:ORIGIN:CARATS", and adds it to the partial genesis document `part`.
 Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Genesis& part) {
   const std::size_t first = typed.find(':');
   const std::size_t second = typed.find(':', first + 1);
@@ -201,7 +202,8 @@ struct GenesisComparison {
   std::vector<std::string> fields;    ///< paths of the differing fields, for --json
   std::vector<std::string> problems;  ///< one sentence each
   std::vector<FieldDifference> from_template;
-  bool contradicts = false;  ///< false if the only problem is an absent participant that may join later
+  /// false if there is no problem, or the document only lacks a participant that may join later
+  bool contradicts = false;
 };
 
 void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesis& document,

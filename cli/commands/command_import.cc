@@ -88,8 +88,8 @@ std::filesystem::path keys_folder(const Context& context) {
   return std::filesystem::path(context.options.home) / "keys";
 }
 
-/// Opens the file's journal, read-only for --check, and carries over the events accepted from earlier versions of the
-/// file.
+/// Opens the journal that records which of the file's lines were submitted. For --check it is read-only. Lines that
+/// were accepted from an earlier version of the file are marked as accepted in it.
 Result<ImportJournal> open_journal(const Context& context, const ImportArguments& arguments, const ImportFile& file,
                                    const GenesisDocument& genesis) {
   const std::string name =
@@ -119,7 +119,8 @@ std::string failed_lines(const LoadedImport& prepared, const std::vector<LineRes
   return registers::failed_rows(prepared.bytes, prepared.reading, prepared.file, problems);
 }
 
-/// Writes the failed lines to the file that --failed names. Without that option, only mentions it.
+/// Writes the failed lines to the file that --failed names. If --failed was not given, suggests that option to the
+/// user.
 ExitCode save_failed(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared,
                      const std::vector<LineResult>& failed) {
   if (arguments.failed.empty()) {
@@ -148,8 +149,8 @@ ExitCode print_check_result(const Context& context, const ImportArguments& argum
   return check.faults.empty() ? saved : ExitCode::kUsage;
 }
 
-/// Runs --check when a dry run is impossible. Checks each line's format and, if the home folder has a genesis document,
-/// that the signing key is available.
+/// Runs a reduced --check when the lines cannot be dry-run against the ledger, for the reason `why`. Checks each line's
+/// format. If the home folder has a genesis document, also checks that the signing key is available.
 ExitCode check_without_ledger(const Context& context, const ImportArguments& arguments, LoadedImport& prepared,
                               const Result<GenesisDocument>& genesis, const std::string& why) {
   context.err << "Only the form of the lines is checked, not what the ledger says to them: " << why << '\n';
@@ -166,8 +167,10 @@ struct ImportOutcome {
   std::optional<Error> stopped_by;
 };
 
-/// Adds callbacks that print to standard error the records whose digests a line signs, and a warning if a line would
-/// leave the network without a quorum.
+/// Returns `options` with two callbacks that print to standard error:
+/// - When the import fills a ledger record's digest into an event, the first prints that record, so that the user sees
+///   what is signed.
+/// - The second warns if an event would leave the network without a quorum.
 ImportOptions with_notices(ImportOptions options, const Context& context, const ClientConfig& config) {
   options.on_filled_digest = [&context](std::uint64_t line, const v1::Event& event, const RemoteState::Fetch& read) {
     const auto referenced = records_referenced_by(event, read);
@@ -274,8 +277,8 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
   return options;
 }
 
-/// Prints how the register was interpreted, before anything is signed. Fails with BAD_REQUEST if the user must first
-/// resolve an ambiguity or review a new column layout.
+/// Prints how the columns of a register (an office's spreadsheet of certificates) were interpreted, before anything is
+/// signed. Fails with BAD_REQUEST if the user must first resolve an ambiguity or review a new column layout.
 Result<void> show_register(const Context& context, const ImportArguments& arguments, const ImportFile& file,
                            RegisterLayouts& layouts) {
   const registers::RegisterReading& reading = *file.register_read;

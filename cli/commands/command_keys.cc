@@ -151,7 +151,7 @@ ExitCode who_am_i(const Context& context) {
     const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
     if (!value) return context.report(value.error());
     v1::KeyRecord record;
-    // A recovery key, or a key of another network.
+    // Skip keys that the ledger does not list, such as recovery keys and keys of other networks.
     if (!value->found() || !record.ParseFromString(value->value())) continue;
     std::string may = record.revoked_ms() != 0 ? "nothing: revoked" : record.exporting() ? "export" : "";
     if (record.revoked_ms() == 0 && record.importing()) may += may.empty() ? "import" : ", import";

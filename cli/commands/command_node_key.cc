@@ -60,8 +60,9 @@ Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::pa
               "in the node's configuration");
 }
 
-/// Fails unless `old` is the participant's current node key. `resumed`: an interrupted run has already replaced that
-/// key on the ledger, so the file holds a former node key of the participant.
+/// Fails unless the key file, whose key is in `old`, holds the participant's current node key. Set `resumed` if an
+/// interrupted run has already replaced that key on the ledger. A former node key of the participant is then accepted,
+/// too.
 Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set, const Validator& old, bool resumed,
                                const std::string& file) {
   if (is_validator(set, old) ||
@@ -83,7 +84,8 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
                   "key is lost, use `kimberlite node register` and `kimberlite node ready`");
 }
 
-/// Warns if the network stops until the node is restarted, and then asks a user at a terminal whether to continue.
+/// Prints a warning if the key change would halt the network until this node restarts. In that case a user at a
+/// terminal is asked to confirm, and the function fails if the user declines.
 Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config, const ValidatorChange& change,
                                       bool yes) {
   TRY_ASSIGN(const auto status,
@@ -95,8 +97,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
   return fail(Reason::BAD_REQUEST, "node replace", "nothing was sent. Run it again when more validators are online");
 }
 
-/// Submits the event `action` for the key in `file`. A refusal with the reason `already_sent` counts as success,
-/// because it shows that an earlier run submitted the event.
+/// Submits the event named `action` for the key in `file`. `already_sent` is the refusal reason which shows that an
+/// earlier run has submitted the event. Such a refusal counts as success.
 Result<void> submit_key_event(const Context& context, std::string_view action, const std::string& file,
                               const std::string& party, std::optional<Reason> already_sent = std::nullopt) {
   TRY_ASSIGN(auto config, load_client_config(context.options));
@@ -140,14 +142,15 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
                   ". The node goes on with its old key; run the same command again");
 }
 
-/// Gives `file` the owner and the mode of `model`.
+/// Gives `file` the same owner and permissions as the file `model`. Returns false on failure.
 bool copy_owner_and_mode(const std::filesystem::path& model, const std::filesystem::path& file) {
   struct stat status{};
   return ::stat(model.c_str(), &status) == 0 && ::chown(file.c_str(), status.st_uid, status.st_gid) == 0 &&
          ::chmod(file.c_str(), status.st_mode & 0777) == 0;
 }
 
-/// Copies the key in `file` to a backup beside it, then moves `next` over `file`. Returns the path of the backup.
+/// Copies the old key in `file` to a backup beside it, then renames the new key's file `next` to `file`. Returns the
+/// path of the backup.
 Result<std::string> install_new_key(const Context& context, const std::filesystem::path& next,
                                     const std::filesystem::path& file, const PublicKey& old_key) {
   TRY_ASSIGN(const auto key, load_key(file, context.err));
@@ -166,11 +169,11 @@ Result<std::string> install_new_key(const Context& context, const std::filesyste
                   " cannot take its place: run the command as the owner of the file, or as root");
 }
 
-/// Makes the key in `next` the participant's validator key.
+/// Registers the key in the file `next` on the ledger, and makes it the participant's validator key.
 Result<void> register_new_key(const Context& context, const ClientConfig& config, const std::string& next,
                               const Validator& fresh) {
   TRY(submit_key_event(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
-  // Under rules version 1, registering changes the validator set at once.
+  // Under rules version 1, node.register changes the validator set at once. Later versions also need node.ready.
   TRY_ASSIGN(const auto set, ledger_view(context, config).read(ledger::voting_set));
   return is_validator(set, fresh) ? Result<void>() : submit_key_event(context, "node.ready", next, fresh.participant);
 }

@@ -39,7 +39,8 @@ struct VerifyOptions {
   std::string genesis;
 };
 
-/// Returns the verdict on the proven certificate as of the proof's block, or nullopt if the key is not a certificate's.
+/// Returns the verdict on the certificate in the proof, as of the proof's block. Returns nullopt if the proof is about
+/// another kind of record.
 std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
                                                                          const GenesisDocument& genesis) {
   v1::CertificateRecord certificate;
@@ -47,7 +48,8 @@ std::optional<guidance::CertificateAssessment> assess_proven_certificate(const P
   if (kind == nullptr || kind->type != v1::CertificateRecord::descriptor()) return std::nullopt;
   if (!proven.value || !certificate.ParseFromString(*proven.value))
     return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
-  // A block record lacks a replay network's simulated time, so use the time of the certificate's last event.
+  // A replay network runs on simulated time, which block records do not contain. Use the time of the certificate's last
+  // event instead.
   const auto& history = certificate.history();
   const bool replays = genesis.genesis->clock() == v1::CLOCK_REPLAY && !history.empty();
   return guidance::assess_record(certificate, replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms);
@@ -145,7 +147,7 @@ std::string default_file(const std::string& key) {
 ExitCode prove(const Context& context, const ProveOptions& options) {
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  // Skip the node's network check, because the proof is verified against the genesis document.
+  // Do not check which network the node serves, because the proof is verified against the genesis document anyway.
   config->chain_id.reset();
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);

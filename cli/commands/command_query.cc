@@ -193,9 +193,9 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
                        : fail(Reason::NOT_FOUND, code, "no participant has this code; `kimberlite list participants`");
 }
 
-/// Finds the matching certificates with a table query and fetches them one by one, which is much faster than scanning
-/// all certificates. Returns nullopt if the caller must scan instead: there is no filter, no small limit, or the query
-/// failed.
+/// Calls `each` for the certificates that match the filters. Finds them with a table query and fetches them one by one,
+/// which is much faster than scanning all certificates. Returns nullopt if the caller must scan instead, because there
+/// is no filter, --limit is absent or too large, or the query failed.
 std::optional<Result<void>> for_each_table_match(
     const Context& context, const ClientConfig& config, const ListOptions& options,
     const std::function<bool(const std::string&, const std::string&)>& each) {
@@ -258,7 +258,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
     for (auto& row : rows) table.add(std::move(row));
     table.print(context.out);
     const bool cut = options.limit != 0 && shown == options.limit;
-    if (wanted.kind->key_suffix.empty()) shown = entries;  // A single record contains all entries.
+    if (wanted.kind->key_suffix.empty()) shown = entries;  // This kind has only one record, so count its rows instead.
     context.out << '\n'
                 << format_count(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
                 << (cut ? "; there may be more\n" : "\n");
@@ -266,8 +266,9 @@ ExitCode list(const Context& context, const ListOptions& options) {
   return ExitCode::kOk;
 }
 
-/// Queries each node until one knows the envelope, because a refusal is known only to the node that refused. If no node
-/// knows it and some node failed to respond, returns the first error.
+/// Returns the envelope's outcome from the first node that has it. Several nodes may be needed, because only the node
+/// that refused an envelope remembers the refusal. If no node has the envelope and some node failed to respond, returns
+/// the first error.
 Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::int64_t timeout_ms, const Digest& id) {
   Result<v1::GetEnvelopeResponse> unknown = v1::GetEnvelopeResponse();
   for (const auto& address : config.default_first()) {

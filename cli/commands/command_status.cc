@@ -102,7 +102,8 @@ json::object to_json(const NodeStatusResponse& response) {
 
 using Names = google::protobuf::RepeatedPtrField<std::string>;
 
-/// Prints `sentence` for each participant in the status field `named`, with the nodes that report it.
+/// Prints a line with `sentence` for each participant that some node lists in its status, and names those nodes.
+/// `named` is the getter of the list, such as the list of offline validators.
 void print_reported_participants(std::ostream& out, const std::vector<NodeStatusResponse>& responses,
                                  const Names& (v1::GetStatusResponse::*named)() const, std::string_view sentence) {
   std::map<std::string, std::string> reported_by;
@@ -126,7 +127,8 @@ void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
     out << "wait for these nodes to be upgraded:" << printable(behind) << ".\n";
 }
 
-/// Prints all validators as one node sees them. Most nodes accept status requests only from their own office.
+/// Prints all validators as one node sees them. The validators cannot be queried directly, because most nodes accept
+/// status requests only from their own office.
 void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
   if (status.validators().empty()) return;  // Older releases do not send this list.
   Table table({"validator", ">height", "software", ">rules", "condition"});

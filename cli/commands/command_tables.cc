@@ -33,7 +33,8 @@ using tables::QueryResult;
 
 struct TableOptions {
   std::string table;
-  std::string subject;                  ///< filter value for the shortcut's column; empty for all rows
+  /// positional argument, such as a certificate number, that filters the rows; empty for all rows
+  std::string subject;
   std::vector<std::string> conditions;  ///< each of the form "column=value"
   std::string order;
   std::optional<std::size_t> limit;
@@ -112,8 +113,8 @@ void print(const Context& context, const QueryResult& result, std::string_view e
               << (result.more ? "; there are more: --offset, or a higher --limit" : "") << '\n';
 }
 
-/// Fails with NOT_A_PARTICIPANT if the certificate exists but is outside the caller's access scope, where it would
-/// otherwise appear to be missing. Whether a certificate is genuine is public information.
+/// Fails with NOT_A_PARTICIPANT if the certificate exists but the caller may not read it. Without this check it would
+/// appear to be missing. The check leaks nothing, because anyone may look up whether a certificate is genuine.
 Result<void> check_certificate_visible(const Context& context, const TableOptions& options) {
   Query query;
   query.table = tables::kCheck;
@@ -150,7 +151,8 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
     return context.report(known ? why : known.error());
   };
-  // Stream an unlimited CSV export. A query about one certificate is small, and needs the visibility check below.
+  // Stream a CSV export that has no row limit. Queries about one certificate are not streamed, because they are small
+  // and need the access check below.
   if (options.csv && !options.limit && !options.offset && column != "number") {
     const auto written = write_csv(context, *query, options.file);
     return written ? ExitCode::kOk : refused(written.error());

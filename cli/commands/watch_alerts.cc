@@ -25,8 +25,9 @@ using Clock = std::chrono::steady_clock;
 /// tenth of the node's time.
 constexpr std::chrono::seconds kPause{2};
 constexpr int kPauseFactor = 9;
-/// Returns a key that identifies an alert across polls. It omits the value and detail, which keep changing, except that
-/// the alerts of indicators A10 and A20 can be told apart only by their detail.
+/// Returns a key that identifies an alert across polls. The key omits the columns `value` and `detail`, which keep
+/// changing. For the indicators A10 (gaps in certificate numbers) and A20 (round trips) it includes `detail`, because
+/// their alerts differ in nothing else.
 std::string alert_identity(const tables::QueryResult& result, std::size_t row, const std::string& indicator) {
   const bool by_detail = indicator == "A10" || indicator == "A20";
   std::string all;
@@ -54,8 +55,8 @@ struct AlertQuery {
   tables::Query query;
 };
 
-/// Returns one query per anomaly indicator, and one for the root key uses of each participant with keys in the home
-/// folder. The latter reveal a stolen root key.
+/// Returns the queries to poll: one for each anomaly indicator, and one for each participant with keys in the home
+/// folder. A participant's query lists what its root key has signed, so that a stolen key is noticed.
 std::vector<AlertQuery> alert_queries(const Context& context, const tables::QueryResult& indicators) {
   std::vector<AlertQuery> queries;
   for (const auto& indicator : indicators.rows) {
