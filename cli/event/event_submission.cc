@@ -194,8 +194,8 @@ void EventSubmission::warn_about_quorum(const std::string& party, const SignedBy
   if (quorum_checked_ || !status_) return;
   const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_time_,
                                                [&](const std::string& key) { return submitter_.record(key, party); });
-  // Observers and applicants cannot read all records that a dry run needs, and their events never change the
-  // validators.
+  // Do not warn if the signer is denied read access. That happens to observers and applicants, whose events never
+  // change the validator set.
   if (!change && change.error().reason != Reason::NOT_A_PARTICIPANT)
     warn("could not check whether this event stops the network: " + change.error().to_string());
   if (!change || !*change) return;
@@ -251,8 +251,8 @@ Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope
     auto verdict = submit_and_wait(*before, party);
     if (!verdict) return verdict;
     pending_.remove(envelope);
-    // An expired envelope was never accepted, because the ledger recognizes accepted envelopes of any age. Send the new
-    // one.
+    // If the earlier envelope is refused as expired, it was never accepted, because the ledger recognizes an accepted
+    // envelope at any age. Only then is it safe to send the new envelope.
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
   }
   if (const auto kept = pending_.add(envelope); !kept)
@@ -289,8 +289,8 @@ std::string EventSubmission::unknown_trader_message(const std::string& party, co
              : exporter;
 }
 
-/// Adds a proof of possession to a key registration if the key was given as a file. The ledger accepts the proof from
-/// rules version 2 on.
+/// Adds to a key registration a signature by the new key, which proves that the registrant holds it. Does nothing
+/// unless the key was given as a file and the rules version is 2 or later.
 Result<void> EventSubmission::add_key_proof(const std::string& party, v1::Event& event) {
   if (!has_feature(rules_version_, RulesFeature::kKeyOwnershipProof) || !event.has_key_register() || key_file_.empty())
     return {};

@@ -35,9 +35,9 @@ struct EventArguments {
   std::string raw;                                        ///< for `send`: the whole event as JSON
   bool yes = false;                                       ///< --yes
   bool dry_run = false;                                   ///< --dry-run
-  bool quorum_checked = false;  ///< whether the caller has already warned about a loss of quorum
+  bool quorum_checked = false;  ///< whether the caller has already checked that the event leaves a quorum online
   ProposalArguments proposal;   ///< --propose, --closes and --meeting
-  std::string offer;            ///< --offer: signed offer from which an admission is filled in
+  std::string offer;            ///< --offer: the applicant's signed offer file, which supplies an admission's fields
   std::string save;             ///< --save: file to write the signed envelope to, instead of sending it
 };
 
@@ -50,7 +50,8 @@ class EventSubmission {
   Result<Verdict> submit_raw(const EventArguments& arguments);
   /// Submits the event that an adopted motion contains. `arguments.first` is the motion's id.
   Result<Verdict> carry_out(EventArguments arguments);
-  /// Returns a hint on the next step and who takes it, with the certificate's new state if there is one. May be empty.
+  /// Returns a hint for the user on who acts next, and how. For a certificate event, the hint includes the
+  /// certificate's new state. May be empty.
   [[nodiscard]] std::string next_step_text();
   /// Returns the name of the submitted event, such as "cert.ship".
   [[nodiscard]] const std::string& action() const { return action_; }
@@ -60,7 +61,8 @@ class EventSubmission {
   [[nodiscard]] const v1::Event& event() const { return event_; }
   /// Returns the warnings about unusual values in the event.
   [[nodiscard]] const std::vector<guidance::EventWarning>& event_warnings() const { return event_warnings_; }
-  /// Returns the other warnings that were printed before sending, such as that the event stops the network.
+  /// Returns the printed warnings that are not about unusual values, such as a warning that the event would halt the
+  /// network.
   [[nodiscard]] const std::vector<std::string>& safety_warnings() const { return safety_warnings_; }
   /// Returns whether the user declined at the confirmation prompt.
   [[nodiscard]] bool declined() const { return declined_; }
@@ -76,19 +78,20 @@ class EventSubmission {
   void apply_send_options(const EventArguments& arguments);
   Result<void> add_key_proof(const std::string& party, v1::Event& event);
   Result<void> fetch_ledger_time();
-  /// Fills in the defaults of `event` and signs it. `typed` is the JSON from which the event was parsed.
+  /// Fills in the defaults of `event` and signs it. `typed` is the JSON from which the event was parsed, and shows
+  /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
-  /// Prints the event and the records that it refers to, if the signer will be prompted or is approving content that
-  /// was not typed.
+  /// Prints the event and the ledger records that it refers to. Does so if the user will be asked to confirm, or if the
+  /// signature approves content that the user did not type, such as a motion's event.
   void show_to_signer(const std::string& party, const v1::Event& event);
   /// Prints a warning if the envelope would leave fewer than a quorum of validators online.
   void warn_about_quorum(const std::string& party, const SignedBytes& envelope);
   void warn(std::string text);
   Result<Verdict> submit_signed(const std::string& party, const v1::Event& event, const SignedBytes& envelope);
   Result<Verdict> submit_and_wait(const SignedBytes& envelope, const std::string& party);
-  /// Submits the envelope. If an equivalent earlier envelope has no known outcome, resends that one instead, so that
-  /// the event takes effect only once.
+  /// Submits the envelope. If an earlier command sent the same event and got no outcome, resends the earlier envelope
+  /// instead, so that the event takes effect only once.
   Result<Verdict> submit_deduplicated(const SignedBytes& envelope, const std::string& party);
   Result<Verdict> run_dry_run(const SignedBytes& envelope);
 

@@ -23,7 +23,8 @@ struct EventVerb {
   std::string name;   ///< such as "open"
   const google::protobuf::FieldDescriptor* first{};
   std::vector<EventOption> options;
-  bool about_no_certificate = false;  ///< whether the certificate number may be unknown to the ledger
+  /// whether the certificate need not exist on the ledger, as in an incident report
+  bool about_no_certificate = false;
 };
 
 /// Returns whether the command's first argument is the number of a certificate on the ledger.

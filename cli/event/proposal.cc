@@ -15,9 +15,9 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Margin added to the default deadline, because the envelope becomes final some time after it is signed.
+/// Margin added to a motion's default deadline. It covers the delay between signing the motion and its becoming final.
 constexpr std::int64_t kSubmissionMarginMs = 3'600'000;
-/// Default objection period in a meeting: the minimum of ten minutes, plus a margin.
+/// Default time for objections to a motion that a meeting decides: the minimum of ten minutes, plus a margin.
 constexpr std::int64_t kMeetingObjectionMs = 11 * 60'000;
 
 Result<std::string> earliest_close(const ProposalArguments& arguments, const Context& context,

@@ -1,4 +1,5 @@
-// Wraps an event in a motion that proposes it, and extracts the event from a motion. Thread-safe.
+// Builds a motion that proposes an event for a collective decision, and reads the proposed event back from a motion.
+// Thread-safe.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -16,7 +17,7 @@ namespace kimberlite::cli {
 struct ProposalArguments {
   std::string motion;   ///< the motion's id; empty to submit the event directly
   std::string closes;   ///< deadline for objections; empty for the earliest allowed
-  std::string meeting;  ///< id of the deciding meeting; empty for the written procedure
+  std::string meeting;  ///< id of the meeting that decides; empty to decide in writing, without a meeting
 };
 
 /// Returns the motion.open event that proposes `event`. Both are in the JSON form that event_from_json() reads. Under

@@ -36,8 +36,8 @@ std::string record_of_proposed_event(const std::string& event_bytes) {
   return content ? required_record_key(*content) : std::string();
 }
 
-/// Fails if a digest that the event copied from the record no longer matches the record. Otherwise the record's author
-/// could change it between signing and display, and the signer would see different content.
+/// Fails if a digest in the event differs from the digest in the record that it was copied from. Otherwise the record's
+/// author could change the record after the event is signed, and the signer would be shown content that was not signed.
 Result<void> check_signed_digests(const EventContent& event, const ReferencedRecord& referenced) {
   const boost::json::object signed_fields = message_to_json(*event.message);
   const boost::json::object record = message_to_json(*referenced.record);

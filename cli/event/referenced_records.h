@@ -1,5 +1,6 @@
-// Finds and prints the ledger records that an event names by id or digest, so that the signer sees what the signature
-// approves: the event behind a motion, the findings of a review. Thread-safe if the reader is.
+// Finds and prints the ledger records that an event refers to by id or digest, so that the signer sees what the
+// signature approves. Examples are the event that a motion proposes and the findings of a review. Thread-safe if the
+// `read` callback is.
 #pragma once
 
 #include <google/protobuf/message.h>
@@ -25,14 +26,16 @@ struct ReferencedRecord {
   std::unique_ptr<google::protobuf::Message> record;
 };
 
-/// Returns the record that the event acts on (the schema's `on`), followed by its records_behind_motion(). For an event
-/// that opens a motion, returns the record that the proposed event acts on. Omits records that do not exist. Fails with
-/// the errors of `read`, with MALFORMED, or with WRONG_STATE if the event signs a digest of another version of the
-/// record.
+/// Returns the ledger record that the event acts on (`on` in the schema). If that record is a motion, the result of
+/// records_behind_motion() follows it. For an event that opens a motion, returns the record that the proposed event
+/// acts on. Omits records that do not exist.
+///
+/// Fails with the errors of the callback `read`, or with MALFORMED. Fails with WRONG_STATE if a digest in the event
+/// does not match the current record.
 Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read);
 
-/// For the key of a motion, returns its proposal and the record that the proposed event acts on. Returns nothing for
-/// other keys. Fails with the errors of `read`, or with MALFORMED.
+/// If `key` is the state key of a motion, returns the record that holds the proposed event, and the record that this
+/// event acts on. Returns nothing for other keys. Fails with the errors of the callback `read`, or with MALFORMED.
 Result<std::vector<ReferencedRecord>> records_behind_motion(const std::string& key, const RemoteState::Fetch& read);
 
 /// Returns the fields of a record to print: those that are set, and every field of a proposed event.
