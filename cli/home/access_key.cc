@@ -65,8 +65,8 @@ bool is_founder(const v1::Genesis& genesis, const std::string& party) {
   });
 }
 
-/// Returns the best key in the home folder for signing access tokens. Among keys of equal rank a founder's key wins,
-/// because another party may not be admitted yet.
+/// Returns the best key in the home folder for signing access tokens. Among keys of equal rank, prefers that of a
+/// founding participant, because other parties may not be admitted yet.
 std::optional<KeyLocation> default_key_location(const std::filesystem::path& keys, const v1::Genesis& genesis) {
   std::set<std::tuple<int, bool, std::string, std::filesystem::path>> candidates;
   std::error_code status;

@@ -19,8 +19,8 @@
 namespace kimberlite::cli {
 
 /// Returns how far a node's clock is ahead of this machine's, limited to one day in either direction. `node_time` is
-/// the ledger time of a status that has just arrived. REQUIRES: a wall-clock network; a replay network's time is
-/// simulated.
+/// the ledger time in a status response just received from the node. REQUIRES: the network uses the wall clock, not the
+/// simulated clock of a replay network.
 std::int64_t node_clock_ahead_ms(TimeMs node_time);
 
 class AccessKey {
@@ -29,9 +29,9 @@ class AccessKey {
   AccessKey(std::string party, std::filesystem::path file, Digest chain_id)
       : party_(std::move(party)), file_(std::move(file)), chain_id_(chain_id) {}
 
-  /// Returns the "authorization" header for a request to the node of participant `node`: a new signed access token. The
-  /// token's expiry allows for the node's clock being `clock_ahead_ms` ahead of this machine's. Fails with the errors
-  /// of load_key.
+  /// Returns an "authorization" header value with a newly signed access token. `node` is the participant whose node
+  /// gets the request. That node's clock is `clock_ahead_ms` ahead of this machine's, and the token's expiry is shifted
+  /// to match. Fails with the errors of load_key.
   [[nodiscard]] Result<std::string> authorization(std::string_view node, std::int64_t clock_ahead_ms = 0) const;
 
  private:
@@ -42,8 +42,9 @@ class AccessKey {
   mutable std::optional<Result<SecretKey>> key_;
 };
 
-/// Returns the key that --read-as names, and fails with BAD_REQUEST if it is missing. Without --read-as, picks a key
-/// from the home folder, preferring one without a passphrase. Returns null if the log is public or there is no key.
+/// Returns the key that signs access tokens. With --read-as, that is the named key, and a missing key fails with
+/// BAD_REQUEST. Otherwise picks a key from the home folder, preferring one without a passphrase, and returns null if
+/// the log is public or there is no key.
 Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& options, const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

@@ -1,5 +1,6 @@
-// The client's configuration. A home folder contains genesis.json, keys/ and client.toml, which lists the nodes and the
-// node through which each participant submits. Thread-safe: plain values.
+// The client's configuration, which is read from the home folder (--home). That folder contains genesis.json, keys/ and
+// client.toml. client.toml lists the nodes, and the node through which each participant submits. Thread-safe: plain
+// values.
 #pragma once
 
 #include <filesystem>
@@ -51,12 +52,12 @@ struct ClientConfig {
 Result<ClientConfig> parse_client_config(std::string_view toml, const std::string& file);
 /// Returns the configuration as the text of client.toml.
 std::string format_client_config(const ClientConfig& config);
-/// Loads the configuration that the global options select. With --node it contains only that node, and otherwise the
-/// nodes in the home folder's client.toml. A home folder with genesis.json but no client.toml uses the local node on
-/// the package's default ports. --http overrides the default node's HTTP address.
+/// Loads the configuration that the global options select. With --node, it contains only that node. Otherwise it
+/// contains the nodes in the home folder's client.toml. If the folder has genesis.json but no client.toml, it contains
+/// the local node on the Debian package's default ports. --http overrides the default node's HTTP address.
 ///
-/// Set `with_access_key` to false if the caller only relays requests or reads public data. No access key is then
-/// selected.
+/// Set `with_access_key` to false if the caller only relays requests or reads public data. No key for signing access
+/// tokens is then selected.
 ///
 /// Fails with BAD_CONFIGURATION if no node is configured or a file is invalid, or with the errors of read_file.
 Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_access_key = true);

@@ -92,7 +92,8 @@ class Passphrases {
 
   static SecretText copy_of(std::string_view text) {
     std::string copy;
-    copy.reserve(kPassphraseBytesMax);  // Force a heap buffer, because moving a short string leaves a copy behind.
+    // Force a heap buffer. Moving a short, inline string would leave a copy of the secret behind.
+    copy.reserve(kPassphraseBytesMax);
     return SecretText(std::move(copy.append(text)));
   }
 

@@ -24,8 +24,9 @@ void set_passphrase_source(const std::string& file);
 /// Decrypts the key that was read from `file`. Fails with BAD_REQUEST if the passphrase is wrong, or if there is
 /// neither a terminal nor a passphrase file.
 Result<SecretKey> open_by_passphrase(const ProtectedKey& key, const std::string& file);
-/// Returns the PIN of the token that `file` names, from the terminal or the passphrase file. Set `last_try` if one more
-/// wrong PIN locks the token. The prompt then includes a warning, and using the passphrase file fails with BAD_REQUEST.
+/// Returns the PIN for the hardware token that the key file `file` refers to. Reads it from the terminal or the
+/// passphrase file. Set `last_try` if one more wrong PIN locks the token. The prompt then includes a warning, and using
+/// the passphrase file fails with BAD_REQUEST.
 Result<SecretText> read_token_pin(const std::string& file, bool last_try);
 /// Returns a new passphrase for the key in `file`. On a terminal the user types it twice. Fails with BAD_REQUEST if it
 /// is too short, or if there is neither a terminal nor a passphrase file.

@@ -13,7 +13,8 @@ namespace kimberlite::cli {
 
 namespace {
 
-/// Returns the party's first office with the role in the genesis document, preferring one whose key is in the wallet.
+/// Returns the party's first office in the genesis document that has the given role. Prefers offices whose key is in
+/// the wallet.
 Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& wallet, const std::string& party,
                                  OfficeRole role) {
   std::string first;
@@ -39,7 +40,8 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
               "the genesis document gives " + party + " no body that may sign this event; name the one that signs");
 }
 
-/// Returns whether a participant's delegate may sign the event. Delegates act on motions and carry out adopted ones.
+/// Returns whether a participant's delegate key may sign the event in place of its root key. A delegate may act on
+/// motions, and submit the events that adopted motions authorize.
 bool delegate_may_sign(const EventKind& kind, const v1::Event& event) {
   const auto& also = kind.option->also_signed_by();
   const auto content = open_event(event);

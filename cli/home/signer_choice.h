@@ -22,8 +22,8 @@ enum class OfficeRole { kExporting, kImporting, kAny };
 /// Returns the participant that owns the certificate number's prefix in the genesis document, or "" if there is none.
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
 
-/// Returns whether the event is the daily work of an office, a trader or the replay clock. Such events approve no other
-/// party's text and never change the validator set.
+/// Returns whether the event is routine: one that an office, a trader or the clock key of a replay network signs. Such
+/// events never approve content written by another party, and never change the validator set.
 bool is_routine_event(const v1::Event& event);
 
 class SignerChoice {
@@ -32,7 +32,7 @@ class SignerChoice {
   SignerChoice(Wallet& wallet, const GenesisDocument& genesis) : wallet_(wallet), genesis_(genesis) {}
 
   /// Returns the key with which `party` signs the event. Depending on the event, `holder` names the office, the trader
-  /// or the node's key file. If it is empty, the office is the first of these that applies:
+  /// or the node's key file. If an office signs and `holder` is empty, the first of these offices is used:
   /// - the office that the event names;
   /// - the office that issued the certificate, unless an importing office must sign;
   /// - the party's first office with the required role.
@@ -46,7 +46,8 @@ class SignerChoice {
 
   Wallet& wallet_;
   const GenesisDocument& genesis_;
-  std::map<std::string, std::string> issuing_office_;  ///< certificate number -> office chosen here to issue it
+  /// certificate number -> the office that this object chose to issue it
+  std::map<std::string, std::string> issuing_office_;
 };
 
 }  // namespace cli

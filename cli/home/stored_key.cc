@@ -150,8 +150,8 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   struct stat old{};
   if (status || ::stat(file.c_str(), &old) != 0)
     return key_file_io_error(path, "cannot be found", status ? status.value() : errno);
-  // While the user typed the passphrase, another command may have moved the recovery key into this file. That would be
-  // its only copy, so it must not be overwritten.
+  // Check the file again. While the user typed the passphrase, `key replace` may have moved the recovery key into it.
+  // That would be the key's only copy, so it must not be overwritten.
   TRY_ASSIGN(const auto there, load_key(file));
   if (there.public_key() != key.public_key())
     return fail(Reason::BAD_REQUEST, path.string(), "the file holds another key by now, and stays as it is");

@@ -20,7 +20,7 @@ inline constexpr std::size_t kKeyFileBytesMax = 4096;
 
 /// The parsed content of a key file.
 struct StoredKey {
-  /// a string is the URI of a key on a hardware token (token_key.h)
+  /// a plain key, a passphrase-protected key, or the URI of a key on a hardware token (token_key.h)
   std::variant<SecretKey, ProtectedKey, std::string> key;
   /// The key in the file's "# public key HEX" comment. It is not authenticated, so use it only for display.
   std::optional<PublicKey> commented_public_key;

@@ -122,7 +122,7 @@ Result<std::shared_ptr<TokenKey>> find_token_key(const std::string& uri) {
   return found[0];
 }
 
-/// The logins of this process. `mutex` guards the other members.
+/// This process's logins to hardware tokens. `mutex` guards the other members.
 struct TokenLogins {
   std::mutex mutex;
   std::map<std::string, std::pair<std::shared_ptr<TokenKey>, CK_OBJECT_HANDLE>> opened;  ///< keyed by URI

@@ -48,11 +48,11 @@ class Wallet {
   [[nodiscard]] std::string top_level_key_file(const std::string& party) const;
   /// Returns the recovery key, which can replace the party's top-level key.
   Result<Signer> recovery_key(const std::string& party) { return signer(party, "next.key"); }
-  /// Renames the recovery key's file to that of the top-level key, after the ledger has accepted the replacement. The
-  /// old key is kept as replaced-<N>.key.
+  /// Makes the recovery key the party's top-level key (such as root.key) by renaming its file. Call it after the ledger
+  /// has accepted the replacement. The old key is kept as replaced-<N>.key.
   Result<void> promote_recovery_key(const std::string& party);
-  /// Returns the party's only key of `kind`: "body", "trader" or "delegate". Fails with BAD_REQUEST if there are none
-  /// or several.
+  /// Returns the party's only key of the given `kind`, which is "body" (an office), "trader" or "delegate". Fails with
+  /// BAD_REQUEST if the party has none or several.
   Result<Signer> only_key_of_kind(const std::string& party, const std::string& kind);
   /// Loads a key from an arbitrary path, to sign for `party`.
   Result<Signer> key_from_file(const std::string& party, const std::string& file);
