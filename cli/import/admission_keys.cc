@@ -39,8 +39,8 @@ std::optional<AdmittingMotion> admitting_motion(const v1::Event& event) {
   return found;
 }
 
-/// Returns the code of the participant that the line admits, or proposes to admit, without a root key. Otherwise
-/// returns "".
+/// If the line admits a participant without giving a root key, or proposes such an admission, returns the participant's
+/// code. Otherwise returns "".
 std::string admitted_without_keys(const registers::ImportLine& line) {
   if (!line.event) return "";
   const auto motion = admitting_motion(*line.event);
@@ -60,7 +60,8 @@ void add_keys_to_admission(v1::Event& event, const v1::ParticipantAdmit& keys) {
   event = make_event(motion->motion);
 }
 
-/// Returns the participants that the file admits without keys, and that a selected line admits or has as its actor.
+/// Returns the participants that need keys generated. The file admits each of them without keys, and a line in the
+/// selected range (--lines) is that admission or has the participant as its actor.
 NewParticipants new_participants_in(const ImportFile& file, const ImportOptions& options) {
   std::set<std::string> admitted;
   for (const registers::ImportLine& line : file.lines)

@@ -24,8 +24,9 @@ class DryRunLedger : public LedgerBackend {
   DryRunLedger(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status);
 
   void send(SignedBytes envelope, std::string_view party) override;
-  /// Returns the predicted verdicts. A result is an error if the node does not respond, or MALFORMED if it returns an
-  /// invalid record. If the node is not ready, a refusal is reported as UNAVAILABLE, because its state may be stale.
+  /// Returns the predicted verdicts. A result is an error if the node does not respond, or MALFORMED if the node
+  /// returns an invalid record. If the node is not ready, its state may be stale, so a refusal is reported as
+  /// UNAVAILABLE.
   std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }

@@ -12,7 +12,8 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Maximum number of journals of differently named files to compare, newest first. Offices keep journals for years.
+/// An earlier version of the import file may have had another name. This limits how many journals of other file names
+/// are searched for it, newest first. Offices keep journals for years.
 constexpr std::size_t kOtherNamesMax = 100;
 
 /// Returns whether the line is a well-formed event that is expected to be accepted.
@@ -20,7 +21,8 @@ bool expects_acceptance(const registers::ImportLine& line) {
   return line.event && !line.fault && line.expect != "refused";
 }
 
-/// Returns a digest that ignores defaulted fields, so that a line matches the event that an import built from it.
+/// Returns a digest that identifies the party's event. It ignores the fields that an import can fill in, so that a
+/// file's line and the event submitted for it have the same digest.
 Digest identity_of(const std::string& party, const v1::Event& event) {
   return event_identity(party, without_defaults(event));
 }
@@ -51,8 +53,8 @@ std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& en
   return events;
 }
 
-/// Returns whether more than half of `events` occur in the current file. A smaller overlap is common between unrelated
-/// files of one office.
+/// Returns whether more than half of `events`, which were accepted from another file, also occur in the file being
+/// imported. A smaller overlap is common between unrelated files of one office.
 bool mostly_in_file(const std::vector<AcceptedEvent>& events, std::map<Digest, std::uint64_t> line_counts) {
   std::size_t found = 0;
   for (const auto& event : events) {
@@ -64,7 +66,8 @@ bool mostly_in_file(const std::vector<AcceptedEvent>& events, std::map<Digest, s
   return 2 * found > events.size();
 }
 
-/// The accepted events of earlier file versions, indexed by identity. Each event can be matched with one line.
+/// The events accepted from earlier versions of the file, indexed by identity_of(). Each event can be matched with at
+/// most one line.
 class AcceptedEventIndex {
  public:
   void add(const AcceptedEvent& event) {

@@ -1,6 +1,6 @@
-// Avoids importing an event twice from different versions of a file. A corrected or re-saved file gets a new journal,
-// so the accepted events are carried over from the journals of earlier versions. Otherwise an event such as
-// receipt.supplement would take effect again. Not thread-safe.
+// Avoids importing an event twice from different versions of a file. Each version, such as a corrected copy, gets its
+// own journal of submitted lines. The accepted events are therefore copied from the journals of earlier versions.
+// Otherwise a repeatable event such as receipt.supplement would take effect again. Not thread-safe.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Fills in an event's defaults and finds warnings about it before it is signed. Runs the functions of node/guidance/ on
-// records that it fetches from the nodes. Not thread-safe.
+// Prepares an event for signing: fills in its defaults and warns about unusual values. It fetches records from the
+// nodes and runs the functions of node/guidance/ on them. Not thread-safe.
 #pragma once
 
 #include <boost/json.hpp>
@@ -31,16 +31,17 @@ class EventCompletion {
   EventCompletion(const EventCompletion&) = delete;
   EventCompletion& operator=(const EventCompletion&) = delete;
 
-  /// Returns the event with its defaults filled in for `signer`. `typed` and `written` are passed to
-  /// `guidance::complete`. Fails with the errors of the nodes.
+  /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
+  /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
+  /// defaults. Fails with the errors of the nodes.
   Result<v1::Event> complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                              const boost::json::object& typed, std::optional<std::int32_t> written = {});
   /// Returns warnings about unusual values in a completed event. Returns none if the necessary records cannot be read.
   std::vector<guidance::EventWarning> warnings_about(const Signer& signer, const v1::Event& event);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
-  /// Returns the certificate's record. Fails with the errors of the nodes, or with UNKNOWN_CERTIFICATE if it does not
-  /// exist. Fails with UNAVAILABLE instead if the node that lacks it is not ready.
+  /// Returns the certificate's record, or the errors of the nodes. A missing certificate fails with
+  /// UNKNOWN_CERTIFICATE, or with UNAVAILABLE if the node is not ready and so may be out of date.
   Result<v1::CertificateRecord> certificate(const std::string& party, const std::string& number);
   /// Returns whether the ledger already reflects the event (`guidance::is_on_ledger`). Fails with the errors of the
   /// nodes.
@@ -62,7 +63,8 @@ class EventCompletion {
   std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the certificate cache was last cleared
   RemoteState state_;
   UsualFiguresLookup usual_of_;
-  std::map<std::string, std::optional<tables::UsualFigures>> usual_;  ///< cached figures, by exporter
+  /// cache of each exporter's typical weight and price
+  std::map<std::string, std::optional<tables::UsualFigures>> usual_;
 };
 
 }  // namespace kimberlite::cli

@@ -19,8 +19,8 @@ using google::protobuf::FieldDescriptor;
 constexpr std::string_view kIdPrefix = "import-";
 constexpr std::size_t kIdDigits = 24;  // With the prefix, the id fits the limit of 32 characters.
 
-/// Returns the event's optional `id` field, which makes resubmission idempotent. Returns null if the id is absent or
-/// required.
+/// Returns the descriptor of the event's optional `id` field, which makes resubmission idempotent. Returns null if this
+/// kind of event has no such field, or requires it.
 const google::protobuf::FieldDescriptor* optional_id(const EventContent& event) {
   const auto* field = event.kind->type->FindFieldByName("id");
   if (field == nullptr) return nullptr;
@@ -42,7 +42,8 @@ v1::Event with_id(const v1::Event& event, const std::string& id) {
   return make_event(*message);
 }
 
-/// Returns a copy of the event without the fields that have a default and for which `is_left_out` returns true.
+/// Returns a copy of the event with some fields cleared. A field is cleared if the schema gives it a default and the
+/// predicate `is_left_out` returns true for it.
 template <typename IsLeftOut>
 v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_left_out) {
   const auto content = open_event(event);

@@ -13,11 +13,13 @@ namespace kimberlite::cli {
 Digest event_identity(const std::string& party, const v1::Event& event);
 /// Returns the event without the fields that an import can fill in: fields with a default, and assigned ids.
 v1::Event without_defaults(const v1::Event& event);
-/// Returns whether `accepted` equals the event of `line`, ignoring the fields that the import filled in.
+/// Returns whether the event `accepted` equals the event `line` from an import file, ignoring the fields that the
+/// import filled in.
 bool matches_line(const v1::Event& accepted, const v1::Event& line);
-/// Assigns a deterministic id to each event whose optional id is unset, such as receipt.supplement, if the rules
-/// version supports that id. The ledger then accepts the event only once, however often the file is imported. Identical
-/// lines in one file get different ids. `default_actor` is the party for lines without one.
+/// Assigns a deterministic id to each event that has an optional id field and leaves it unset, such as
+/// receipt.supplement. The ledger then accepts the event only once, however often the file is imported. Identical lines
+/// in one file get different ids. Skips events whose id field is newer than `rules_version`. `default_actor` is the
+/// party for lines without one.
 void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version);
 /// Returns whether the event's id was set by assign_ids.
 bool has_assigned_id(const v1::Event& event);

@@ -23,8 +23,8 @@ LineResult result_of(const registers::ImportLine& line, const Error& fault) {
           .differs = true};
 }
 
-/// Returns an error if no local key can sign the line's event. Skips acknowledgements, because only the ledger knows
-/// which trader signs them.
+/// Returns an error if no local key can sign the line's event. Skips receipt.acknowledge events, because the trader who
+/// signs them is named only on the ledger.
 std::optional<Error> key_fault(SignerChoice& choice, const registers::ImportLine& line,
                                const std::string& default_actor) {
   if (!line.event || is_genesis_line(line) || line.event->has_receipt_acknowledge()) return std::nullopt;

@@ -43,7 +43,7 @@ boost::json::array line_warnings_to_json(const std::vector<LineResult>& lines_wi
 /// Prints an empty line and a table of the warnings. Prints nothing if there are none.
 void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out);
 
-/// Returns a notice that this many lines state a time other than the one that the ledger records.
+/// Returns a notice for the user that the ledger did not record the time stated in some lines. `lines` is their number.
 std::string time_mismatch_notice(std::uint64_t lines);
 
 struct ImportReport {
@@ -52,13 +52,14 @@ struct ImportReport {
   std::uint64_t in_genesis{};
   std::uint64_t resumed{};           ///< lines whose verdict comes from an earlier run
   std::uint64_t on_ledger{};         ///< accepted lines that another client had already submitted
-  std::uint64_t acknowledgements{};  ///< accepted acknowledgements that the import added
+  std::uint64_t acknowledgements{};  ///< accepted receipt.acknowledge events that the import itself added
   std::uint64_t clock_advances{};
   std::uint64_t time_mismatches{};  ///< lines whose time `t` differed from the ledger's time
   std::uint64_t failovers{};        ///< envelopes that went through a node other than the party's own
   std::map<std::string, std::uint64_t> not_understood;  ///< number of lines with an unknown event, by action
   std::map<std::string, std::uint64_t> without_key;     ///< number of lines without a signing key, by party
-  /// lines with an unknown event or no key that are skipped without error, because they have an `expect` value
+  /// Number of lines skipped because their event is unknown or their key is missing. Counts only lines that have an
+  /// `expect` value. For other lines, that is a failure.
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
   std::vector<LineResult> lines_with_warnings;  ///< accepted lines with unusual values

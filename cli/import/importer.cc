@@ -30,13 +30,15 @@ std::string expectation(const registers::ImportLine& line) {
   return line.expect == "refused" && !line.reason.empty() ? "refused " + line.reason : line.expect;
 }
 
-/// Returns whether an earlier refusal was unexpected and is worth retrying, because its cause may have been fixed.
+/// Returns whether to retry a line that an earlier run submitted. An unexpected refusal is retried, because its cause
+/// may have been fixed.
 bool may_be_accepted_now(const registers::ImportLine& line, const Verdict& verdict) {
   return verdict.refusal.has_value() && line.expect != "refused";
 }
 
-/// Returns whether the result differs from the line's expectation. A line that could not be sent is a failure unless it
-/// has an `expect` value, because such files may contain lines for other parties or releases.
+/// Returns whether the result differs from the line's expected outcome. A line with an unknown event or no signing key
+/// counts as differing only if it has no `expect` value. Files with such values may include lines meant for other
+/// parties or releases.
 bool differs(const registers::ImportLine& line, const LineResult& result) {
   if (result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey)
     return line.expect.empty();
@@ -187,7 +189,8 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
   if (!signer) {
     const Error& why = signer.error();
     if (why.reason == Reason::UNAVAILABLE || why.reason == Reason::OVERLOADED) return std::unexpected(why);
-    const bool unknown = why.reason == Reason::UNKNOWN_CERTIFICATE;  // The line acknowledges a missing certificate.
+    // The line acknowledges receipt of a certificate that does not exist.
+    const bool unknown = why.reason == Reason::UNKNOWN_CERTIFICATE;
     result.outcome = unknown ? LineOutcome::kRefused : LineOutcome::kNoKey;
     result.reason = unknown ? reason_name(why.reason) : "";
     result.field = why.field;
@@ -242,8 +245,8 @@ void Importer::announce_validator_change(const SignedBytes& envelope, const Acti
   const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_now(), [&](const std::string& key) {
     return backend_.record(key, active.current.signer.party);
   });
-  // A failed prediction must not fail the line. The signer may lack read access, and sending will report an offline
-  // node.
+  // Ignore a failed prediction, which must not fail the line. The signer may just lack read access. If the node is
+  // offline, sending the envelope will report that.
   if (change && *change) options_.on_validator_change(active.line->number, **change);
 }
 
@@ -343,11 +346,11 @@ Result<void> Importer::advance_clock(TimeMs to, const std::string& party) {
   TRY_ASSIGN(const auto clock, wallet_.clock());
   v1::Event event;
   event.mutable_advance_clock()->set_to_ms(to.value);
-  // Derive the nonce from the target time, so that a run after a crash sends the same envelope.
+  // Derive the nonce from the target time, so that a rerun after a crash sends the same envelope.
   const auto envelope = sign_event(genesis_.chain_id, clock, event, TimeMs{ledger_now().value + kNotAfterMs},
                                    nonce(static_cast<std::uint64_t>(to.value), "clock"));
-  // Use the node that will receive the party's event, so that this node has seen the clock change and all earlier
-  // blocks.
+  // Submit the clock change through the node that will receive the party's event. That node has then seen the change
+  // and all earlier blocks.
   TRY_ASSIGN(const auto verdict, backend_.submit(envelope, party));
   if (verdict.refusal && verdict.refusal->reason != reason_name(Reason::CLOCK_GOES_BACK)) {
     return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), "clock",
@@ -366,8 +369,8 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
   if (policy != v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY) return std::nullopt;
   auto& confirm = *event.mutable_receipt_confirm();
   if (line.expect == "refused") {
-    // Skip the acknowledgement for a receipt that is expected to be refused, because it would only put the goods on
-    // hold.
+    // The confirmation is expected to be refused, so do not submit the trader's acknowledgement. It would only put the
+    // goods on hold.
     if (line.reason != reason_name(Reason::ACKNOWLEDGEMENT_MISSING)) confirm.set_cause(std::string(kNotAskedCause));
     return std::nullopt;
   }

@@ -1,6 +1,9 @@
-// Submits the lines of a file concurrently, in the order that line_order.h allows, and compares each final verdict with
-// the line's expectation. On a replay network it first advances the clock to each line's time. If the receipt policy
-// requires it, it submits the importing trader's acknowledgement before a confirmation. Not thread-safe.
+// Submits the lines of an import file concurrently, in the order that line_order.h allows. Compares each verdict with
+// the outcome that the line expects.
+//
+// On a replay network, whose time is simulated, the importer first advances the clock to each line's time. Before a
+// receipt confirmation, it submits the importing trader's acknowledgement if the receipt policy requires one. Not
+// thread-safe.
 #pragma once
 
 #include <chrono>
@@ -35,8 +38,8 @@ struct ImportOptions {
   std::uint64_t first_line = 1;  ///< lines outside [first_line, last_line] are skipped
   std::uint64_t last_line = UINT64_MAX;
   std::uint64_t pace = 0;  ///< maximum lines per second, sent one at a time; 0 for no limit
-  /// Optional. Called before signing a line into which the import has filled the digest of a record, such as a review's
-  /// findings. The last argument reads the ledger.
+  /// Optional. The import may fill a ledger record's digest into an event, such as the digest of a review's findings.
+  /// This callback runs before such an event is signed, and can read the record through its last argument.
   std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Fetch&)> on_filled_digest = {};
   /// Optional. Called before sending a line that changes the validator set.
   std::function<void(std::uint64_t line, const ValidatorChange&)> on_validator_change = {};
@@ -66,12 +69,14 @@ class Importer {
     registers::ImportLine* line{};
     LineResult result;
     Submission current;
-    std::optional<Submission> following = {};  ///< submitted after `current` has a verdict
-    bool signed_before = false;                ///< whether an earlier run signed `current`
-    bool refused_before = false;               ///< whether `current` was refused in an earlier run
+    /// the line's own event, while `current` is the acknowledgement before it
+    std::optional<Submission> following = {};
+    bool signed_before = false;   ///< whether an earlier run signed `current`
+    bool refused_before = false;  ///< whether `current` was refused in an earlier run
   };
 
-  /// Adds lines from `next` on to the schedule. Lines with nothing to send are reported immediately.
+  /// Adds lines to the schedule, starting at index `next` and advancing it. Lines with nothing to send are reported
+  /// immediately.
   void look_ahead(const ImportFile& file, LineOrder::Line& next);
   [[nodiscard]] LineResult result_of(const registers::ImportLine& line) const;
   [[nodiscard]] LineResult result_without_sending(const registers::ImportLine& line) const;
@@ -79,15 +84,16 @@ class Importer {
   // An error from any of the following methods stops the import.
   Result<void> start_ready_lines(ImportFile& file);
   Result<void> start_line(LineOrder::Line index, registers::ImportLine& line);
-  /// Queues the line's current submission. Reuses the envelope or the acceptance from an earlier run if the journal has
-  /// one.
+  /// Signs the line's current event and queues the envelope. If the journal shows that an earlier run signed the event,
+  /// reuses that envelope. If the earlier envelope was accepted, sends nothing.
   Result<void> sign(ActiveLine active);
   /// Signs and queues a new envelope. `refused` is the id of the refused envelope that it replaces, or empty.
   Result<void> sign_new_envelope(ActiveLine active, const std::string& refused = {});
   /// Flushes the journal and then sends the queued envelopes, so that no envelope is sent without being recorded.
   Result<void> send_signed();
   Result<void> handle_result(SubmitResult submitted);
-  /// Handles the verdict on the line's current submission: signs the following submission, or finishes the line.
+  /// Handles the verdict on the line's current event. If that event was a preceding acknowledgement, signs the line's
+  /// own event next. Otherwise finishes the line.
   Result<void> continue_line(ActiveLine active, const Verdict& verdict);
 
   /// Calls on_validator_change if the envelope changes the validator set.
@@ -96,8 +102,8 @@ class Importer {
   void finish_line(ActiveLine& active, const Verdict& verdict);
   void finish_line(ActiveLine& active);
   void report_line(const registers::ImportLine& line, LineResult result);
-  /// Reports the unexpectedly refused lines, counting those already on the ledger as accepted. Runs at the end, when
-  /// the lookups can be batched.
+  /// Reports the lines that were refused unexpectedly. A line whose event is already on the ledger counts as accepted.
+  /// This runs at the end of the import, when the lookups can be batched.
   void report_refused_lines();
 
   Result<Signer> signer_of(const v1::Event& event, const std::string& party);

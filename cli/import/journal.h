@@ -20,7 +20,7 @@
 
 namespace kimberlite::cli {
 
-/// Which of a line's submissions is meant: the line's own event, or the trader's acknowledgement that precedes it.
+/// The two events that one line can submit: the line's own event, and the trader's acknowledgement that may precede it.
 enum class ImportStep { kAcknowledgement, kEvent };
 
 class ImportJournal {
@@ -38,8 +38,8 @@ class ImportJournal {
   static Result<ImportJournal> open_read_only(const std::filesystem::path& path, const Digest& file,
                                               const Digest& chain_id);
 
-  /// Returns the path of a file's journal in `folder`. Files are identified by content, so this returns the journal of
-  /// an identical file with another name if there is one.
+  /// Returns the path in `folder` of an import file's journal. Files are identified by content. If the same content was
+  /// imported under another name, returns the existing journal.
   static std::filesystem::path path_of(const std::filesystem::path& folder, const std::string& file_name,
                                        const Digest& file, const Digest& chain_id);
   /// Returns the name of the import file to which the journal at this path belongs.

@@ -12,8 +12,8 @@ namespace kimberlite::cli {
 /// Returns the names of the genesis document's participants, by code.
 ParticipantNames participant_names(const GenesisDocument& genesis);
 
-/// Sets the actor of each exporter's event that has none to the owner of the certificate number's prefix. Does nothing
-/// if `default_actor` is set.
+/// Fills in the missing actor of each line that an exporting office signs. The actor is the participant that owns the
+/// certificate number's prefix. Does nothing if `default_actor` is set.
 void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std::string& default_actor);
 
 }  // namespace kimberlite::cli

@@ -40,9 +40,10 @@ class LineOrder {
   [[nodiscard]] bool is_barrier(Line line) const { return lines_.at(line).empty(); }
   [[nodiscard]] bool is_first(Line line) const;
 
-  std::map<Line, std::vector<std::string>> lines_;     ///< record ids of each unfinished line; none for a barrier
+  /// record ids of each unfinished line; empty for a line that must run alone
+  std::map<Line, std::vector<std::string>> lines_;
   std::map<std::string, std::deque<Line>> by_record_;  ///< queue of unfinished lines for each record id
-  std::set<Line> ready_;                               ///< unstarted lines that are first in all their queues
+  std::set<Line> ready_;  ///< lines that have not started, and wait for no earlier line about the same record
   std::set<Line> running_;
 };
 

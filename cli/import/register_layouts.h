@@ -1,5 +1,6 @@
-// Stores in the home folder how the columns of an office's registers are read, including the user's corrections. Each
-// column layout has its own file. A column that one layout defines is reused in new layouts. Not thread-safe.
+// Remembers how to read the columns of registers, which are an office's spreadsheets of certificates. The mapping from
+// columns to event fields, with the user's corrections, is stored in the home folder. Each set of column headings (a
+// layout) has its own file. A new layout reuses the mappings of known columns. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -24,8 +25,8 @@ class RegisterLayouts {
   /// `event` is the value of --event, and may be empty. REQUIRES: `context` outlives this object.
   RegisterLayouts(const Context& context, std::string event) : context_(context), event_(std::move(event)) {}
 
-  /// Returns the stored mapping for these column labels, or one merged from other layouts. Fails if the layout's file
-  /// is invalid.
+  /// Returns the stored column mapping for these headings. If there is none, assembles one from other stored layouts
+  /// that have some of the same headings. Fails if the stored file is invalid.
   Result<registers::RegisterMap> load(const std::vector<std::string>& labels);
   /// Saves the register's column mapping, unless this layout already has a file. Fails with STORE_IO.
   Result<void> save_if_new(const registers::RegisterReading& reading);
@@ -43,7 +44,8 @@ class RegisterLayouts {
   bool reviewed_ = false;
 };
 
-/// Writes an empty register to a new file, or to standard output.
+/// Writes an empty register, a CSV template with one row to fill in per certificate, to a new file or to standard
+/// output.
 ExitCode write_template(const Context& context, const std::string& file);
 
 }  // namespace kimberlite::cli

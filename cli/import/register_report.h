@@ -1,4 +1,5 @@
-// Prints how a register was interpreted, for the user to review before anything is signed. Thread-safe: pure.
+// Prints how a register (an office's spreadsheet of certificates) was interpreted, for the user to review before
+// anything is signed. Thread-safe: pure.
 #pragma once
 
 #include <filesystem>
@@ -12,7 +13,7 @@ namespace kimberlite::cli {
 void print_columns(const registers::RegisterReading& reading, std::ostream& out);
 /// Prints the certificate count and totals, the skipped rows, and warnings such as an unusual price per carat.
 void print_totals(const ImportFile& file, std::ostream& out);
-/// Prints the ambiguities that the user must resolve in the layout `file`.
+/// Prints the ambiguities in the register. The user must resolve them by editing the column mapping in `file`.
 void print_questions(const registers::RegisterReading& reading, const std::filesystem::path& file, std::ostream& out);
 
 }  // namespace kimberlite::cli

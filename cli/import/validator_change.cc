@@ -26,7 +26,8 @@ Result<std::optional<ValidatorChange>> predict_validator_change(const SignedByte
   if (!opened) return std::nullopt;
   RemoteState state(read);
   TRY_ASSIGN(const auto before, state.read(ledger::voting_set));
-  // Take the epoch from the state, because the rules assert that it matches and a node's status may be older.
+  // Take the epoch from the state. The rules assert that the block's epoch matches the state's, and the epoch in a
+  // node's status may be out of date.
   const auto applied = state.read([&](const StateReader& records) {
     return ledger::apply_envelope(records, {.time_ms = ledger_time, .epoch = before.epoch}, **opened);
   });

@@ -1,5 +1,5 @@
 // Predicts whether an event would leave the network without a quorum. It dry-runs the event with the ledger's own
-// rules, so it covers every event that changes the validator set. Thread-safe if the reader is.
+// rules, so it covers every event that changes the validator set. Thread-safe if the `read` callback is.
 #pragma once
 
 #include <optional>
@@ -20,12 +20,13 @@ struct ValidatorChange {
   ValidatorSet after;
 };
 
-/// Returns `validators` with the key of `replacement.participant` replaced, if that participant is among them.
+/// Returns a copy of `validators` in which the participant named in `replacement` has the new key. The set is unchanged
+/// if that participant is not a validator.
 ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& replacement);
 
-/// Returns how the envelope would change the validator set, or nullopt if it would not or if the ledger would reject
-/// it. Registering a new key for a validator counts as the replacement that it prepares. Fails with the errors of
-/// `read`.
+/// Returns how the envelope would change the validator set. Returns nullopt if the set would stay the same or the
+/// ledger would reject the envelope. Registering a new node key only prepares a change, but is treated as if the key
+/// were replaced at once. Fails with the errors of the callback `read`.
 Result<std::optional<ValidatorChange>> predict_validator_change(const SignedBytes& envelope, const Digest& chain_id,
                                                                 TimeMs ledger_time, const RemoteState::Fetch& read);
 
