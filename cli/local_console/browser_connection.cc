@@ -47,7 +47,7 @@ const ConsoleRequest& BrowserConnection::read_head(error_code& error) {
 }
 
 ConsoleRequest BrowserConnection::read_body(std::size_t bytes_max, error_code& error) {
-  // Beast checked Content-Length only against the earlier limit, so check it again below.
+  // Beast checked Content-Length when it read the headers, before this limit was set, so check it again below.
   parser_.body_limit(bytes_max);
   if (parser_.content_length().value_or(0) > bytes_max)
     error = http::error::body_limit;

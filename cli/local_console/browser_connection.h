@@ -41,7 +41,8 @@ class BrowserConnection {
   bool write_chunk(std::string_view bytes);
   /// Sends the final chunk. If this is not called, the browser treats the response as truncated.
   bool end_chunked();
-  /// Discards the rest of the request. A browser does not read the response until it has finished sending.
+  /// Reads and discards the rest of the request, because a browser does not read the response until it has finished
+  /// sending.
   void drain();
 
  private:

@@ -19,7 +19,7 @@ namespace kimberlite::cli {
 class ConsoleKeys {
  public:
   /// Loads the keys of offices, traders and observers. With `root_keys`, also loads the root keys of participants and
-  /// the Security Council. Never loads node keys or recovery keys. If `chain_id` is set, only envelopes for that
+  /// of the UN Security Council. Never loads node keys or recovery keys. If `chain_id` is set, only envelopes for that
   /// network are signed. Fails with BAD_REQUEST if there is no usable key, or with the errors of load_key.
   static Result<ConsoleKeys> open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
                                   std::ostream& warnings);
@@ -27,12 +27,15 @@ class ConsoleKeys {
   /// Returns the keys in file order, as [{"public_key": hex, "party": "EC", "holder": "EC-BE-ANTWERP"}, ...]. Root keys
   /// that were not loaded come last and have no "public_key".
   [[nodiscard]] boost::json::array list() const;
-  /// Signs an envelope or an access token; `message` begins with the signature tag that identifies which. Prints a
-  /// summary of each signed envelope to `log`. Fails with BAD_REQUEST for any other message, WRONG_NETWORK or
-  /// UNKNOWN_KEY.
+  /// Signs an envelope or an access token. `message` begins with a signature tag that identifies its kind. Prints a
+  /// summary of each signed envelope to `log`. Errors:
+  /// - BAD_REQUEST: the message is neither a valid envelope nor an access token.
+  /// - WRONG_NETWORK: the envelope is for another network.
+  /// - UNKNOWN_KEY: `public_key` is not among the loaded keys.
   [[nodiscard]] Result<Signature> sign(std::string_view public_key, std::string_view message, std::ostream& log) const;
-  /// Returns the secret with which the web console encrypts this key's drafts: HMAC-SHA-256 of "kimberlite/v1/drafts",
-  /// keyed with the seed. The same key yields the same secret on any machine. Fails with UNKNOWN_KEY.
+  /// Returns the secret with which the web console encrypts the drafts of this key's user. It is HMAC-SHA-256 of
+  /// "kimberlite/v1/drafts", keyed with the signing key's seed, and so is the same on every machine. Fails with
+  /// UNKNOWN_KEY.
   [[nodiscard]] Result<Digest> draft_secret(std::string_view public_key) const;
 
  private:

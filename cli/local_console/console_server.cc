@@ -40,7 +40,8 @@ using boost::system::error_code;
 
 /// Pause after accept() fails, for example because the process is out of file descriptors.
 constexpr std::chrono::milliseconds kAcceptRetryDelay{100};
-/// Lifetime of the launch page and its login code. It allows for a browser that takes some time to start.
+/// Lifetime of the temporary page that opens the browser, and of the login code in it. A browser may take some time to
+/// start.
 constexpr std::chrono::minutes kLaunchPageLifetime{1};
 constexpr std::string_view kLocalApiPath = "/desk/";
 
@@ -190,7 +191,8 @@ class ConsoleServer {
     if (is_log_stream) streams_.release(socket);
   }
 
-  /// Parses an uploaded register locally. It is never relayed to a node, because it names the office's customers.
+  /// Parses an uploaded register (a spreadsheet of certificates) locally. It is never relayed to a node, because it
+  /// names the office's customers.
   void handle_register_upload(BrowserConnection& browser, const ConsoleRequest& head) {
     if (auto refused = check_host_header(head)) return reject_and_drain(browser, *std::move(refused));
     if (!has_session_secret(head)) return reject_and_drain(browser, unauthenticated_response(head));
@@ -236,9 +238,10 @@ class ConsoleServer {
     return response;
   }
 
-  /// Returns nullopt if the Host header is the console's own address, and otherwise an error, which prevents DNS
-  /// rebinding. Redirects reads from "localhost", because that name can reach another program over IPv6, and browser
-  /// storage must have a single origin.
+  /// Guards against DNS rebinding. Returns nullopt if the Host header is the console's own address, and otherwise the
+  /// response to send. That is an error, except that GET and HEAD requests for "localhost" are redirected to 127.0.0.1.
+  /// "localhost" is not served, because it can reach another program over IPv6, and because browser storage must have a
+  /// single origin.
   [[nodiscard]] std::optional<ConsoleResponse> check_host_header(const ConsoleRequest& request) const {
     if (request[http::field::host] == host_) return std::nullopt;
     if (!is_get_or_head(request) || request[http::field::host] != "localhost" + host_.substr(host_.find(':')))

@@ -22,7 +22,7 @@ inline constexpr std::size_t kConsoleConnectionsMax = 64;
 struct ConsoleOptions {
   std::uint16_t port{};        ///< 0 selects any free port
   ConsoleNodes nodes;          ///< the nodes to which requests are relayed
-  std::filesystem::path home;  ///< folder in which the launch page is written
+  std::filesystem::path home;  ///< folder for the temporary page that opens the browser (launch_page.h)
   bool opens_browser{};
 };
 

@@ -1,5 +1,6 @@
-// Opens the local console in a browser. A URL with a login code cannot be a program argument, because other local users
-// can read those. The browser instead opens a private HTML file that redirects to the URL. Not thread-safe.
+// Opens the local console in a browser. The URL contains a login code, so it cannot be passed as a program argument,
+// which other local users can read. The browser instead opens a private HTML file that redirects to the URL. Not
+// thread-safe.
 #pragma once
 
 #include <filesystem>

@@ -87,8 +87,8 @@ void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, Respons
   browser.end_chunked();
 }
 
-/// Relays the request to one node. Returns false, and sends the browser nothing, if the node responds with 503 and
-/// `may_retry` returns true.
+/// Relays the request to one node, and returns true. If the node responds with 503 and the callback `may_retry` returns
+/// true, sends the browser nothing and returns false, so that the caller can try another node.
 Result<bool> relay_to_node(NodeConnection& node, const HttpAuthority& name, const ConsoleRequest& request,
                            BrowserConnection& browser, const std::function<bool()>& may_retry,
                            const std::function<bool()>& superseded) {
@@ -127,7 +127,8 @@ Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t fir
 }  // namespace
 
 Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, BrowserConnection& browser) {
-  // An office's private notes are stored at its own node, whether that node is ready or not.
+  // An office's private notes are stored only at its own node, which is the first. Request them there even if that node
+  // is not ready.
   const bool is_private = request.target().starts_with("/v1/office-notes");
   std::size_t chosen = is_private ? 0 : selector.selected();
   const auto superseded = [&] { return selector.selected() != chosen; };

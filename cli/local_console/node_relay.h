@@ -7,9 +7,11 @@
 namespace kimberlite::cli {
 
 /// Relays the request to the selected node, or to the next one that can be reached. If the node responds with 503 and
-/// is no longer ready, repeats the request at a ready node. Ends an event stream when another node is selected, so that
-/// the browser reconnects. Returns UNAVAILABLE if no node can be reached, or if the response is of a kind that is not
-/// relayed; the browser has then received nothing.
+/// is no longer ready, repeats the request at a ready node. When another node is selected, ends a running event stream,
+/// so that the browser reconnects.
+///
+/// Fails with UNAVAILABLE if no node can be reached, or if response_filter.h rejects the response. The browser has then
+/// received nothing.
 Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, BrowserConnection& browser);
 
 }  // namespace kimberlite::cli

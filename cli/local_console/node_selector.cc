@@ -10,7 +10,7 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr std::chrono::seconds kSelectionLifetime{5};
-/// A browser's request waits for the check, so a hung node must not use up the browser's timeout.
+/// Timeout for checking one node's status. It is short, because a browser's request waits for the check.
 constexpr std::int64_t kStatusCheckTimeoutMs = 3'000;
 
 std::size_t select_node(const ConsoleNodes& nodes) {
@@ -36,7 +36,8 @@ std::size_t NodeSelector::selected() {
     const std::lock_guard lock(mutex_);
     const auto now = std::chrono::steady_clock::now();
     if (now < expires_) return selected_;
-    // Other requests keep the old selection during the check. Before the first check there is none to keep.
+    // Extend the old selection, so that concurrent requests use it while this thread checks the nodes. On the first
+    // call there is no old selection.
     if (expires_ != std::chrono::steady_clock::time_point()) expires_ = now + kSelectionLifetime;
   }
   return select_again();
