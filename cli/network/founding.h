@@ -24,16 +24,17 @@ std::string format_offer(const v1::Genesis& part, const SecretKey& root);
 /// the signature is invalid.
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file);
 
-/// Appends an offer's participant, prefixes and lots to `genesis`. A participant without a prefix gets its code as
-/// prefix.
+/// Appends an offer's participant, certificate number prefixes and stock lots to `genesis`. A participant without a
+/// prefix gets its code as prefix.
 void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
 
 /// Builds the genesis document from a template and the offers, whose order does not matter. Fails with BAD_REQUEST if a
 /// participant has two offers, and with BAD_CONFIGURATION if the document is incomplete.
 Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers);
 
-/// Returns the names of the fields in which the document differs from the offer, for the offer's participant. Its lots
-/// and prefixes must be those that add_offer_to() yields with `network_template`, which may be empty.
+/// Compares a participant's data in the genesis document with its offer, and returns the names of the differing fields.
+/// The expected lots and prefixes are those that add_offer_to() produces from `network_template` and the offer. The
+/// template may be empty.
 std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
                                                 const v1::Genesis& network_template);
 

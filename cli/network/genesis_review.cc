@@ -20,8 +20,8 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Returns all fields, with the values that the rules use where the document sets none. Only written_quorum stays
-/// unset, because its default follows the number of participants.
+/// Returns all fields of the genesis document, with unset fields replaced by the defaults that the rules apply. Only
+/// written_quorum stays unset, because its default depends on the number of participants.
 boost::json::object effective_fields(v1::Genesis genesis) {
   constexpr std::int64_t kKilobyte = 1000;
   v1::NetworkRecord network;
@@ -69,8 +69,8 @@ v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
   return defaults;
 }
 
-/// Returns the offer that `participant` is presumed to have made: its own entry, and its lots that are not in the
-/// template.
+/// Reconstructs the participant's offer from the genesis document. It consists of the participant's entry, and those of
+/// its lots that do not come from the template.
 v1::Genesis presumed_offer(const v1::GenesisParticipant& participant, const v1::Genesis& document,
                            const v1::Genesis& network_template) {
   v1::Genesis offer;

@@ -13,13 +13,14 @@
 
 namespace kimberlite::cli {
 
-/// Returns the fields in which the document differs from one whose template sets only the required fields. The
-/// participants and their lots have no default, and each participant's default prefix is its code.
+/// Returns the fields in which the document differs from the defaults, which are the values that a minimal template
+/// produces. The participants and their lots have no default. A participant's default certificate number prefix is its
+/// code.
 std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document);
 
-/// Returns the fields in which the document differs from what the template produces. A participant whose offer is not
-/// among `offers` is taken from the document with its lots, and is expected to have offered no prefix. Fails with
-/// BAD_CONFIGURATION if the template yields no valid document with these participants.
+/// Rebuilds the genesis document from the template and the offers, and returns the fields in which `document` differs
+/// from the result. If a participant's offer is not in `offers`, its entry and lots are copied from `document`, and it
+/// is assumed to have offered no prefix. Fails with BAD_CONFIGURATION if the rebuilt document is invalid.
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
                                                                const v1::Genesis& network_template,
                                                                const std::vector<v1::Genesis>& offers);

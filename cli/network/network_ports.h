@@ -15,8 +15,8 @@ inline constexpr std::uint16_t kOutgoingPortsFrom = 32'768;
 /// range.
 Result<void> check_ports(std::size_t nodes, std::uint16_t base_port);
 
-/// Returns the first base port from 7100 on whose ports are all free and below kOutgoingPortsFrom. Fails with
-/// BAD_REQUEST if there is none.
+/// Returns the lowest base port, starting at 7100, for which all of the network's ports are free and below
+/// kOutgoingPortsFrom. Fails with BAD_REQUEST if there is none.
 Result<std::uint16_t> free_base_port(std::size_t nodes);
 
 }  // namespace kimberlite::cli

@@ -135,8 +135,9 @@ TimeMs now() {
           .count()};
 }
 
-/// Sets two parameters if the template omits them, because an unset value means 0 in a genesis document. The slack lets
-/// an office use its local date, and the rest period stops a participant from ending an epoch in every block.
+/// Sets two parameters if the template omits them, because the genesis document would treat them as 0:
+/// - issue_date_slack_days lets an office date a certificate by its local calendar.
+/// - node_change_rest_hours stops a participant from changing its node, and thus the epoch, in every block.
 void set_default_parameters(const json::value* stated, v1::Parameters& parameters) {
   constexpr std::int32_t kSlackDays = 1;
   constexpr std::int32_t kRestHours = 24;
@@ -251,7 +252,7 @@ Result<NetworkTemplate> read_network(const json::object& document) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "this release knows rules up to number " + std::to_string(ledger::newest_supported_rules_version()));
   } else if (result.genesis->rules() == kFirstRulesVersion) {
-    result.genesis->clear_rules();  // Version 1 is written as unset, like releases without rules versions did.
+    result.genesis->clear_rules();  // Leave version 1 unset, to match releases that had no rules versions.
   }
   set_default_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
   if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(now().value);

@@ -22,8 +22,8 @@ constexpr std::string_view kNodeKeyFile = "node.key";
 /// Generated keys that are not written yet, by their path under keys/.
 using NewKeys = std::map<std::string, SecretKey>;
 
-/// Returns `named` if the template supplies a public key. Otherwise generates a key, adds it to `keys` and returns its
-/// public key.
+/// Returns the public key `named` if the template supplied one. Otherwise generates a key, adds it to `keys` and
+/// returns its public key.
 std::string make_key(NewKeys& keys, const std::string& file, const std::string& named = "") {
   if (!named.empty()) return named;
   SecretKey key = SecretKey::generate();
@@ -67,8 +67,8 @@ bool has_node(const NewKeys& keys, const std::string& code) {
   return keys.contains(code + "/" + std::string(kNodeKeyFile));
 }
 
-/// Returns a client configuration with the local nodes in participant order. Participants without a node are assigned
-/// to the nodes round-robin.
+/// Returns a client configuration that lists the local nodes in participant order. Participants without their own node
+/// submit through the other nodes, assigned round-robin.
 ClientConfig client_config(const v1::Genesis& genesis, const NewKeys& keys, std::uint16_t base_port) {
   ClientConfig config;
   for (const auto& participant : genesis.participants()) {
