@@ -22,16 +22,16 @@ inline bool should_try_another_node(Reason reason) {
 /// Returns whether the node reports that it is not ready, so that its state may be stale. Fails as
 /// NodeClient::check_network does.
 inline Result<bool> reports_not_ready(NodeClient& node, const ClientConfig& config) {
-  // There is no network to verify and no other node to prefer.
+  // With one node and no chain id to verify, the status makes no difference, so skip the request.
   if (!config.chain_id && config.nodes.size() == 1) return false;
   const auto status = node.checked_status(config.chain_id);
   if (!status && config.chain_id) return std::unexpected(status.error());
   return status && !status->progressing();
 }
 
-/// Runs `call(NodeClient&)` on the default node, and then on each other node until one returns a result or an error
-/// that is not specific to that node. Nodes that are not ready are tried last. If all nodes fail, returns the first
-/// error. Fails with WRONG_NETWORK, without running `call`, on reaching a node of another network.
+/// Runs `call(NodeClient&)` on the default node, and returns its result. Moves on to the next node after an error that
+/// is specific to one node (should_try_another_node). Nodes that are not ready are tried last. If all nodes fail,
+/// returns the first error. Fails with WRONG_NETWORK, without running `call`, on reaching a node of another network.
 template <typename Call>
 auto call_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Call& call) {
   using Response = std::invoke_result_t<Call, NodeClient&>;

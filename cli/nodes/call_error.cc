@@ -22,8 +22,8 @@ std::optional<v1::RefusalDetail> refusal_in(const std::string& details) {
   return std::nullopt;
 }
 
-/// Text that all gRPC libraries use for an oversized message. gRPC has one status code for that permanent error and for
-/// a temporary overload, so only the text distinguishes them.
+/// Part of the error text that all gRPC libraries use for an oversized message. That permanent error has the same
+/// status code as a temporary overload, so only the text distinguishes them.
 constexpr std::string_view kTooLarge = "larger than max";
 
 Reason reason_of(const grpc::Status& status) {

@@ -11,9 +11,13 @@ class Status;
 
 namespace kimberlite::cli {
 
-/// Returns the error in the status details, which are encoded as service.proto specifies or, by releases before 0.2.0,
-/// as a bare RefusalDetail. Without details the failure came from a proxy or from gRPC, and the reason is derived from
-/// the status code. The error's field defaults to the node's `address`. REQUIRES: the call failed.
+/// Converts the status of a failed call to an Error. REQUIRES: the call failed.
+///
+/// A node puts its error in the status details, encoded as service.proto specifies. Releases before 0.2.0 send a bare
+/// RefusalDetail there instead. A status without details comes from a proxy or from gRPC itself, and its reason is
+/// derived from the status code.
+///
+/// If the node names no field, `Error::field` is set to `address`.
 Error error_of_call(const grpc::Status& status, const std::string& address);
 
 }  // namespace kimberlite::cli

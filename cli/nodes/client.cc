@@ -110,8 +110,8 @@ namespace {
 template <typename Response, typename Request, typename Start>
 void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, std::int64_t timeout_ms,
                 const std::string& address, const Start& start, std::function<void(Result<Response>)> completion) {
-  // gRPC shares one completion queue among all callback calls, and frees it with the last channel even if its threads
-  // still use it. Avoid that race by leaking one channel per template instance.
+  // gRPC shares one completion queue among all callback calls. It frees that queue when the last channel is destroyed,
+  // even if its threads still use the queue. Avoid that race by leaking one channel per instantiation of this template.
   static const auto* const kPinnedChannel = new std::shared_ptr<grpc::Channel>(channel);
   static_cast<void>(kPinnedChannel);
 

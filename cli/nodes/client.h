@@ -1,6 +1,5 @@
-// A gRPC client for one node. Calls have a deadline and are synchronous unless they take a callback. An error carries
-// the node's reason, and the field that the node named or else the node's address. Oversized requests fail without
-// being sent. Thread-safe.
+// A gRPC client for one node. Calls have a deadline and are synchronous unless they take a callback. A failed call
+// returns the node's error, as converted by call_error.h. Oversized requests fail without being sent. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -56,9 +55,10 @@ class NodeClient {
   Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
   /// Returns all evidence of equivocation that the node stores, unverified.
   Result<std::vector<v1::EvidencePair>> evidence();
-  /// Returns all recovery conflicts that the node stores, unverified.
+  /// Returns the node's records of disaster recoveries that conflict with a final block. They are not verified.
   Result<std::vector<v1::RecoveryConflict>> recovery_conflicts();
-  /// Returns the node's chain of epoch links. The caller must verify it with verify_epoch_chain.
+  /// Returns the node's epoch links, which prove each change of the validator set. The caller must verify them with
+  /// verify_epoch_chain.
   Result<v1::EpochChain> epochs();
   /// Returns the bytes of the node's genesis document.
   Result<std::string> genesis();

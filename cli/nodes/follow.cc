@@ -24,8 +24,8 @@ std::optional<std::size_t> first_ready_node(const ClientConfig& config, std::int
   return std::nullopt;
 }
 
-/// Starts a thread that checks node `at`. When that node is not ready and another one is, the thread sets `better` and
-/// cancels the stream. Read `better` only after the thread has ended.
+/// Starts a thread that monitors the node at index `at`. When that node is not ready and another one is, the thread
+/// stores the other node's index in `better` and cancels the stream. Read `better` only after the thread has ended.
 std::jthread monitor_node(const ClientConfig& config, std::int64_t timeout_ms, std::size_t at,
                           std::optional<std::size_t>& better, std::stop_source stream) {
   if (config.nodes.size() == 1) return {};

@@ -28,12 +28,12 @@ struct Follower {
   std::function<void(const Error& why, std::uint64_t next)> on_interrupted;
 };
 
-/// Streams the log from leaf `from`, or from the next new leaf if it is nullopt, until `on_leaf` returns false. Stays
-/// with a node until it fails, or until it is not ready while another node is. `timeout_ms` applies to status requests,
-/// not to the wait for new leaves.
-///
-/// Fails with UNAVAILABLE or OVERLOADED only if no node responds at the start, with NOT_A_PARTICIPANT if every node
-/// denies access, and immediately with any other error from a node.
+/// Streams the log until `on_leaf` returns false. Starts at index `from`, or at the next new leaf if `from` is nullopt.
+/// Switches to another node when the current one fails, or when it is not ready and another node is. `timeout_ms`
+/// applies to status requests, not to the wait for new leaves. Errors:
+/// - UNAVAILABLE or OVERLOADED: no node responds at the start. Later outages are retried.
+/// - NOT_A_PARTICIPANT: every node denies access.
+/// - Any other error from a node is returned immediately.
 Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std::optional<std::uint64_t> from,
                         const Follower& follower);
 

@@ -36,8 +36,8 @@ class HttpGet {
   Result<std::string> get(const std::string& target);
   /// Returns the node's reason why its last response may be stale, or "" if it gave none.
   [[nodiscard]] const std::string& stale_reason() const { return stale_reason_; }
-  /// read() passes the body of a 200 response to such a handler as it arrives, without a size limit. It fails as get()
-  /// does, possibly after part of the body was delivered.
+  /// A callback that receives a response body in pieces. read() passes it the body of a 200 response as it arrives,
+  /// without a size limit. read() fails as get() does, possibly after part of the body was delivered.
   using ChunkHandler = std::function<void(std::string_view piece)>;
   Result<void> read(const std::string& target, const ChunkHandler& on_chunk);
 

@@ -1,6 +1,6 @@
-// A StateReader that fetches records from nodes on demand and caches them, so that the rules and the guidance functions
-// can run on the client. Certificate numbers tend to be consecutive, so after several reads from one series it
-// prefetches the whole series. Not thread-safe.
+// A StateReader that fetches records from nodes on demand and caches them, so that the ledger's rules and the helpers
+// in node/guidance/ can run on the client. Certificates tend to be read in consecutive order. After several reads from
+// one block of 1,000 numbers (a series), it prefetches the whole series. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -33,9 +33,9 @@ class RemoteState {
   /// If `list` is empty, every record is fetched individually.
   explicit RemoteState(Fetch fetch, List list = {}) : records_(std::move(fetch), std::move(list)) {}
 
-  /// Calls `read(const StateReader&)` and returns its result. If a fetch fails, aborts `read` and returns that error,
-  /// so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a value does not parse as
-  /// its key's type.
+  /// Calls the callback `read(const StateReader&)` and returns its result. If a fetch fails, aborts the callback and
+  /// returns the error, so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a fetched
+  /// value does not parse as the record type that its key implies.
   template <typename Read>
   auto read(const Read& read) -> Result<std::invoke_result_t<Read, const StateReader&>> {
     try {

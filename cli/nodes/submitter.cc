@@ -125,7 +125,7 @@ void Submitter::try_next(const InFlightPtr& sent) {
   for (Node* node : order_for(sent->party))
     if (sent->tried.insert(node).second) return submit_to(*node, sent);
   sent->tried.clear();
-  sent->must_be_ready = false;  // A node of a stalled network keeps the envelope until the network resumes.
+  sent->must_be_ready = false;  // Also use nodes that are not ready. They hold the envelope until the network resumes.
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(sent->deadline - now);
   run_after(std::min(sent->back_off, left), [this, sent] { try_next(sent); });
   sent->back_off = std::min(sent->back_off * 2, kBackOffMax);

@@ -1,8 +1,8 @@
 // Submits envelopes through each party's own node, and fails over to other nodes. Retrying is safe, because submission
 // is idempotent by envelope id.
 //
-// Before it uses a node, the submitter waits until that node has reached the height of the last final result. Otherwise
-// the node could validate an event without the events before it. Nodes that are not ready are tried last. Not
+// Before it uses a node, the submitter waits until that node has the block of the most recently accepted envelope.
+// Otherwise the node could validate an event without the events before it. Nodes that are not ready are tried last. Not
 // thread-safe.
 #pragma once
 
@@ -33,7 +33,8 @@ inline constexpr std::int64_t kSubmitTimeoutFactor = 6;
 /// Maximum number of envelopes in flight. A node allows twice as many concurrent calls on one connection.
 inline constexpr std::size_t kInFlightMax = 512;
 
-/// Returns UNAVAILABLE if the status is that of a node that is not ready, whose state may be stale.
+/// Fails with UNAVAILABLE if the status shows that the node is not ready (`progressing` is false). Such a node's state
+/// may be stale.
 Result<void> check_ready(const v1::GetStatusResponse& status);
 
 /// The ledger's refusal of an envelope, as text.
@@ -80,8 +81,8 @@ class LedgerBackend {
   virtual std::optional<StateChanges> records(const std::string& /*prefix*/, std::string_view /*party*/) {
     return std::nullopt;
   }
-  /// Returns UNAVAILABLE if the latest records came from a node that is not ready. A missing record then proves
-  /// nothing.
+  /// Fails with UNAVAILABLE if the most recent read was served by a node that is not ready. A record that was not found
+  /// may then still exist on the ledger.
   [[nodiscard]] virtual Result<void> check_records_current() const = 0;
   /// Returns how many verdicts came from a node other than the party's own.
   [[nodiscard]] virtual std::uint64_t failovers() const { return 0; }
@@ -117,7 +118,7 @@ class Submitter : public LedgerBackend {
     std::uint64_t height = 0;  ///< highest final height that this node has reported
     Clock::time_point avoid_until;
     Result<void> ready;                ///< readiness according to the node's latest status
-    Clock::time_point status_expires;  ///< when `ready` must be requested again
+    Clock::time_point status_expires;  ///< when the cached `ready` expires and the status must be requested again
     std::vector<HeightWaiter> waiters;
   };
   /// An envelope in flight, with its retry state.
@@ -126,28 +127,30 @@ class Submitter : public LedgerBackend {
     std::string party;
     Clock::time_point deadline;
     std::chrono::milliseconds back_off;  ///< pause before the next round of attempts on all nodes
-    bool must_be_ready{};                ///< true in the first round, if there are several nodes
-    std::set<const Node*> tried = {};    ///< nodes tried in the current round
-    Error last_error = {};               ///< why the last attempt yielded no verdict
+    /// whether to skip nodes that are not ready; true in the first round if there are several nodes
+    bool must_be_ready{};
+    std::set<const Node*> tried = {};  ///< nodes tried in the current round
+    Error last_error = {};             ///< why the last attempt yielded no verdict
   };
   using InFlightPtr = std::shared_ptr<InFlightEnvelope>;
 
   /// Returns the nodes in the order to try for a party: its own node first, and recently failed nodes last.
   std::vector<Node*> order_for(std::string_view party);
-  /// Calls `continuation` once the node has reached the height of the last final result. Passes an error if the node
-  /// does not respond or is still behind at the deadline. With `must_be_ready`, a node that is not ready fails
-  /// immediately.
+  /// Calls `continuation` once the node has reached the block of the most recently accepted envelope. Passes it an
+  /// error if the node does not respond, or is still behind at the deadline. With `must_be_ready`, passes it an error
+  /// at once if the node is not ready.
   void when_caught_up(Node& node, Clock::time_point deadline, bool must_be_ready, Continuation continuation);
   void request_status(Node& node);
   void handle_status(Node& node, const Result<v1::GetStatusResponse>& status);
-  /// Tries the next node, or backs off after a full round. Reports UNAVAILABLE once the envelope's deadline has passed.
+  /// Submits the envelope to the next untried node. After all nodes were tried, pauses and starts a new round. Reports
+  /// UNAVAILABLE once the envelope's deadline has passed.
   void try_next(const InFlightPtr& sent);
   void submit_to(Node& node, const InFlightPtr& sent);
   void handle_response(Node& node, const InFlightPtr& sent, const Result<v1::SubmitResponse>& response);
   void handle_failure(Node& node, const InFlightPtr& sent, const Error& error);
   void run_after(std::chrono::milliseconds delay, std::function<void()> continuation);
-  /// Runs `read` on the nodes in order of preference until it succeeds. Each node must first reach the last final
-  /// height.
+  /// Runs the callback `read` on the nodes in order of preference until it succeeds. Each node must first reach the
+  /// block of the most recently accepted envelope.
   template <typename Read>
   auto read(std::string_view party, const Read& read) -> std::invoke_result_t<Read, NodeClient&>;
 

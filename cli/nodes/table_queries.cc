@@ -61,7 +61,8 @@ Result<Response> request_from_nodes(const Context& context, const Request& reque
 
 Result<tables::QueryResult> query_tables(const Context& context, const tables::Query& query, const std::string& file) {
   if (!file.empty()) return query_table_file(file, query);
-  // Each node lists only the events that it rejected itself, so another node's list is no substitute.
+  // Accept a stale `refusals` table. It lists only the events that this node rejected, so another node's table is no
+  // substitute.
   const auto is_stale = [&](const tables::QueryResult& result) {
     return !result.stale_reason.empty() && !query.table.starts_with("refusals");
   };
@@ -78,8 +79,8 @@ Result<void> write_csv(const Context& context, tables::Query query, const std::s
   query.format = tables::Format::kCsv;
   query.limit = tables::kAllRows;
   if (!file.empty()) return write_csv_of_file(context.out, query, file);
-  // Fail over only before the first chunk, because another node cannot continue a partial output. The inner Result
-  // carries later errors.
+  // Fail over only before the first chunk, because another node cannot continue a partial output. Later errors are
+  // returned in the inner Result, which does not trigger a failover.
   const auto written = request_from_nodes<Result<void>>(context, [&](HttpGet& http) -> Result<Result<void>> {
     bool begun = false;
     const Result<void> read = http.read("/v1/" + tables::to_target(query), [&](std::string_view piece) {
