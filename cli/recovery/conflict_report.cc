@@ -14,7 +14,8 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Verifies a finalization certificate signed by validators or root keys, and the epoch links that lead to it.
+/// Verifies a finalization certificate, which is signed by validators or, in a disaster recovery, by root keys. Also
+/// verifies every change of validators up to the certificate's epoch.
 Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const GenesisDocument& genesis,
                                  const v1::EpochChain& epochs) {
   const auto& links = epochs.links();

@@ -1,4 +1,5 @@
-// Verifies and prints the recovery conflicts that nodes report. Thread-safe: pure.
+// Verifies and prints the recovery conflicts that nodes report. A conflict is a signed disaster recovery and a final
+// block that cannot both be in one log. Thread-safe: pure.
 #pragma once
 
 #include <boost/json.hpp>
@@ -17,11 +18,11 @@ struct ReportedConflict {
   v1::RecoveryConflict conflict;
   std::string node;                  ///< the node that reported the conflict
   std::vector<std::string> signers;  ///< the participants that signed the recovery; empty if `fault` is set
-  std::string fault;                 ///< why verification failed; empty if both sides are validly signed
+  std::string fault;  ///< why verification failed; empty if the recovery and the final block are both validly signed
 };
 
-/// Verifies the signatures of both sides. `epochs` are those of the node that reports the conflict. Only the two logs
-/// can show that the sides exclude each other, so that remains the node's claim.
+/// Verifies the signatures on the disaster recovery and on the final block that conflicts with it. `epochs` is the
+/// validator history from the reporting node. The conflict itself is not verified, because that would need both logs.
 ReportedConflict verify_conflict(v1::RecoveryConflict conflict, std::string node, const GenesisDocument& genesis,
                                  const v1::EpochChain& epochs);
 

@@ -23,7 +23,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Every proof file begins with its format number, 1, and the tag of its key.
+/// The first bytes of every proof file: the protobuf encoding of format number 1, and the tag of the `key` field.
 constexpr std::string_view kProofBeginning = "\x08\x01\x12";
 constexpr std::string_view kProofExtension = ".kimberlite-proof";
 
@@ -111,7 +111,7 @@ class HashSources {
  public:
   HashSources(const Context& context, const std::vector<std::string>& mirrors) {
     for (const std::string& folder : mirrors) add(open_tiles(folder, 0));
-    // Hash tiles are public on every network, so no key is opened for them.
+    // Hash tiles are public on every network, so no key for access tokens is loaded.
     if (const auto config = load_client_config(context.options, false))
       for (const NodeAddress& node : config->default_first())
         if (!node.http.empty()) add(open_tiles(node.http, context.timeout_ms(), {}, node.tls));
@@ -147,7 +147,7 @@ Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const
     TRY_ASSIGN(auto bound, checkpoint_bound(file, note, genesis, plan.epochs));
     bounds->push_back(std::move(bound));
   }
-  // The longest log comes first, because it is the most likely to be discarded.
+  // Check the bound with the longest log first, because the recovery is most likely to discard entries of that log.
   std::ranges::sort(*bounds, std::greater(), [](const LowerBound& bound) { return bound.checkpoint.size; });
   std::optional<HashSources> sources;
   for (const LowerBound& bound : *bounds) {

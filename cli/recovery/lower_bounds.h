@@ -10,18 +10,19 @@
 
 namespace kimberlite::cli {
 
-/// Maximum folder depth when searching the home folder for lower bounds.
+/// Maximum folder depth when searching the home folder for proofs, checkpoints and mirrors.
 inline constexpr int kHomeSearchDepthMax = 3;
 /// Maximum number of files and folders to examine when searching the home folder.
 inline constexpr std::size_t kHomeSearchEntriesMax = 200'000;
 
-/// Collects the lower bounds in `named` and in the home folder, and returns them if the plan preserves all of them. The
-/// search recognizes this network's proofs, checkpoints, mirrors and `audit --keep` files by content, and skips hidden
-/// folders and `keys`.
+/// Checks that the recovery plan keeps every log entry shown by the signer's proofs, checkpoints and mirrors (the lower
+/// bounds), and returns those bounds. They come from the paths in `named` and from a search of the home folder. The
+/// search recognizes this network's files by content, includes `audit --keep` files, and skips hidden folders and
+/// `keys`.
 ///
-/// For a bound that is older than the hashes in the proposal, it fetches untrusted hash tiles from the mirrors and then
-/// from the nodes. Fails with the errors of read_lower_bounds and check_lower_bound, or with BAD_REQUEST if the home
-/// folder is too large.
+/// The proposal contains only the log's recent hashes. To check an older bound, this function fetches untrusted hash
+/// tiles from the mirrors and then from the nodes. Fails with the errors of read_lower_bounds and check_lower_bound, or
+/// with BAD_REQUEST if the home folder is too large.
 Result<std::vector<LowerBound>> check_lower_bounds(const Context& context, const GenesisDocument& genesis,
                                                    const RecoveryPlan& plan, LowerBoundPaths named);
 

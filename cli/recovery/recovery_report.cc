@@ -20,7 +20,8 @@ namespace {
 
 namespace json = boost::json;
 
-/// Maximum number of lower bounds in the text output. The longest are listed, and the others are only counted.
+/// Maximum number of proofs, checkpoints and mirrors listed in the text output. Those with the longest logs are listed,
+/// and the others are only counted.
 constexpr std::size_t kBoundsListedMax = 10;
 
 std::string time_or_unknown(TimeMs time) {
@@ -31,7 +32,8 @@ json::value time_or_null(TimeMs time) {
   return time == TimeMs{} ? json::value() : json::value(format_time(time));
 }
 
-/// Returns the envelopes of the recovery block. Returns none if the proposal lacks the recent hashes that verify them.
+/// Returns the envelopes in the proposal's last block. Returns none if they cannot be verified, because the proposal
+/// comes from an older release that includes no leaf hashes.
 std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& proposal, const RecoveryPlan& plan) {
   std::vector<Result<EnvelopePtr>> envelopes;
   if (plan.recent_leaves.empty()) return envelopes;

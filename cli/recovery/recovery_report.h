@@ -12,10 +12,12 @@
 
 namespace kimberlite::cli {
 
-/// Prints everything that a signer approves: the block that is kept, the statements, the events of the recovery block
-/// and the next validator set. REQUIRES: `plan` is the result of check_recovery_proposal for `proposal`.
+/// Prints everything that a signer approves: the last block that is kept, the nodes' recovery statements, the events in
+/// the block that ends the epoch, and the next validator set. REQUIRES: `plan` is the result of check_recovery_proposal
+/// for `proposal`.
 void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RecoveryPlan& plan);
-/// Prints the lower bounds that the proposal keeps, or a warning if there are none.
+/// Prints the proofs, checkpoints and mirrors whose log entries the recovery was checked to keep. Prints a warning if
+/// there are none.
 void print_bounds(std::ostream& out, std::span<const LowerBound> bounds);
 /// Returns the content of print_proposal and print_bounds as one JSON object.
 boost::json::object proposal_to_json(const v1::RescueProposal& proposal, const RecoveryPlan& plan,

@@ -20,8 +20,8 @@ std::filesystem::path record_file(const std::filesystem::path& home, const Recov
   return home / kRecordFolder / (plan.last.chain_id.hex() + "-epoch-" + std::to_string(plan.last.epoch.value));
 }
 
-/// Returns the text of the epoch's record, or "" if there is none. Fails if its last entry is for another proposal that
-/// is not `superseded`.
+/// Returns the text of `file`, which lists the proposals signed for one epoch, or "" if it does not exist. Fails if the
+/// last proposal listed is neither this plan's nor the one whose fingerprint is `superseded`.
 Result<std::string> read_checked(const std::filesystem::path& file, const RecoveryPlan& plan,
                                  std::string_view superseded) {
   auto text = read_file(file);

@@ -1,6 +1,6 @@
-// Records which recovery proposals were signed from a home folder. Two signed proposals for one epoch can fork the log,
-// so a second signature requires the user to name the first proposal. The folder `signed-recoveries` has one text file
-// per epoch, with one line per signature. Safe for concurrent processes.
+// Records which disaster recovery proposals were signed from a home folder. Two signed proposals for one epoch can fork
+// the log, so to sign a second one the user must name the first with --supersede. The folder `signed-recoveries` has
+// one text file per epoch, with one line per signature. Safe for concurrent processes.
 #pragma once
 
 #include <filesystem>
@@ -12,8 +12,9 @@
 
 namespace kimberlite::cli {
 
-/// Checks that no other proposal for the plan's epoch was signed from this home folder, unless `superseded` is the
-/// fingerprint of the last one. Fails with RECOVERY_ALREADY_SIGNED or STORE_IO.
+/// Fails with RECOVERY_ALREADY_SIGNED if the last proposal signed from this home folder for the plan's epoch is a
+/// different one. The user can override this by passing that proposal's fingerprint as `superseded`. May also fail with
+/// STORE_IO.
 Result<void> check_first_signature(const std::filesystem::path& home, const RecoveryPlan& plan,
                                    std::string_view superseded);
 
