@@ -21,7 +21,7 @@ struct GlobalOptions {
   std::string http;             ///< HTTP HOST:PORT; empty for the node's configured address
   std::string home = ".";       ///< folder with genesis.json, client.toml and keys/
   std::string tls;              ///< overrides NodeAddress::tls; empty to use client.toml
-  std::string read_as;          ///< key for access tokens, such as "BW" or "IN/TRADER"; empty for the default
+  std::string read_as;          ///< whose key signs access tokens, such as "BW" or "IN/TRADER"; empty for the default
   std::string passphrase_file;  ///< file with passphrases; empty to prompt on the terminal
   bool json = false;            ///< whether to print JSON instead of tables
   std::int64_t timeout_s = 10;  ///< timeout for one request to a node

@@ -40,8 +40,8 @@ bool zero_is_a_value(const FieldDescriptor& field) {
          field.cpp_type() != FieldDescriptor::CPPTYPE_STRING && field.cpp_type() != FieldDescriptor::CPPTYPE_ENUM;
 }
 
-/// Returns the field's JSON value including unset nested fields. `formatted` is the value from message_to_json, which
-/// omits them.
+/// Returns the field's JSON value, including unset nested fields. `formatted` is the same field as message_to_json
+/// formats it, which leaves unset fields out.
 json::value complete_field(const Message& message, const FieldDescriptor& field, const json::value& formatted) {
   const google::protobuf::Reflection& reflection = *message.GetReflection();
   if (field.is_repeated()) {

@@ -34,7 +34,7 @@ FieldList labelled_fields(const boost::json::object& fields);
 
 /// A field or list entry in which two messages differ.
 struct FieldDifference {
-  std::string path;  ///< as in FlatField; for a missing entry, the path of its list
+  std::string path;  ///< such as "stock[0].lot"; for a missing list entry, the path of the list
   std::string actual;
   std::string expected;
 };

@@ -31,9 +31,9 @@ struct RecordList {
 /// Returns all listable record kinds, sorted by `plural`.
 std::span<const RecordList> record_lists();
 
-/// Returns the table rows for one record. `record` is the message_to_json form of the value under `key`. Each cell
-/// takes its field from the repeated entry, or else from the record. Amounts get thousands separators. A boolean field
-/// shows the column's header if it is true, and is empty otherwise.
+/// Returns the table rows for one record. `record` is the value stored under `key`, converted by message_to_json. If
+/// the layout has one row per list entry, a cell shows the entry's field, or the record's field if the entry lacks it.
+/// Amounts get thousands separators. A boolean field shows the column's header if it is true, and is empty otherwise.
 std::vector<std::vector<std::string>> rows_of(const RecordList& list, std::string_view key,
                                               const boost::json::object& record);
 

@@ -8,9 +8,11 @@
 
 namespace kimberlite::cli {
 
-/// Converts a certificate number to "certificate/NUMBER" and a technical certificate number to "technical/NUMBER".
-/// Returns other valid keys unchanged. Fails with BAD_REQUEST for an unknown record kind or a lower-case party code,
-/// and with MALFORMED_NUMBER for other text, so that a typing error is not reported as a missing record.
+/// Returns the state key for a command-line argument. A certificate number becomes "certificate/NUMBER", and a
+/// technical certificate number becomes "technical/NUMBER". Other valid keys are returned unchanged.
+///
+/// Invalid text fails, so that a typing error is not reported as a missing record. The reason is BAD_REQUEST for an
+/// unknown record kind or a lower-case party code, and MALFORMED_NUMBER otherwise.
 Result<std::string> state_key_of(std::string_view typed);
 
 }  // namespace kimberlite::cli
