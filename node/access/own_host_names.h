@@ -14,8 +14,9 @@ namespace kimberlite::access {
 
 class OwnHostNames {
  public:
-  /// `settings` are the hosts from the node's configuration, and may include IP addresses. `certificate` is the path of
-  /// the TLS certificate in PEM format, or empty. The machine's host name and its names in the hosts file are added.
+  /// The list `settings` holds the hosts from the node's configuration, and may include IP addresses. The file
+  /// `certificate` is the node's TLS certificate in PEM format; the path may be empty. The machine's host name and its
+  /// names in the hosts file are accepted too.
   OwnHostNames(const std::vector<std::string>& settings, std::filesystem::path certificate);
 
   /// Returns true if `host`, given without a port, is an IP address or a name of this machine or node. The node's names

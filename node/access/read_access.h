@@ -1,5 +1,6 @@
-// Authenticates the sender of a read request, and determines its access scope. All ports use this one decision. It
-// depends on the genesis document, the access token, the client's address and the requested host name. Thread-safe.
+// Authenticates the sender of a read request, and determines its access scope (the data that it may read). Every API of
+// the node uses this code. The result depends on the genesis document, the access token, the client's address and the
+// requested host name. Thread-safe.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
@@ -31,7 +32,8 @@ inline constexpr std::size_t kVerifiedTokensMax = 1'024;
 struct Caller {
   boost::asio::ip::address address;
   std::string access_token = {};  ///< The access token (proto/access_token.h), or empty if none was sent.
-  std::string host = {};   ///< The requested host name without its port. Empty on ports that browsers cannot use.
+  /// The host name in the request, without its port. Empty for protocols that browsers cannot use.
+  std::string host = {};
   bool forwarded = false;  ///< True if the request declares that a proxy forwarded it.
 };
 

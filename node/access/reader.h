@@ -29,7 +29,8 @@ struct Reader {
   std::string trader = {};       ///< The pseudonym of a trader.
   std::optional<PublicKey> key = {};  ///< The key that the reader authenticated with, if any.
   TimeMs expires_at = {};             ///< When the access token expires, or 0 if access does not expire.
-  /// The requested host name, if access by address was denied because the node does not recognize that name.
+  /// Set if the client's address is trusted, but its request used a host name that the node does not recognize. Holds
+  /// that name, for the error message.
   std::string unrecognized_host = {};
   /// True for an office of the node's own participant, and for a program on the node's machine.
   bool is_local = false;
@@ -38,7 +39,8 @@ struct Reader {
 /// Checks whether a reader may make a request. Fails with NOT_A_PARTICIPANT, naming the kind of key required.
 using AccessCheck = std::function<Result<void>(const Reader&)>;
 
-/// Returns a NOT_A_PARTICIPANT error, which explains that reading `what` requires the key of `whose`.
+/// Returns a NOT_A_PARTICIPANT error. The argument `what` names the requested data, and `whose` names the kind of party
+/// whose key may read it, such as "a participant".
 std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose);
 
 /// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it

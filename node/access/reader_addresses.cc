@@ -44,8 +44,8 @@ std::optional<ip::address_v6> address_of(const sockaddr* socket) {
   return ip::address_v6(bytes);
 }
 
-/// Returns true for the loopback and interface addresses of this machine, either of which a local client can have as
-/// its source. The interfaces are listed on every call, because their addresses can change.
+/// Returns true for a loopback address or an interface address of this machine. A local client can connect from either.
+/// The interfaces are listed on every call, because their addresses can change.
 bool is_of_this_machine(const ip::address_v6& address) {
   if (is_loopback(address)) return true;
   ifaddrs* list = nullptr;

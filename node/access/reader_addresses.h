@@ -14,7 +14,8 @@ class ReaderAddresses {
   /// Parses "local" (all addresses of this machine), an IP address, or a network such as "10.2.0.0/16". Returns nullopt
   /// for any other text.
   static std::optional<ReaderAddresses> parse(std::string_view text);
-  /// Returns the default range: the programs on this machine, excluding proxies, which would admit remote clients.
+  /// Returns the default range, which trusts programs on this machine. It does not trust requests that a local proxy
+  /// forwards, because they can come from remote clients.
   static ReaderAddresses local_programs();
 
   [[nodiscard]] bool contains(const boost::asio::ip::address& address) const;

@@ -102,7 +102,8 @@ class ActionFinder {
     fill_with_placeholders(*tried, now_);
     const auto outcome = dry_run(make_event(*tried));
     if (outcome) return true;
-    // The signer can fix an error in any field except those that come from the record's key.
+    // An error in a field that the signer fills in does not rule out the event, because the signer can correct it.
+    // Fields that come from the record's state key cannot be changed.
     const std::string& field = outcome.error().field;
     return field.starts_with("events[0]." + event.kind->path + ".") && !in_key.contains(json_field_path(field));
   }
@@ -132,7 +133,8 @@ json::object fields_in_key(const EventKind& event, std::string_view record) {
     const std::size_t end = on.find('}', brace);
     const std::string_view name = on.substr(brace + 1, end - brace - 1);
     on.remove_prefix(end + 1);
-    // A value ends at the template's next literal character. The last value extends to the end of the key.
+    // The schema gives a key template such as "certificate/{number}". A field's value ends where the template's next
+    // literal character appears, or at the end of the key if the template has no more text.
     const std::size_t size = on.empty() ? record.size() : record.find(on.front());
     if (size == std::string_view::npos || size == 0) return {};
     fields[json_name(*event.type->FindFieldByName(std::string(name)))] = record.substr(0, size);

@@ -30,9 +30,9 @@ struct DueStep {
   std::string duty;   ///< The name of the duty in the view `duties`.
 };
 
-/// Returns the events that apply to `record` according to the schema, and that the rules would accept from `key`. For a
-/// motion, this includes the event that the motion authorizes. Events that are due next come first, and the others
-/// follow in schema order.
+/// Returns the events that `key` can sign on the record with the state key `record`. An event qualifies if the schema
+/// applies it to this kind of record and the rules would accept it. For a motion, the result includes the event that
+/// the motion authorizes. Events that are due next come first, and the others follow in schema order.
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
                                const PublicKey& key);
 

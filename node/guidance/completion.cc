@@ -63,7 +63,8 @@ class Completion {
     const json::value* found = declared_->if_contains(json_name(field));
     if (found == nullptr) return nullptr;
     json::value value = *found;
-    // If the certificate has a single HS line, that line takes the event's weight and value.
+    // If the certificate has only one HS line (customs tariff line), copy the event's weight and value into that line,
+    // so that it still matches the totals.
     if (auto* list = value.if_array(); list != nullptr && list->size() == 1 && list->front().is_object())
       for (const auto& [name, figure] : message_to_json(event))
         if (auto* own = list->front().get_object().if_contains(name)) *own = figure;

@@ -26,10 +26,12 @@ struct Completed {
   boost::json::object filled;  ///< The values that were filled in, by JSON name.
 };
 
-/// Fills in the empty fields of `event`. `typed` is the JSON object from which the event was parsed. A field with a
-/// non-null value there is left alone, even if the value is 0, which the wire format cannot distinguish from empty. A
-/// field stays empty if the ledger lacks the data, such as the figures of an unknown certificate. The rules then report
-/// the problem. REQUIRES: the genesis state is applied.
+/// Fills in the empty fields of `event` with their defaults. The object `typed` is the user's JSON input, from which
+/// the event was parsed. A field that the user set there is left alone, even if its value is 0 and so looks empty in
+/// protobuf.
+///
+/// A field stays empty if the ledger lacks the data, such as the figures of an unknown certificate. The rules then
+/// report the problem. REQUIRES: the genesis state is applied.
 Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
                    const boost::json::object& typed);
 

@@ -8,8 +8,8 @@
 
 namespace kimberlite::guidance {
 
-/// Returns the next block's time and epoch. The time is later than `last_block_time` even if `ledger_time` is in the
-/// past, as on a replay network, because the block time determines the rules version.
+/// Returns the next block's time and epoch. The time is always later than `last_block_time`, because it selects the
+/// rules version. This matters on a network that replays historical data, where `ledger_time` is in the past.
 inline ledger::BlockInfo next_block(TimeMs ledger_time, TimeMs last_block_time, Epoch epoch) {
   return {std::max(ledger_time, TimeMs{last_block_time.value + 1}), epoch};
 }

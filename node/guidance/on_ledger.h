@@ -7,9 +7,10 @@
 
 namespace kimberlite::guidance {
 
-/// Returns true if the certificate's history has an event of this kind, and its record matches the fields of `event`.
-/// An empty field matches any value, unless it defaults to the declared value. Supports only cert.issue, cert.ship,
-/// cert.arrive and receipt.confirm, and returns false for other events.
+/// Returns true if the certificate's history has an event of this kind, and the certificate's record matches the fields
+/// of `event`. An empty field is not compared, unless its default is the value that the exporter declared; that value
+/// is then compared. Supports only cert.issue, cert.ship, cert.arrive and receipt.confirm, and returns false for other
+/// events.
 bool is_on_ledger(const StateReader& state, const v1::Event& event);
 
 }  // namespace kimberlite::guidance

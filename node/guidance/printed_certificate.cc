@@ -26,8 +26,9 @@ bool may_follow(std::string_view event, v1::CertificateState state) {
   return is_among(event_kind_named(event)->option->from(), state);
 }
 
-/// Returns the history entry that moved the certificate into its current state, or null. An event that is also allowed
-/// within that state is chosen only if it is the current receipt, or if no other entry fits.
+/// Returns the history entry that moved the certificate into its current state, or null. Some events can also occur
+/// without changing that state. Such an entry is chosen only if it recorded the current receipt, or if no other entry
+/// leads to the state.
 const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate) {
   const v1::HistoryLine* within = nullptr;
   for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {

@@ -1,6 +1,6 @@
-// Decides whether goods may travel on a printed certificate now. The schema assigns a verdict to each state
-// (kimberlite/v1/certificate_state.proto). This code adds the other checks and returns the most severe verdict.
-// Thread-safe: pure functions.
+// Decides whether a printed certificate is currently valid for shipping its goods. The schema assigns a verdict to each
+// certificate state (kimberlite/v1/certificate_state.proto). This code also checks expiry, measures, incidents and the
+// weight, and returns the most severe verdict. Thread-safe: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,8 @@ struct CertificateAssessment {
 /// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.
 CertificateAssessment assessment_with(v1::PaperVerdict verdict);
 
-/// Assesses a certificate from its record alone, as contained in a proof. `now` is the ledger time.
+/// Assesses a certificate from its record alone, for callers that have a proof of that record but not the full state.
+/// `now` is the ledger time.
 CertificateAssessment assess_record(const v1::CertificateRecord& certificate, TimeMs now);
 
 /// A request to assess a printed certificate.
@@ -44,7 +45,8 @@ struct PrintedCertificate {
 CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
                                                  const PrintedCertificate& printed);
 
-/// Returns VALID for the current weight, CORRECTED for one of `earlier_centicarats`, and ALTERED for any other.
+/// Compares the weight printed on a certificate with the ledger. The verdict is VALID if it is the current weight,
+/// CORRECTED if it is in `earlier_centicarats`, and ALTERED otherwise.
 CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
                                     const std::vector<std::int64_t>& earlier_centicarats);
 

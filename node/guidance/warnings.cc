@@ -15,7 +15,8 @@ namespace json = boost::json;
 
 /// A price causes a warning if it is above or below the median by more than this factor.
 constexpr std::int64_t kPriceFactor = 5;
-/// A weight causes a warning from this multiple of the median. A lost decimal point multiplies it by 10 or 100.
+/// A weight causes a warning if it is at least this many times the median. A forgotten decimal point multiplies a
+/// weight by 10 or 100.
 constexpr std::int64_t kWeightFactor = 10;
 
 struct Figures {
@@ -54,8 +55,8 @@ void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std:
                                     " ct, usual are ", " ct. Is the decimal point in its place?"));
 }
 
-/// Adds warnings if the received figures differ from the declared ones. A supplement adds to the weight received
-/// before.
+/// Adds warnings if the received figures differ from the declared ones. For a supplement (goods that arrive later), the
+/// weight received earlier is counted too.
 template <typename Receipt>
 void add_differences(const StateReader& state, const Receipt& receipt, std::vector<EventWarning>& warnings) {
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());

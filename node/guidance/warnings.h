@@ -30,8 +30,8 @@ struct EventWarning {
   std::string text;            ///< The warning as an English sentence.
 };
 
-/// Returns the medians of the signing exporter, or nullopt if they are unknown or the client may not read them. It is
-/// called once, and only for an event that states a price.
+/// A callback that returns the median price and weight of the signing exporter, or nullopt if they are unknown or the
+/// client may not read them. It is called at most once, and only for an event that states a price.
 using UsualLookup = std::function<std::optional<Usual>()>;
 
 /// Returns the warnings about `event`. `state` is the state before the event.

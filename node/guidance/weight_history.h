@@ -1,5 +1,5 @@
-// The weights that a certificate has had. Its record holds only the current one reliably, so the others come from the
-// envelopes that its history names. Thread-safe: pure.
+// Finds the weights that a certificate had before it was corrected. The certificate's record does not keep all of them,
+// so they are read from the envelopes that its history refers to. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -14,14 +14,15 @@
 
 namespace kimberlite::guidance {
 
-/// Anybody may check a weight, so one check reads the issuing envelope and at most this many corrections, the newest.
+/// The maximum number of corrections that one lookup reads, newest first, besides the issuing envelope. The limit
+/// bounds the cost, because any client may check a weight.
 inline constexpr std::size_t kCorrectionsReadMax = 64;
 
 /// Returns the accepted envelope with this id.
 using EnvelopeLookup = std::function<Result<v1::Envelope>(const Digest& id)>;
 
-/// Returns the weights, in hundredths of a carat and in no particular order, with which the certificate was issued and
-/// to which it was corrected. Returns none, and reads nothing, if it was never corrected. Fails if `lookup` fails.
+/// Returns the certificate's original and corrected weights, in hundredths of a carat and in no particular order. If
+/// the certificate was never corrected, returns an empty list and reads nothing. Fails if the callback `lookup` fails.
 Result<std::vector<std::int64_t>> weight_history(const v1::CertificateRecord& certificate,
                                                  const EnvelopeLookup& lookup);
 
