@@ -20,9 +20,10 @@ class NetworkRecord;
 
 namespace kimberlite::ledger {
 
-/// The authorization of the current event by an adopted motion that contains exactly this event.
+/// Shows that an adopted motion authorizes the current event, because the motion contains exactly this event.
 struct Decision {
-  TimeMs opened;  ///< When the motion was opened. Notice periods in the event count from this time.
+  /// When the motion was opened. If the event requires advance notice, the notice counts from this time.
+  TimeMs opened;
 };
 
 struct Context {

@@ -11,8 +11,8 @@ namespace kimberlite::ledger {
 /// The default limit on the entries of one party in one list.
 inline constexpr std::ptrdiff_t kEntriesPerPartyMax = 20;
 
-/// Removes the party's oldest entries until one more fits within `each_max`. `by` is the accessor that returns the
-/// party of an entry.
+/// Removes the party's oldest entries until it has fewer than `each_max`, so that one more fits. The accessor `by`
+/// returns the party that wrote an entry.
 template <typename Entries, typename By>
 void drop_oldest_entries(Entries& entries, By by, const std::string& party,
                          std::ptrdiff_t each_max = kEntriesPerPartyMax) {

@@ -69,13 +69,15 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
   return {};
 }
 
-/// Checks that the rules version in force allows the event and its texts. The envelope caches both results for all its
-/// events, so an event is inspected only if one of them fails.
+/// Checks that the rules version in force has this event and its fields, and allows the characters in its text. The
+/// envelope caches the outcome of both checks for its events as a whole. A single event is therefore inspected only if
+/// the envelope fails a check.
 Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const EventContent& event,
                                       std::uint32_t version) {
   const std::uint32_t needed =
       envelope.required_rules_version() > version ? required_rules_version(event) : kFirstRulesVersion;
-  // Where 8-digit numbers do not exist, an extra digit is most likely a typing error, so report it as one.
+  // If this rules version does not allow 8-digit certificate numbers, the extra digit is most likely a typing error.
+  // Report a malformed number rather than a missing feature.
   if (needed > version && !long_certificate_number(event).empty())
     return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_certificate_number(event)));
   if (needed > version)

@@ -28,15 +28,17 @@ inline constexpr std::size_t kRepeatedRecordBytesMax = 16UL * 1024;
 struct Refusal {
   Reason reason{};
   std::uint32_t event_index{};
-  std::string field;           ///< The path within the envelope, such as "events[0].certificate_issue.sources[1]".
-  std::string message;         ///< An explanation of the rule and of the offending value.
-  std::uint64_t work_bytes{};  ///< The work done before the refusal, counted as in Applied.
+  std::string field;    ///< The path within the envelope, such as "events[0].certificate_issue.sources[1]".
+  std::string message;  ///< An explanation of the rule and of the offending value.
+  /// The bytes of records read and written before the refusal, as Transaction::work_bytes() counts them.
+  std::uint64_t work_bytes{};
 };
 
 /// The result of an accepted envelope.
 struct Applied {
   StateChanges changes;
-  std::uint64_t work_bytes{};  ///< The envelope's cost by Transaction::work_bytes(). It is the same on every node.
+  /// The envelope's cost, as Transaction::work_bytes() counts it. It is the same on every node.
+  std::uint64_t work_bytes{};
 };
 
 /// The properties of the enclosing block that the rules depend on.
@@ -44,7 +46,9 @@ struct BlockInfo {
   TimeMs time_ms;
   Epoch epoch;
   bool
-      is_recovery{};  ///< True for a disaster recovery block, by which root keys end an epoch that has lost its quorum.
+      /// True for a disaster recovery block, which participants sign with their root keys to end an epoch that has lost
+      /// its quorum.
+      is_recovery{};
 };
 
 /// Applies all events of an envelope in order, or none of them. Returns the writes without modifying `state`. It
@@ -60,8 +64,8 @@ struct BlockInfo {
 std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,
                                                const OpenedEnvelope& envelope);
 
-/// Returns the ledger's time: `block_time` or, on a replay network, the time of the latest `clock.advance` (initially
-/// the genesis time).
+/// Returns the ledger's time, which is normally `block_time`. On a replay network (one with simulated time) it is the
+/// time of the latest `clock.advance`, or the genesis time if there was none.
 TimeMs ledger_time(const StateReader& state, TimeMs block_time);
 
 }  // namespace kimberlite::ledger

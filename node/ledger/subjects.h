@@ -1,5 +1,5 @@
-// The list of subjects. A subject is a group of related events, with a folder of handlers here and a schema in proto/.
-// Thread-safe: constants.
+// The list of subjects. A subject is a group of related events, such as motions or certificates. Each has a folder of
+// handlers in node/ledger and a schema in proto/. Thread-safe: constants.
 #pragma once
 
 #include <google/protobuf/message.h>
@@ -10,8 +10,8 @@
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
 
-/// Calls the macro SUBJECT once for each subject. The subject's folder defines the constant, for example `const Subject
-/// kMotions = handlers_of<v1::MotionOpen, ...>;`.
+/// Calls the macro SUBJECT once for each subject, with the name of the constant that lists its handlers. The subject's
+/// folder defines that constant, for example `const Subject kMotions = handlers_of<v1::MotionOpen, ...>;`.
 #define KIMBERLITE_SUBJECTS(SUBJECT) \
   SUBJECT(kClock)                    \
   SUBJECT(kRulesVersion)             \

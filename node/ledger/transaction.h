@@ -21,7 +21,7 @@ namespace kimberlite::ledger {
 /// The fixed cost of reading or writing one record, expressed as the number of bytes that take equally long to parse.
 inline constexpr std::uint64_t kRecordAccessBytes = 512;
 /// The work limit of one envelope, in bytes of records read and written. Small events can touch the same large records
-/// many times, so without this limit a 5 KB envelope could take longer than the view timeout.
+/// many times, so without this limit a 5 KB envelope could take longer to apply than the consensus view timeout.
 inline constexpr std::uint64_t kEnvelopeWorkBytesMax = 4UL * 1024 * 1024;
 
 class Transaction {
@@ -47,8 +47,9 @@ class Transaction {
     return load<Record>(key_of<Record>(id));
   }
 
-  /// Makes every later store() renew the `salt` field of records that have one. The salt is derived from the envelope's
-  /// signature, so it cannot be computed without the envelope.
+  /// Makes every later store() write a new salt into records that have a `salt` field. The salt keeps a record's
+  /// contents from being guessed from its hash. It is derived from the envelope's signature, so it cannot be computed
+  /// without the envelope.
   void enable_salts(std::string_view signature) { signature_ = signature; }
 
   /// Writes `record` under `key`.
@@ -61,7 +62,7 @@ class Transaction {
   /// touch many records.
   [[nodiscard]] Result<void> check_work() const;
 
-  /// Adopts the work counter of a copy of this transaction, so that the copy's work counts as well.
+  /// Sets this transaction's work counter to that of `copy`, so that a dry run on a copy counts towards the work limit.
   void count_work_of(const Transaction& copy) { work_bytes_ = copy.work_bytes_; }
 
   /// Returns all writes in key order, and consumes the transaction.

@@ -10,9 +10,9 @@
 
 namespace kimberlite::ledger {
 
-/// The largest weight that a certificate can state, equal to the range of decimal(14,2).
+/// The largest weight that a certificate can state: 14 digits, of which two are decimals.
 inline constexpr std::int64_t kWeightMaxCenticarats = 99'999'999'999'999;
-/// The largest value that a certificate can state, equal to the range of decimal(16,2).
+/// The largest value that a certificate can state: 16 digits, of which two are decimals.
 inline constexpr std::int64_t kValueMaxCents = 9'999'999'999'999'999;
 /// The largest number of parcels in one shipment.
 inline constexpr std::uint32_t kParcelsMax = 65'535;

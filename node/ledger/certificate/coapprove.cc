@@ -11,8 +11,8 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Returns true for the kinds of key that an expert can sign with: an observer's key, or a participant's root key or
-/// office key.
+/// Returns true for the kinds of key with which an expert can approve an export: an observer's key, or a participant's
+/// root key or office key.
 bool is_expert_key(const v1::KeyRecord& key) {
   return key.kind() == v1::KEY_KIND_OBSERVER || key.kind() == v1::KEY_KIND_ROOT || key.kind() == v1::KEY_KIND_BODY;
 }

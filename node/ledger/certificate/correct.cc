@@ -17,8 +17,8 @@ bool within_percent(std::int64_t corrected, std::int64_t declared, std::int32_t 
   return !exceeds_tolerance(corrected, declared, basis_points) && !below_tolerance(corrected, declared, basis_points);
 }
 
-/// Returns the weight that a correction is measured against: the weight first declared, or the latest weight under old
-/// rules versions.
+/// Returns the weight to which the percentage limit on corrections applies. That is the weight first declared or, under
+/// old rules versions, the latest weight.
 std::int64_t correction_base_weight(const Context& context, const v1::CertificateRecord& certificate) {
   const bool corrected =
       context.has(RulesFeature::kCorrectionLimitFromFirstWeight) && certificate.first_weight_centicarats() != 0;

@@ -11,9 +11,11 @@ namespace kimberlite::ledger {
 /// Returns the current date by the ledger's clock.
 std::int32_t today(const Context& context);
 
-/// Fails with BAD_DATES unless the issue date is today (within `issue_date_slack_days`) and the expiry date is after
-/// both the issue date and today. Fails with VALIDITY_TOO_LONG if the certificate is valid for longer than
-/// `validity_days`. `late_days` allows an issue date that many days in the past.
+/// Checks the dates of a new certificate.
+/// - The issue date must be within `issue_date_slack_days` of today, or at most `late_days` days in the past. Otherwise
+///   fails with BAD_DATES.
+/// - The expiry date must be after both the issue date and today. Otherwise fails with BAD_DATES.
+/// - The certificate may be valid for at most `validity_days`. Otherwise fails with VALIDITY_TOO_LONG.
 Result<void> require_dates(const Context& context, std::int32_t issue_day, std::int32_t expiry_day,
                            std::int32_t late_days = 0);
 

@@ -45,11 +45,11 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event);
 /// Handles `cert.coapprove`, by which an expert approves a monitored export. Fails with UNKNOWN_CERTIFICATE,
 /// WRONG_STATE or SIGNER_NOT_AUTHORISED (the measure does not name the signer as an expert).
 Result<void> apply(Context& context, const v1::CertificateCoapprove& event);
-/// Handles `cert.void`, which cancels a certificate and returns its carats to their sources. Fails with WRONG_STATE
-/// after shipment.
+/// Handles `cert.void`, which cancels a certificate. For a re-export, the carats are credited back to the imports or
+/// lots that they came from. Fails with WRONG_STATE after shipment.
 Result<void> apply(Context& context, const v1::CertificateVoid& event);
-/// Handles `cert.expire`, which ends a certificate that was not shipped in time and returns its carats to their
-/// sources. Fails with WRONG_STATE or NOT_EXPIRED.
+/// Handles `cert.expire`, which ends a certificate that was not shipped in time. For a re-export, the carats are
+/// credited back to the imports or lots that they came from. Fails with WRONG_STATE or NOT_EXPIRED.
 Result<void> apply(Context& context, const v1::CertificateExpire& event);
 /// Handles `cert.ship`. Membership and measures are checked again, because they may have changed since issue. Fails
 /// with CO_APPROVAL_MISSING, WRONG_STATE, CERT_EXPIRED, an error of require_may_trade(), or NOT_FOUND (a required
@@ -80,11 +80,12 @@ Result<void> apply(Context& context, const v1::SeizureForfeit& event);
 Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event);
 /// Handles `receipt.confirm` from the importing office. Fails with UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY,
 /// SIGNER_NOT_AUTHORISED, ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_AMOUNT, EXCESS_OVER_TOLERANCE,
-/// ACKNOWLEDGEMENT_MISSING or IMPORTER_RULE. Finally, it fails with WRONG_STATE if its figures contradict a trader's
-/// receipt from which carats have already been re-exported.
+/// ACKNOWLEDGEMENT_MISSING or IMPORTER_RULE. The last check applies if the trader has already confirmed the receipt and
+/// some of the goods have been re-exported. The event then fails with WRONG_STATE if the office's weight contradicts
+/// the trader's.
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event);
-/// Handles `receipt.supplement`, which adds goods that arrive after a short receipt. Fails with MISSING_FIELD (no id),
-/// EXISTS_ALREADY (a repeated id), WRONG_STATE, BAD_AMOUNT or EXCESS_OVER_TOLERANCE.
+/// Handles `receipt.supplement`, which records the late arrival of goods that were missing from a confirmed shipment.
+/// Fails with MISSING_FIELD (no id), EXISTS_ALREADY (a repeated id), WRONG_STATE, BAD_AMOUNT or EXCESS_OVER_TOLERANCE.
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event);
 /// Handles `receipt.hold`, by which the importing office holds the goods. Fails with WRONG_STATE.
 Result<void> apply(Context& context, const v1::ReceiptHold& event);
@@ -94,8 +95,9 @@ Result<void> apply(Context& context, const v1::ReceiptRefuse& event);
 /// Handles `tech.issue`, which creates the technical certificate for returning refused goods. Fails with WRONG_STATE,
 /// DUPLICATE_NUMBER or PREFIX_MISMATCH.
 Result<void> apply(Context& context, const v1::TechnicalIssue& event);
-/// Handles `tech.close`, by which the exporter confirms that refused goods came back. Returns the carats to their
-/// sources. Fails with WRONG_STATE, also if the technical certificate belongs to another shipment.
+/// Handles `tech.close`, by which the exporter confirms that refused goods came back. The carats of a re-export are
+/// credited back to their sources. Fails with WRONG_STATE if the goods are not being returned, or if the event names
+/// the technical (return) certificate of another shipment.
 Result<void> apply(Context& context, const v1::TechnicalClose& event);
 
 /// Handles `incident.report`, which reports a certificate number that is not on the ledger. Fails with

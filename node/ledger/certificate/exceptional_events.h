@@ -25,9 +25,10 @@ Result<void> apply(Context& context, const v1::CertificateNote& event);
 /// Handles `cert.second_paper`, which reports a second printed certificate with the number of a genuine one. Fails with
 /// UNKNOWN_CERTIFICATE, BAD_AMOUNT or RECORD_FULL.
 Result<void> apply(Context& context, const v1::CertificateSecondPaper& event);
-/// Handles `cert.close_incident`, the response of a reporter or of the claimed exporter. The incident is closed once
-/// they have responded to every report; a new report reopens it. Fails with NOT_FOUND or SIGNER_NOT_AUTHORISED (no open
-/// report awaits the signer's response).
+/// Handles `cert.close_incident`, which responds to a report of a forged certificate. The signer is the reporter, or
+/// the exporter that the certificate claims to come from. The incident is closed once both have responded to every
+/// report; a new report reopens it. Fails with NOT_FOUND or SIGNER_NOT_AUTHORISED (no open report awaits the signer's
+/// response).
 Result<void> apply(Context& context, const v1::IncidentClose& event);
 
 }  // namespace kimberlite::ledger

@@ -35,8 +35,8 @@ Result<void> check_exporter(const Context& context, const v1::CertificateIssue& 
 
 Result<void> check_number(const Context& context, const v1::CertificateIssue& event) {
   TRY(require_own_number(context, event.number()));
-  // Under older rules versions, the genesis document could give a lot a name that looks like an 8-digit certificate
-  // number.
+  // Opening lots (initial stock) and certificates must not share a name. Under older rules versions, the genesis
+  // document could give a lot a name that looks like an 8-digit certificate number.
   const bool is_lot =
       event.number().size() > kUsualNumberBytes && context.transaction.contains(key_of<v1::LotRecord>(event.number()));
   if (is_lot || context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
@@ -131,8 +131,8 @@ void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord
   *record.mutable_approvers() = measure->approvers();
 }
 
-/// Fails with UNKNOWN_TRADER if the certificate names an unregistered trader. Such an importer could never acknowledge
-/// receipt.
+/// Fails with UNKNOWN_TRADER if the certificate names an unregistered trader. An unregistered importing trader has no
+/// key, and so could never acknowledge receipt.
 Result<void> check_traders(const Context& context, const v1::CertificateIssue& event) {
   const auto check = [&](const std::string& participant, const std::string& trader,
                          std::string_view field) -> Result<void> {

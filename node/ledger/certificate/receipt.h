@@ -1,5 +1,5 @@
-// Checks and updates that all receipt events share. Weights are in hundredths of a carat and values in US cents.
-// Thread-safe: no state.
+// Checks and updates that are shared by all events about the receipt of goods. Weights are in hundredths of a carat and
+// values in US cents. Thread-safe: no state.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ struct ReceivedFigures {
   std::uint32_t parcels{};
 };
 
-/// Returns true if receipt of the goods is confirmed, in full or short.
+/// Returns true if receipt of the goods is confirmed, whether the shipment was complete or not.
 bool is_confirmed(const v1::CertificateRecord& certificate);
 /// Fails with NOT_SHIPPED before shipment, and with WRONG_STATE if the certificate's state does not allow the current
 /// event.
@@ -27,17 +27,18 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
 /// parcel count of zero.
 Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures);
 
-/// Returns true if `received` exceeds the declared weight by more than the network's tolerance.
+/// Returns true if the weight `received` exceeds the declared weight by more than the network's tolerance.
 bool exceeds_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);
-/// Returns true if `received` is below the declared weight by more than the network's tolerance.
+/// Returns true if the weight `received` is below the declared weight by more than the network's tolerance.
 bool short_of_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);
 /// Returns true if the received weight is short by more than the tolerance, or if parcels are missing.
 bool is_incomplete(const Context& context, const v1::CertificateRecord& certificate, const ReceivedFigures& figures);
-/// Fails with EXCESS_OVER_TOLERANCE if `received` exceeds the declared weight by more than the tolerance.
+/// Fails with EXCESS_OVER_TOLERANCE if the weight `received` exceeds the declared weight by more than the tolerance.
 Result<void> require_no_excess(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received);
 
-/// Marks the certificate as confirmed, in full or short, and stores the figures. `office` is the confirming office, or
-/// empty if the importing trader confirms alone. REQUIRES: the weight is not in excess.
+/// Stores the received figures, and sets the state to CONFIRMED, or to CONFIRMED_SHORT if goods are missing. `office`
+/// is the confirming office, or empty if the importing trader confirms alone. REQUIRES: the weight does not exceed the
+/// declared weight by more than the tolerance.
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
                   std::string_view office);
 

@@ -29,10 +29,12 @@ Result<void> check_acknowledgement(const Context& context, const v1::Certificate
   return require_valid_figures(context, figures);
 }
 
-/// Updates the certificate's state after an acknowledgement, according to the importing participant's receipt policy:
+/// Updates the certificate's state after the trader's acknowledgement, according to the importing participant's receipt
+/// policy:
 /// - authority_only: the state does not change.
-/// - importer_then_authority: a difference beyond the tolerance puts the goods on hold.
-/// - importer_suffices: the goods are confirmed, in full or short. An excess puts them on hold instead.
+/// - importer_then_authority: the goods go on hold if they differ from the declaration by more than the tolerance.
+/// - importer_suffices: the receipt is confirmed, even if goods are missing. Excess weight puts the goods on hold
+///   instead.
 /// Held goods stay held under every policy, because only the importing office can end a hold.
 void apply_policy(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures) {
   const v1::ReceiptPolicy policy = receipt_policy(context.transaction, certificate.importer(), context.now);

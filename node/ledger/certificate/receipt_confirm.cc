@@ -33,9 +33,10 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
                       " has not acknowledged, and no cause is given for going without"}));
 }
 
-/// Compares the office's figures with a receipt that only the trader confirmed. If they agree within the tolerance, the
-/// receipt counts as checked; otherwise the goods go on hold. Fails with WRONG_STATE if that would undo carats that
-/// were already re-exported.
+/// Checks a receipt that only the trader has confirmed against the weight that the office measured. If the two weights
+/// agree within the tolerance, and the office's weight covers all re-exports so far, the office's figures are stored.
+/// Otherwise the receipt is undone and the goods go on hold. A receipt cannot be undone after some of its goods were
+/// re-exported; the function then fails with WRONG_STATE.
 Result<void> check_importers_receipt(const Context& context, v1::CertificateRecord& certificate,
                                      const ReceivedFigures& figures, const std::string& office) {
   const std::int32_t tolerance = context.network.parameters().tolerance_basis_points();

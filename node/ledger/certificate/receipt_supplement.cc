@@ -1,5 +1,5 @@
-// The event handler for goods that arrive after a short receipt. The total never exceeds the declared weight plus the
-// tolerance.
+// The event handler for the late arrival of goods that were missing from a confirmed shipment. The total received never
+// exceeds the declared weight plus the tolerance.
 #include <algorithm>
 #include <cstdint>
 #include <optional>

@@ -11,11 +11,12 @@ namespace kimberlite::ledger {
 
 /// Loads a certificate without checking the signer. Fails with UNKNOWN_CERTIFICATE.
 Result<v1::CertificateRecord> load_certificate(const Context& context, std::string_view number);
-/// Loads a certificate and checks that an exporting office of its exporter signs. Fails with UNKNOWN_CERTIFICATE or
-/// SIGNER_NOT_AUTHORISED.
+/// Loads a certificate, and checks that the signer is an exporting office of the participant that exports the goods.
+/// Fails with UNKNOWN_CERTIFICATE or SIGNER_NOT_AUTHORISED.
 Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::string_view number);
-/// Loads a certificate and checks that an importing office of its destination signs. Fails with UNKNOWN_CERTIFICATE,
-/// NOT_IMPORTING_AUTHORITY (another participant) or SIGNER_NOT_AUTHORISED (a key without that role).
+/// Loads a certificate, and checks that the signer is an importing office of the participant that imports the goods.
+/// Fails with UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY (another participant) or SIGNER_NOT_AUTHORISED (a key
+/// without that role).
 Result<v1::CertificateRecord> load_as_importer(const Context& context, std::string_view number);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the signer is an exporting office of the exporter or an importing office of

@@ -59,8 +59,8 @@ Result<std::string> draw_any(Context& context, const v1::Source& source) {
               concat({"neither a certificate nor an opening lot ", source.number(), " is on the ledger"}));
 }
 
-/// Draws from one source and returns its origin. Rejects an embargoed source, because its stones could otherwise leave
-/// in a parcel of mixed origin.
+/// Deducts carats from one source of a re-export, and returns the source's origin. Rejects an embargoed source, because
+/// its stones could otherwise be exported in a parcel of mixed origin.
 Result<std::string> draw(Context& context, const v1::Source& source) {
   Result<std::string> origin = draw_any(context, source);
   if (!origin || origin->empty()) return origin;

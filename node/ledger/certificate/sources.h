@@ -1,5 +1,6 @@
-// Tracks where the carats of a re-export come from. A re-export draws carats from sources, which are opening lots and
-// confirmed imports. The total drawn from a source never exceeds its weight. Thread-safe: no state.
+// Tracks where the carats of a re-export come from. A re-export draws (deducts) carats from its sources. A source is a
+// confirmed import, or an opening lot: stock that a participant held when it joined. The total drawn from a source
+// never exceeds its weight. Thread-safe: no state.
 #pragma once
 
 #include <string>
@@ -22,8 +23,9 @@ namespace kimberlite::ledger {
 /// certificate's weight.
 Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& event);
 
-/// Returns the carats that the certificate drew to their sources. This ignores the work limit: source records only
-/// grow, so TOO_COSTLY could make a certificate impossible to void. REQUIRES: the carats have not been returned before.
+/// Credits the carats of a re-export back to the sources that they were drawn from. The envelope's work limit is not
+/// checked here: source records only grow, so TOO_COSTLY could make a certificate impossible to void. REQUIRES: the
+/// carats have not been credited back before.
 void return_draws(Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

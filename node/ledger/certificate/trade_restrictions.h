@@ -18,12 +18,12 @@ Result<void> require_may_trade(const Context& context, const v1::CertificateReco
 /// block.
 Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const v1::CertificateRecord& certificate);
 
-/// Adds the measures that now apply to the exporter or the origin to the certificate of arriving goods. This only flags
-/// the goods for inspection: a shipment that left before a measure is not refused.
+/// Records on the certificate which measures apply to its exporter or origin when the goods arrive. This only flags the
+/// goods for inspection: a shipment that left before a measure began is not refused.
 void note_measures(const Context& context, v1::CertificateRecord& certificate);
 
-/// Fails with IMPORTER_RULE if the importing participant bans this origin, and the ban began no later than the
-/// shipment.
+/// Fails with IMPORTER_RULE if the importing participant bans goods of the certificate's origin. Goods that were
+/// shipped before the ban began are exempt.
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -1,4 +1,4 @@
-// The event handler that advances the clock of a replay network. Thread-safe: no state.
+// The event handler that advances the clock of a replay network, which runs on simulated time. Thread-safe: no state.
 #pragma once
 
 #include "node/ledger/context.h"

@@ -1,5 +1,5 @@
-// The ledger's clock, which is the only time that the rules use. It is the block time or, on a replay network, the time
-// of the latest `clock.advance`. Thread-safe: no state.
+// The ledger's clock, which is the only time that the rules use. Normally it is the block time. A replay network runs
+// on simulated time instead, which the event `clock.advance` sets. Thread-safe: no state.
 #pragma once
 
 #include <cstdint>

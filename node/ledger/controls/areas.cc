@@ -10,7 +10,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// The most closures that one participant's record holds, including past ones.
+/// The maximum number of area closures in one participant's record, including those of reopened areas.
 constexpr int kClosuresMax = 100;
 
 auto find_closure(v1::ClosedAreasRecord& areas, std::string_view zone) {

@@ -13,8 +13,8 @@ class CertificateRecord;
 
 namespace kimberlite::ledger {
 
-// Unless stated otherwise, an exporting office signs the following events. They first fail with NOT_A_PARTICIPANT or
-// SIGNER_NOT_AUTHORISED.
+// Unless stated otherwise, an exporting office signs the following events. Each handler first checks the signer, which
+// can fail with NOT_A_PARTICIPANT or SIGNER_NOT_AUTHORISED.
 
 /// Handles `licence.grant`. Fails with EXISTS_ALREADY or BAD_DATES (the licence has already expired).
 Result<void> apply(Context& context, const v1::LicenceGrant& event);
@@ -27,16 +27,18 @@ Result<void> apply(Context& context, const v1::LicenceInspect& event);
 /// Handles `production.note`, which records carats mined under a miner's licence. Fails with EXISTS_ALREADY, an error
 /// of load_valid_licence(), BAD_AMOUNT or BAD_DATES.
 Result<void> apply(Context& context, const v1::ProductionNote& event);
-/// Handles `purchase.note`, which records carats that a licensed buyer or exporter bought from earlier notes. Fails
-/// with EXISTS_ALREADY or an error of load_valid_licence(). Each source note can then fail with BAD_AMOUNT, NOT_FOUND,
-/// WRONG_PARTY, WRONG_STATE (its buyer has not signed it) or SOURCE_OVERDRAWN.
+/// Handles `purchase.note`, which records a purchase by a licensed buyer or exporter. The carats are deducted from the
+/// earlier production or purchase notes that the event lists. Fails with EXISTS_ALREADY or an error of
+/// load_valid_licence(). Each listed note can then fail with BAD_AMOUNT, NOT_FOUND, WRONG_PARTY, WRONG_STATE (its buyer
+/// has not signed it) or SOURCE_OVERDRAWN.
 Result<void> apply(Context& context, const v1::PurchaseNote& event);
 /// Handles `purchase.sign`, by which the buyer confirms a purchase note. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED
 /// (not the licence holder) or WRONG_STATE.
 Result<void> apply(Context& context, const v1::PurchaseSign& event);
-/// Handles `export.note`, which links a certificate to the notes that its goods come from. Fails with
-/// UNKNOWN_CERTIFICATE, WRONG_PARTY, WRONG_STATE (already shipped, or a re-export), EXISTS_ALREADY, an error of a
-/// source note as for `purchase.note`, or SOURCES_NOT_EQUAL.
+/// Handles `export.note`, which links a certificate to the production or purchase notes that its goods come from. Fails
+/// with UNKNOWN_CERTIFICATE, WRONG_PARTY, WRONG_STATE (already shipped, or a re-export) or EXISTS_ALREADY. Each listed
+/// note is then checked as for `purchase.note`. Fails with SOURCES_NOT_EQUAL if their carats do not add up to the
+/// certificate's weight.
 Result<void> apply(Context& context, const v1::ExportNote& event);
 /// Handles `export.release`, which credits the carats of a voided, expired or returned certificate back to their notes.
 /// Fails with UNKNOWN_CERTIFICATE, WRONG_PARTY, NOT_FOUND (no export note) or WRONG_STATE.
@@ -45,7 +47,8 @@ Result<void> apply(Context& context, const v1::ExportRelease& event);
 /// later event replaces that time. Fails with NOT_A_PARTICIPANT or SIGNER_NOT_AUTHORISED (not a root key).
 Result<void> apply(Context& context, const v1::ControlsRequire& event);
 
-// A participant's root key signs the following events. They first fail with NOT_A_PARTICIPANT or SIGNER_NOT_AUTHORISED.
+// A participant's root key signs the following events. Each handler first checks the signer, which can fail with
+// NOT_A_PARTICIPANT or SIGNER_NOT_AUTHORISED.
 
 /// Handles `conviction.notice`, which reports a court conviction. Fails with EXISTS_ALREADY, UNKNOWN_TRADER or
 /// BAD_DATES (the judgment date is in the future).
@@ -53,13 +56,14 @@ Result<void> apply(Context& context, const v1::ConvictionNotice& event);
 /// Handles `conviction.quash`, which reports that a conviction was overturned. Fails with NOT_FOUND, WRONG_PARTY
 /// (another participant reported it) or WRONG_STATE (already quashed).
 Result<void> apply(Context& context, const v1::ConvictionQuash& event);
-/// Handles `area.close`. Production from that zone can then no longer be certified or shipped, and all other production
-/// must name its zone. Fails with EXISTS_ALREADY or RECORD_FULL.
+/// Handles `area.close`, which closes a mining zone. Stones mined there can no longer be certified or shipped, and the
+/// participant's other production certificates must name their zone. Fails with EXISTS_ALREADY or RECORD_FULL.
 Result<void> apply(Context& context, const v1::AreaClose& event);
 /// Handles `area.open`, which reopens a closed area. Fails with NOT_FOUND if the area is not closed.
 Result<void> apply(Context& context, const v1::AreaOpen& event);
 
-/// Fails with NOT_FOUND if the certificate is for production, its exporter requires export notes, and it has none.
+/// Fails with NOT_FOUND if the certificate lacks a required export note. The note is required only for the exporter's
+/// own production, and only if the exporter opted in with `controls.require`.
 Result<void> require_notes(const Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

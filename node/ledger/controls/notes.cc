@@ -36,7 +36,7 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
               concat({"the buyer, ", note.holder(), ", has not signed the note ", note.id(), ": purchase.sign"}));
 }
 
-/// Draws the carats from the source notes and returns their sum.
+/// Deducts the listed carats from each production or purchase note in `sources`, and returns their total.
 Result<std::int64_t> draw(Context& context, const Draws& sources) {
   std::int64_t sum = 0;
   for (const v1::NoteDraw& source : sources) {
@@ -54,7 +54,8 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
                   concat({"the note ", source.note(), " has ", format_hundredths(left), " carats left"}));
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
-    sum += source.weight_centicarats();  // The sum has at most 100 terms, each limited by the weight of a note.
+    // This cannot overflow: the sum has at most 100 terms, each limited by the weight of a note.
+    sum += source.weight_centicarats();
   }
   if (sum == 0) return fail(Reason::BAD_AMOUNT, "sources", "name the notes, with the carats from each");
   return sum;

@@ -19,22 +19,22 @@ namespace kimberlite::ledger {
 /// handler.
 const Handler* find_legacy_handler(const Context& context, const google::protobuf::Descriptor& event);
 
-/// `participant.admit` before kAdmissionByMotion: the Chair admits a participant on its own, without a number prefix.
-/// Fails with NOT_CHAIR, PARTICIPANT_EXISTS (also for a former participant), KEY_EXISTS, or an error of
-/// put_validator().
+/// Handles `participant.admit` in rules versions without kAdmissionByMotion. The Chair admits a participant without a
+/// motion, and no certificate number prefix is assigned. Fails with NOT_CHAIR, PARTICIPANT_EXISTS (also for a former
+/// participant), KEY_EXISTS, or an error of put_validator().
 Result<void> admit_without_motion(Context& context, const v1::ParticipantAdmit& event);
 
-/// `cert.close_incident` before kIncidentReportsClosedSeparately: the reporter and the claimed exporter of the newest
-/// report close the whole incident. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED, or EXISTS_ALREADY (the signer has
-/// already responded).
+/// Handles `cert.close_incident` in rules versions without kIncidentReportsClosedSeparately. Only the newest report
+/// counts: the whole incident is closed once its reporter and its claimed exporter have responded. Fails with
+/// NOT_FOUND, SIGNER_NOT_AUTHORISED, or EXISTS_ALREADY (the signer has already responded).
 Result<void> close_incident_by_newest_report(Context& context, const v1::IncidentClose& event);
 
-/// `motion.close` before kAnyParticipantClosesMotion: the Chair or the Vice-Chair announces the result. Other signers
-/// fail with NOT_CHAIR.
+/// Handles `motion.close` in rules versions without kAnyParticipantClosesMotion. The Chair or the Vice-Chair announces
+/// the result. Other signers fail with NOT_CHAIR.
 Result<void> close_motion_by_chair(Context& context, const v1::MotionClose& event);
 
-/// `recommendation.progress` before kIndependentRecommendationVerifier: the monitoring group's chair or the Chair
-/// verifies a recommendation.
+/// Handles `recommendation.progress` in rules versions without kIndependentRecommendationVerifier. The monitoring
+/// group's chair or the scheme's Chair verifies a recommendation.
 Result<void> record_progress_with_group_verifier(Context& context, const v1::RecommendationProgress& event);
 
 }  // namespace kimberlite::ledger

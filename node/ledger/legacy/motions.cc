@@ -7,8 +7,8 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Returns true if the Vice-Chair signs, so that a Chair that stays silent can be replaced. If neither the Chair nor
-/// the Vice-Chair is still a member, any participant may sign.
+/// Returns true if the signer may close a motion in place of the Chair. The Vice-Chair may, so that an unresponsive
+/// Chair can be replaced. If neither of them is still a member, any participant may.
 bool may_close_for_chair(const Context& context) {
   if (acting_chair(context).empty()) return require_participant(context).has_value();
   const auto chair = context.transaction.find<v1::ChairRecord>();
@@ -16,7 +16,8 @@ bool may_close_for_chair(const Context& context) {
 }
 
 Result<void> require_chair_or_substitute(const Context& context, bool withdraws) {
-  // This lookup also runs for a withdrawal, because its reads count towards the envelope's work limit.
+  // A withdrawal does not need the Chair, but this lookup must still run. Its reads count towards the envelope's work
+  // limit, and old logs must replay with the same count.
   Result<void> chair = require_chair(context);
   return withdraws || may_close_for_chair(context) ? Result<void>() : chair;
 }

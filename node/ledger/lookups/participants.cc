@@ -44,8 +44,8 @@ bool signed_by_representative_of(const Context& context, std::string_view partic
 
 TimeMs joined_ledger_at(const Context& context, std::string_view participant) {
   const v1::NetworkRecord& network = context.network;
-  // Networks that started under old rules versions have no start time, so use the time of the latest rules upgrade.
-  // That is a block time, which means nothing on a replay network.
+  // Networks that started under old rules versions have no start time, so use the block time of the latest rules
+  // upgrade. A replay network runs on simulated time, to which block times cannot be compared, so use 0 there.
   const std::int64_t noted_ms = network.clock() == v1::CLOCK_REPLAY ? 0 : network.rules().block_ms();
   const std::int64_t began_ms = network.began_ms() != 0 ? network.began_ms() : noted_ms;
   const auto record = context.transaction.find<v1::ParticipantRecord>(participant);

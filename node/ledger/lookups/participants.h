@@ -37,9 +37,9 @@ std::string acting_participant(const Context& context, std::string_view code);
 /// Returns true if `party` is `participant`, or acts for it after a merger.
 bool acts_for(const Context& context, std::string_view party, std::string_view participant);
 
-/// Returns the importing participant's receipt policy at `now`: the policy with the latest start up to `now`, or the
-/// last one listed if there is a tie. The default is importer_then_authority, under which the trader acknowledges first
-/// and the office then confirms.
+/// Returns the importing participant's receipt policy, which determines who confirms its imports. The policy that
+/// started most recently before or at `now` applies; a tie goes to the last one listed. The default is
+/// importer_then_authority, under which the trader acknowledges first and the office then confirms.
 v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_view importer, TimeMs now);
 
 /// Returns true if the application of `code` includes a root key.

@@ -1,6 +1,6 @@
-// Looks up which participant holds a certificate number prefix or a territory. Both registries are dated, and are never
-// derived from ISO 3166-1: in 2007 the prefix EC belonged to the European Community, not to Ecuador. Thread-safe: no
-// state.
+// Looks up which participant holds a certificate number prefix or a territory. Each assignment in the two registries is
+// valid for a period of time. Assignments are never derived from ISO 3166-1: in 2007 the prefix EC belonged to the
+// European Community, not to Ecuador. Thread-safe: no state.
 #pragma once
 
 #include <string>

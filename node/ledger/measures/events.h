@@ -15,29 +15,31 @@ class MeasureRenew;
 
 namespace kimberlite::ledger {
 
-/// Handles `measure.impose`. The Security Council's sanctions key imposes `embargo_origin`, a participant's root key
-/// imposes its own `self_suspension`, and the Chair imposes all other measures. The measure applies from this event's
-/// position in the log. Fails with:
+/// Handles `measure.impose`. The measure applies from this event's position in the log. The Security Council's
+/// sanctions key imposes `embargo_origin`, a participant's root key imposes its own `self_suspension`, and the Chair
+/// imposes all other measures. Fails with:
 /// - SIGNER_NOT_AUTHORISED if another key imposes `embargo_origin`, or if `imposed_by` does not match the signer. For
 ///   the Chair it must be PLENARY or CHAIR.
 /// - NOT_CHAIR.
 /// - DUPLICATE_MEASURE if the id exists.
-/// - NOT_A_PARTICIPANT or DUPLICATE_MEASURE if a participant that suspends itself is not a member or has already done
-///   so.
-/// - NO_ADOPTED_MOTION without a motion on KIND:TARGET. Embargoes and self-suspensions need none.
+/// - NOT_A_PARTICIPANT if a non-member suspends itself, and DUPLICATE_MEASURE if a member does so twice.
+/// - NO_ADOPTED_MOTION unless a motion with the subject "KIND:TARGET" was adopted. Embargoes and self-suspensions need
+///   no motion.
 Result<void> apply(Context& context, const v1::MeasureImpose& event);
 /// Handles `measure.lift`, which ends a measure at this event's position in the log. The sanctions key lifts the
 /// Security Council's measures, and the Chair lifts all others. A participant may also lift its own self-suspension.
 /// Fails with NO_SUCH_MEASURE, SIGNER_NOT_AUTHORISED, WRONG_STATE (a removal, which only an admission ends) or
-/// NO_ADOPTED_MOTION (on lift:MEASURE; the Security Council needs none).
+/// NO_ADOPTED_MOTION. The motion's subject must be "lift:MEASURE"; the Security Council needs no motion.
 Result<void> apply(Context& context, const v1::MeasureLift& event);
 
-/// Handles `measure.amend`, which replaces the zones and experts of a measure. Certificates that are already issued
-/// keep their experts. Fails with NOT_CHAIR, NO_SUCH_MEASURE or NO_ADOPTED_MOTION (on amend:MEASURE).
+/// Handles `measure.amend`, which replaces a measure's permitted zones and its approving experts. Certificates that are
+/// already issued keep their experts. Fails with NOT_CHAIR, NO_SUCH_MEASURE or NO_ADOPTED_MOTION (the subject must be
+/// "amend:MEASURE").
 Result<void> apply(Context& context, const v1::MeasureAmend& event);
-/// Handles `measure.renew`, which sets a new term. The signer must be allowed to lift the measure. A measure stays in
-/// force after its term and is only shown as due. Fails with NO_SUCH_MEASURE, SIGNER_NOT_AUTHORISED, BAD_DATES (the new
-/// term is already over) or NO_ADOPTED_MOTION (on renew:MEASURE).
+/// Handles `measure.renew`, which sets a measure's new end date. A measure stays in force after that date, and is only
+/// listed as due for renewal. The signer must be allowed to lift the measure. Fails with NO_SUCH_MEASURE,
+/// SIGNER_NOT_AUTHORISED, BAD_DATES (the new date has passed) or NO_ADOPTED_MOTION (the subject must be
+/// "renew:MEASURE").
 Result<void> apply(Context& context, const v1::MeasureRenew& event);
 /// Handles `ban.impose` and `ban.lift`, which record an import ban under a participant's own law. A ban does not affect
 /// goods that were shipped before it. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY (impose) or

@@ -55,8 +55,8 @@ Result<void> check_adopted(const v1::MeasureImpose& event) {
               concat({"a motion's measure is imposed by PLENARY or CHAIR, not by ", event.imposed_by()}));
 }
 
-/// Allows a self-suspension only for a member that has no active one. This keeps the participant's list of measures
-/// short, which every trade of its stones has to read.
+/// Allows a self-suspension only for a member that has no active one. This keeps the list of measures on the
+/// participant short, because every trade in its stones reads that list.
 Result<void> check_voluntary_suspension(const Context& context, const v1::MeasureImpose& event) {
   if (!is_voluntary_suspension(context, event)) return {};
   if (!is_member(context, event.target()))

@@ -21,7 +21,8 @@ Result<void> check_attendance(const Context& context, const v1::MeetingReport& e
   return {};
 }
 
-/// Carries the session's times and sign-ins over to the new minutes, and records their version and cause.
+/// Copies the meeting's start, end and sign-ins from the previous record to the new minutes. Also increments the
+/// version and stores the reason for the change.
 void carry_over_session(const v1::MeetingRecord& before, const v1::MeetingReport& event, v1::MeetingRecord& record) {
   record.set_begins_ms(before.begins_ms());
   record.set_ends_ms(before.ends_ms());

@@ -44,8 +44,9 @@ std::string name_of(v1::RecommendationState state) {
   return value_name(*v1::RecommendationState_descriptor()->FindValueByNumber(state));
 }
 
-/// Checks that the signer has `role` for the recommendation. The Chair acts as the owner of a recommendation to all
-/// participants. The verifier is the monitoring group's chair, the Chair or the Vice-Chair.
+/// Checks that the signer may act in this role on the recommendation. If the recommendation is addressed to all
+/// participants, the Chair acts as its owner. The verifier is the monitoring group's chair, the Chair or the
+/// Vice-Chair.
 Result<void> check_progress_signer(const Context& context, const v1::RecommendationRecord& record, ProgressRole role) {
   const std::string& party = context.signer.party();
   const bool to_all = record.owner() == kAll;

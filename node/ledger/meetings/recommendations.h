@@ -10,11 +10,12 @@ namespace kimberlite::ledger {
 /// The role that may move a recommendation from one state to another.
 enum class ProgressRole { kOwner, kVerifier };
 
-/// Checks that the signer has `role` for the recommendation.
+/// Checks that the signer may act in this role (owner or verifier) on the recommendation.
 using ProgressSignerCheck = Result<void> (*)(const Context& context, const v1::RecommendationRecord& record,
                                              ProgressRole role);
 
-/// Applies `recommendation.progress` with the given check of the signer, which differs between rules versions.
+/// Applies `recommendation.progress`. The callback `check_role` checks the signer, because that check differs between
+/// rules versions.
 Result<void> record_progress(Context& context, const v1::RecommendationProgress& event, ProgressSignerCheck check_role);
 
 }  // namespace kimberlite::ledger

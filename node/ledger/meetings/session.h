@@ -12,9 +12,9 @@
 namespace kimberlite::ledger {
 
 /// Returns the number of supporters that a motion in meeting `id` needs: more than half of the participants that have
-/// signed in so far. `closes` is the motion's deadline. Fails with NOT_FOUND, WRONG_STATE (not in session, or at most
-/// half of the members are present), SIGNER_NOT_AUTHORISED (the signer has not signed in), PERIOD_TOO_SHORT or
-/// BAD_DATES (the meeting ends before `closes`).
+/// signed in so far. The time `closes` is the motion's deadline. Fails with NOT_FOUND, WRONG_STATE (not in session, or
+/// at most half of the members are present), SIGNER_NOT_AUTHORISED (the signer has not signed in), PERIOD_TOO_SHORT or
+/// BAD_DATES (the meeting ends before the deadline).
 Result<int> supports_in_meeting(const Context& context, const std::string& id, TimeMs closes);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the signer's party has signed in to the meeting.

@@ -84,7 +84,8 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
   return {};
 }
 
-/// Creates an opening lot for each item of the new participant's stock, as the genesis document does for the founders.
+/// Records each item of the new participant's existing stock as an opening lot, from which it can re-export. The
+/// genesis document does the same for the founders.
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
   for (const v1::OpeningStock& stock : event.stock()) {
     if (is_certificate_number(stock.lot()))

@@ -33,9 +33,9 @@ Result<void> apply(Context& context, const v1::NodeRegister& event);
 Result<void> apply(Context& context, const v1::NodeRetire& event);
 /// Handles `participant.admit`, which admits a new participant or readmits a former one, and ends any removal measure
 /// on it. Fails with MISSING_FIELD (`member_states`), ALREADY_ON_ROLL, NOT_CHAIR, CANDIDATE_EMBARGOED, PREFIX_TAKEN,
-/// NO_ADOPTED_MOTION (on admit:CODE), PARTICIPANT_EXISTS (an observer has the code), UNKNOWN_KEY (a former participant
-/// with a different root key), KEY_EXISTS, NOT_A_PARTICIPANT (`splits_from`), EXISTS_ALREADY (another participant's
-/// territory) or an error of add_candidate().
+/// NO_ADOPTED_MOTION (the subject must be "admit:CODE"), PARTICIPANT_EXISTS (an observer has the code), UNKNOWN_KEY (a
+/// former participant with a different root key), KEY_EXISTS, NOT_A_PARTICIPANT (`splits_from` names a non-member),
+/// EXISTS_ALREADY (another participant's territory) or an error of add_candidate().
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event);
 /// Handles `participant.withdraw`. The participant's offices can still complete shipments in transit, but it can no
 /// longer issue certificates or be named as an importer. Fails with SIGNER_NOT_AUTHORISED (not a root key),

@@ -27,7 +27,8 @@ Result<void> check_reporter(const Context& context) {
   return {};
 }
 
-// A revoked key is accepted too: it may have equivocated before its revocation, or its node may still be running.
+// Checks that the accused key is a node key of the named participant. A revoked key is accepted too: it may have signed
+// conflicting messages before its revocation, or its node may still be running.
 Result<void> check_accused(const Context& context, const v1::EvidencePair& pair) {
   const auto accused = context.transaction.load<v1::KeyRecord>(signing_key_key(pair.node_key()));
   if (!accused || accused->kind() != v1::KEY_KIND_NODE)

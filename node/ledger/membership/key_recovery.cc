@@ -37,8 +37,8 @@ const std::string& next_digest(const v1::KeyRecord& key, TimeMs now) {
   return key.later_from_ms() != 0 && key.later_from_ms() <= now.value ? key.later_digest() : key.next_digest();
 }
 
-/// Returns the unrevoked key that once named `digest` as its recovery key. That key may have named a different one
-/// since.
+/// Returns the unrevoked key that registered a recovery key with this digest, or nullopt. The returned key may have
+/// switched to another recovery key since.
 std::optional<v1::KeyRecord> find_key_recovered_by(const Transaction& transaction, std::string_view digest) {
   const auto recovery = transaction.find<v1::SealedKeyRecord>(to_hex(digest));
   if (!recovery) return std::nullopt;
@@ -46,8 +46,8 @@ std::optional<v1::KeyRecord> find_key_recovered_by(const Transaction& transactio
   return key && key->revoked_ms() == 0 ? std::move(key) : std::nullopt;
 }
 
-/// Stores `key` and an index record from the recovery key's digest to it. Fails with EXISTS_ALREADY if that digest is
-/// in use.
+/// Stores `key`, and an index record that maps the digest of its recovery key back to `key`. Fails with EXISTS_ALREADY
+/// if that digest is in use.
 Result<void> store_with_recovery_key(Context& context, const v1::KeyRecord& key, const std::string& digest) {
   const auto owner = find_key_recovered_by(context.transaction, digest);
   if (owner && (owner->next_digest() == digest || owner->later_digest() == digest))

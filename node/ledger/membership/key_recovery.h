@@ -14,29 +14,31 @@
 
 namespace kimberlite::ledger {
 
-/// Returns a temporary record for an unregistered key if it is the recovery key of an unrevoked key at `now`. The
-/// record has the kind KEY_KIND_SEALED, and `replaces` names the key that it can replace.
+/// Returns a temporary key record if `key` is the current recovery key of some unrevoked key, and nullopt otherwise.
+/// Recovery keys have no stored record, because the ledger holds only their digests. The record has the kind
+/// KEY_KIND_SEALED, and its field `replaces` names the key that it can replace.
 std::optional<v1::KeyRecord> find_recovery_key(const Transaction& transaction, const PublicKey& key, TimeMs now);
 
 /// Stores `key` with `next_digest` as the digest of its recovery key. Fails with EXISTS_ALREADY if that recovery key is
 /// already in use.
 Result<void> set_recovery_key(Context& context, v1::KeyRecord key, const std::string& next_digest);
 
-/// Handles `key.seal`, which names the signer's recovery key. If it already has one, the new key replaces it only after
-/// `key_delay_days`. Fails with SIGNER_NOT_AUTHORISED (not a top-level key) or EXISTS_ALREADY (the recovery key is
-/// already in use).
+/// Handles `key.seal`, which sets the signer's recovery key. If the signer already has a recovery key, the new one
+/// takes over only after `key_delay_days`. Fails with SIGNER_NOT_AUTHORISED (not a top-level key) or EXISTS_ALREADY
+/// (the recovery key is already in use).
 Result<void> apply(Context& context, const v1::KeySeal& event);
 /// Handles `key.replace`, by which a recovery key takes over and the old key is revoked. Fails with
 /// SIGNER_NOT_AUTHORISED (not a recovery key) or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::KeyReplace& event);
 /// Handles `key.assign`, by which a motion gives a party a new top-level key. The new key takes over after
-/// `key_delay_days`. Fails with NOT_CHAIR (the Vice-Chair may sign for the Chair's own key), UNKNOWN_KEY (`replaces` is
-/// not an unrevoked top-level key of the party), KEY_EXISTS, WRONG_STATE (another replacement is pending) or
-/// NO_ADOPTED_MOTION (on key:PARTY).
+/// `key_delay_days`. Fails with NOT_CHAIR (the Vice-Chair may sign for the Chair's own key), UNKNOWN_KEY (the field
+/// `replaces` is not an unrevoked top-level key of the party), KEY_EXISTS, WRONG_STATE (another replacement is pending)
+/// or NO_ADOPTED_MOTION (the subject must be "key:PARTY").
 Result<void> apply(Context& context, const v1::KeyAssign& event);
 
-/// Cancels the pending replacement by `successor` if the signer has the veto, so that the old key stays valid. Returns
-/// true if it did. The veto belongs to the old key's recovery key or, under old rules versions, to the old key itself.
+/// Cancels a pending `key.assign` if the signer may veto it: the new key `successor` is revoked, and the old key stays
+/// valid. Returns true if it was cancelled. Only the recovery key of the old key may veto or, under old rules versions,
+/// the old key itself.
 bool veto_assigned_key(Context& context, const v1::KeyRecord& successor);
 
 }  // namespace kimberlite::ledger

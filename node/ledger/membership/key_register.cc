@@ -42,8 +42,8 @@ Result<void> check_proof(const Context& context, const v1::KeyRegister& event) {
               concat({"the new key did not sign that it belongs to ", context.signer.party(), " ", event.holder()}));
 }
 
-/// Returns true if the event may take over an existing registration of the key. A party can register a public key that
-/// it does not hold, so a registration with proof of ownership replaces one without.
+/// Returns true if the event may overwrite an existing registration of the key. A party can register a public key
+/// without holding its private key. A registration that proves ownership therefore replaces one that does not.
 bool may_replace_registration(const v1::KeyRecord& known, const v1::KeyRegister& event) {
   const bool registered = is_registered_by_event(known);
   return registered && !known.proven() && !event.proof().empty();

@@ -41,8 +41,8 @@ Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
   return {};
 }
 
-/// Returns the id of the merger record. Under old rules versions it is only the merging participant's code, so that one
-/// proposed merger blocks all others.
+/// Returns the id of the merger record, which joins the codes of both participants. Under old rules versions it is only
+/// the merging participant's code, so that participant can have only one proposed merger at a time.
 std::string merger_id(const Context& context, const v1::ParticipantMerge& event) {
   return context.has(RulesFeature::kMergerRecordPerPair) ? concat({event.code(), "-", event.into()}) : event.code();
 }

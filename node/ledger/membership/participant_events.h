@@ -19,7 +19,8 @@ inline constexpr std::array<std::string_view, 3> kKindsOfObservers{kIndustry, kC
 /// Handles `roll.apply`, by which the Chair records an application for membership. It replaces any earlier application.
 /// Fails with NOT_CHAIR, ALREADY_ON_ROLL or KEY_EXISTS.
 Result<void> apply(Context& context, const v1::RollApply& event);
-/// Revokes the root key in the participant's latest application, unless that key equals `next`.
+/// Revokes the root key in the latest application of the participant `code`, unless it is the key `next`, which the
+/// participant uses from now on.
 void end_application_key(Context& context, const std::string& code, const std::string& next);
 /// Handles `roll.assess`, the Participation Committee's assessment of an application. Fails with an error of
 /// require_group_chair(), or with NOT_FOUND (no pending application).

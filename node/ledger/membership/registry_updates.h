@@ -11,9 +11,9 @@
 
 namespace kimberlite::ledger {
 
-/// Assigns the prefix to `participant` from now on, and ends any other assignment. `digits` is the length of its
-/// certificate numbers, or 0 for the default. Without `digits`, an existing assignment to this participant stays
-/// unchanged.
+/// Assigns the prefix to `participant` from now on, and ends any other assignment. `digits` is the number of digits
+/// after the prefix, or 0 for the default. If that argument is omitted and the participant already holds the prefix,
+/// nothing changes.
 void assign_prefix(Context& context, std::string_view prefix, const std::string& participant,
                    std::optional<std::uint32_t> digits = {});
 /// Assigns the territory to `participant` from now on, and ends any other assignment.

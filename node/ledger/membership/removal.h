@@ -7,7 +7,7 @@
 
 namespace kimberlite::ledger {
 
-/// Ends all active `removal` measures on the participant, and records `decision` as the reason.
+/// Ends all active measures of the kind `removal` on the participant, and records the text `decision` as the reason.
 void end_removal(Context& context, const std::string& participant, const std::string& decision);
 
 }  // namespace kimberlite::ledger

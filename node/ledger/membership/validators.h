@@ -27,8 +27,8 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry);
 
 /// Removes the participant's validator from the set and revokes its key. REQUIRES: the participant has a validator.
 Result<void> remove_validator(Context& context, const std::string& participant);
-/// Removes the validators of former members, as far as the limits on the set allow now. Any others stay until a later
-/// change of the set.
+/// Removes the validators of former members, until the limit on changes per epoch or the minimum size of the set is
+/// reached. The remaining ones are removed at a later change of the set.
 void remove_departed(Context& context);
 
 /// Records that the participant changed its node. Fails with TOO_MANY_CHANGES if its last change was less than

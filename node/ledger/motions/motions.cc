@@ -21,7 +21,8 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// The prefixes of the subjects that name an existing measure instead of a participant.
+/// A motion's subject usually names a participant, as in "admit:VE". Subjects with these prefixes name an existing
+/// measure instead.
 constexpr std::array<std::string_view, 3> kMeasureSubjectPrefixes{"lift:", "amend:", "renew:"};
 
 using Codes = google::protobuf::RepeatedPtrField<std::string>;

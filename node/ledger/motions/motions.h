@@ -11,17 +11,17 @@
 
 namespace kimberlite::ledger {
 
-/// Checks that the event names an adopted, unused motion on the subject that its schema requires, and marks that motion
-/// as used. Fails with NO_ADOPTED_MOTION otherwise. Does nothing if the motion contains the event, because the
-/// dispatcher has then checked it.
+/// Checks that the event names an adopted, unused motion, and marks that motion as used. The motion must have the
+/// subject that the event's schema requires, such as "admit:VE". Fails with NO_ADOPTED_MOTION otherwise. Does nothing
+/// if the motion contains the event itself, because apply_event() has then already checked it.
 Result<void> use_adopted_motion(Context& context, const google::protobuf::Message& event);
 /// Marks the motion as used by the current event. Fails with NO_ADOPTED_MOTION if it was not adopted or is already
 /// used.
 Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion);
 
 /// Handles `motion.open`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (neither a root key nor a delegate),
-/// DUPLICATE_MOTION, PERIOD_TOO_SHORT or an error of supports_in_meeting(), UNKNOWN_MOTION (in `follows`), or an error
-/// of put_proposal().
+/// DUPLICATE_MOTION, PERIOD_TOO_SHORT, an error of supports_in_meeting(), UNKNOWN_MOTION (the field `follows` names no
+/// motion) or an error of put_proposal().
 Result<void> apply(Context& context, const v1::MotionOpen& event);
 /// Handles `motion.object`. A participant may object again to change its cause. Fails with NOT_A_PARTICIPANT,
 /// SIGNER_NOT_AUTHORISED, UNKNOWN_MOTION or MOTION_CLOSED. It also fails with SIGNER_NOT_AUTHORISED if:
@@ -39,10 +39,11 @@ Result<void> apply(Context& context, const v1::MotionSupport& event);
 /// and, except for a withdrawal, with MOTION_STILL_OPEN or WRONG_RESULT.
 Result<void> apply(Context& context, const v1::MotionClose& event);
 
-/// Checks that the signer may close a motion. `withdraws` is true if the participant that opened it withdraws it.
+/// Checks that the signer may close a motion. The flag `withdraws` is true if the motion's author is withdrawing it.
 using CloserCheck = Result<void> (*)(const Context& context, bool withdraws);
 
-/// Applies `motion.close` with the given check of the signer, which differs between rules versions.
+/// Applies `motion.close`. The callback `check_closer` checks the signer, because that check differs between rules
+/// versions.
 Result<void> close_motion(Context& context, const v1::MotionClose& event, CloserCheck check_closer);
 
 }  // namespace kimberlite::ledger

@@ -40,8 +40,8 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
   return {};
 }
 
-/// Applies the event at the time `closes` to a copy of the transaction. Discards the writes, but counts the work
-/// towards the envelope's limit.
+/// Applies the event to a copy of the transaction, with the clock set to the motion's deadline `closes`. Discards the
+/// writes, but counts the work towards the envelope's limit.
 Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeMs closes) {
   Transaction transaction = context.transaction;
   Context future_context{

@@ -13,14 +13,15 @@
 
 namespace kimberlite::ledger {
 
-/// Stores the motion's event and returns the subject that it decides. First dry-runs the event as if the motion were
-/// adopted at its deadline. Fails with NOT_YET_IN_FORCE, FIELD_OUT_OF_RANGE (the event needs no motion, or names
-/// another one), or the event's own error unless that error is temporary.
+/// Stores the event that a new motion contains, and returns the motion's subject, such as "admit:VE". First dry-runs
+/// the event as if the motion were adopted at its deadline. Fails with NOT_YET_IN_FORCE, FIELD_OUT_OF_RANGE (the event
+/// needs no motion, or names another one), or the dry run's error unless that error is temporary.
 Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion);
 
-/// Returns the authorization for an event that names a motion with a proposal, and marks the motion as used. Returns
-/// nullopt for all other events. Any participant's root key or delegate may submit such an event. Fails with
-/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or NO_ADOPTED_MOTION.
+/// Checks whether the event is the one that an adopted motion contains. If so, marks the motion as used and returns the
+/// authorization. Any participant's root key or delegate may submit such an event. Returns nullopt if the event names
+/// no motion, or a motion that contains no event. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or
+/// NO_ADOPTED_MOTION.
 Result<std::optional<Decision>> find_decision(Context& context, const EventContent& event);
 
 }  // namespace kimberlite::ledger

@@ -43,8 +43,9 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
                         format_time(earliest), " on"}));
   TRY(use_adopted_motion(context, event));
 
-  // Reload the stored record: this envelope may have changed it, and `context.network` has the due changes merged into
-  // its parameters.
+  // Reload the stored record instead of using `context.network`. An earlier event of this envelope may have changed the
+  // record. Also, the copy in the context has the scheduled changes applied to its parameters, which must not be
+  // stored.
   v1::NetworkRecord network = load_network(context.transaction);
   v1::ParameterChange& change = *network.add_parameter_changes();
   change.set_parameter(event.parameter());

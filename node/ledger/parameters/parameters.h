@@ -10,8 +10,8 @@
 namespace kimberlite::ledger {
 
 /// Handles `rule.change`, which schedules a parameter change. Fails with NOT_CHAIR, FIELD_OUT_OF_RANGE (unknown
-/// parameter or invalid value), PERIOD_TOO_SHORT (less than `rule_notice_days` of notice) or NO_ADOPTED_MOTION (on
-/// rule:PARAMETER=VALUE).
+/// parameter or invalid value), PERIOD_TOO_SHORT (less than `rule_notice_days` of notice) or NO_ADOPTED_MOTION (the
+/// subject must be "rule:PARAMETER=VALUE").
 Result<void> apply(Context& context, const v1::RuleChange& event);
 
 /// Applies all changes that have taken effect by `now` to the parameters in `network`.

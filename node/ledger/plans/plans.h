@@ -1,5 +1,6 @@
-// Event handlers for action plans: dated steps that a participant carries out and that monitors verify. A plan changes
-// no certificate; only the measure that it refers to can require co-approval. Thread-safe: no state.
+// Event handlers for action plans: steps with deadlines that a participant carries out and that monitors verify. A plan
+// has no effect on certificates. If exports need an expert's approval, that comes from the measure to which the plan
+// refers. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/plans.pb.h"
@@ -13,9 +14,10 @@ namespace kimberlite::ledger {
 /// participant as its own monitor), NOT_FOUND (unknown monitor), NO_SUCH_MEASURE (not a measure on this participant) or
 /// BAD_DATES (a step is due in the past).
 Result<void> apply(Context& context, const v1::PlanPropose& event);
-/// Handles `plan.agree`. A plan needs the agreement of the Chair (of the Vice-Chair for the Chair's own plan). It also
-/// needs that of the monitoring group's chair, unless there is none or the plan is its own. Fails with NOT_FOUND,
-/// WRONG_STATE or SIGNER_NOT_AUTHORISED.
+/// Handles `plan.agree`. A plan needs two agreements:
+/// - The Chair's, or the Vice-Chair's if the plan is the Chair's own.
+/// - That of the monitoring group's chair, unless the group has no chair or the plan is that chair's own.
+/// Fails with NOT_FOUND, WRONG_STATE or SIGNER_NOT_AUTHORISED.
 Result<void> apply(Context& context, const v1::PlanAgree& event);
 /// Handles `plan.progress`, which changes the state of one step. The plan is fulfilled when all steps are verified.
 /// Fails with NOT_FOUND (unknown plan or step), WRONG_STATE or SIGNER_NOT_AUTHORISED.

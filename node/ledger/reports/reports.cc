@@ -77,8 +77,8 @@ Result<void> check_version(std::uint32_t version, const std::string& cause, std:
               concat({"reported on ", format_date(day_of(TimeMs{at_ms})), "; a new report names the cause"}));
 }
 
-/// Returns the next version of the period's record, for the caller to fill with figures. REQUIRES: the period has been
-/// checked.
+/// Returns the signer's statistics record for the event's period, with its version incremented, for the caller to fill
+/// with figures. REQUIRES: the period has been validated.
 template <typename Event>
 Result<v1::StatisticsRecord> next_version(const Context& context, const Event& event) {
   v1::StatisticsRecord record = load_statistics(context, context.signer.party(), event.period());
@@ -103,8 +103,9 @@ bool is_reported(const Context& context, std::string_view period) {
   return record && record->version() != 0;
 }
 
-/// Checks a production report for a whole year. That is allowed only for years before the participant joined the
-/// ledger, for which half-year figures often do not exist, and only if neither half has been reported.
+/// Checks a production report for a whole year. Such a report is allowed only for years before the participant joined
+/// the ledger, because half-year figures often do not exist for them. It is rejected if either half of the year has
+/// been reported.
 Result<void> check_past_year(const Context& context, const std::string& year) {
   TRY(require_participant(context));
   TRY(check_year(context, "period", std::stoi(year)));

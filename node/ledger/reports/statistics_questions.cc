@@ -16,7 +16,8 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Returns true if the addressee's root key signs or, if the addressee is a working group, that of its chair.
+/// Returns true if the signer is the addressee's root key. For a working group, the root key of the group's chair must
+/// sign.
 bool signed_by_addressee(const Context& context, const std::string& addressee) {
   return signed_by_root_of(context, addressee) || signed_by_group_chair(context, addressee);
 }

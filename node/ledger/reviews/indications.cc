@@ -26,8 +26,8 @@ Result<void> refuse_already_assessed(const v1::IndicationRecord& record) {
   return fail(Reason::WRONG_STATE, "id", concat({"the indication ", record.id(), " was weighed: ", record.cause()}));
 }
 
-/// Fails with WRONG_STATE if the indication has already been assessed. The exception is a credible indication, which
-/// can still be settled.
+/// Checks that an indication of non-compliance may move to the state `next`. Fails with WRONG_STATE if it has already
+/// been assessed, except that an indication found credible can still be settled.
 Result<void> check_open(const v1::IndicationRecord& record, v1::IndicationState next) {
   if (record.state() == v1::INDICATION_STATE_RAISED || record.state() == v1::INDICATION_STATE_ASKED) return {};
   if (record.state() == v1::INDICATION_STATE_CREDIBLE && next == v1::INDICATION_STATE_SETTLED) return {};

@@ -22,15 +22,16 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event);
 /// Handles `review.record`, which records a review that took place before the participant joined the ledger. Fails with
 /// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY, BAD_DATES or MISSING_FIELD (`round`).
 Result<void> apply(Context& context, const v1::ReviewHistory& event);
-/// Handles `review.call`, by which the Chair calls a mission. The Vice-Chair signs if the review is of the Chair. Fails
-/// with NOT_ELIGIBLE (a review of the signer), NOT_CHAIR, FIELD_OUT_OF_RANGE (the kind is a visit), EXISTS_ALREADY,
-/// NOT_A_PARTICIPANT (an applicant can receive only an expert mission), BAD_DATES, NOT_FOUND (unknown indication) or
-/// NO_ADOPTED_MOTION (a review mission needs one on mission:CODE).
+/// Handles `review.call`, by which the Chair calls a review mission or an expert mission. The Vice-Chair signs if the
+/// Chair is to be reviewed. Fails with NOT_ELIGIBLE (a review of the signer), NOT_CHAIR, FIELD_OUT_OF_RANGE (the kind
+/// is a visit), EXISTS_ALREADY, NOT_A_PARTICIPANT (an applicant can receive only an expert mission), BAD_DATES,
+/// NOT_FOUND (unknown indication) or NO_ADOPTED_MOTION (a review mission needs a motion with the subject
+/// "mission:CODE").
 Result<void> apply(Context& context, const v1::ReviewCall& event);
-/// Handles `review.answer`, by which the reviewed participant accepts or declines a mission. Declining raises an
-/// indication. The participant can also decline the team of any review before its first day. Fails with NOT_FOUND,
-/// SIGNER_NOT_AUTHORISED, WRONG_STATE (already answered), MISSING_FIELD (declined without a cause) or TOO_LATE (the
-/// review has begun).
+/// Handles `review.answer`, by which the reviewed participant accepts or declines a mission. Declining a review mission
+/// raises an indication of non-compliance. The participant can also decline the team of any review before the review
+/// starts. Fails with NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE (already answered), MISSING_FIELD (declined without
+/// a cause) or TOO_LATE (the review has begun).
 Result<void> apply(Context& context, const v1::ReviewAnswer& event);
 /// Handles `review.team`, which names or replaces the team. Fails with NOT_FOUND (unknown review or observer), an error
 /// of require_impartial_chair(), WRONG_STATE, NOT_A_PARTICIPANT, NOT_ELIGIBLE (the reviewed participant, a recused
@@ -58,9 +59,10 @@ Result<void> apply(Context& context, const v1::ReviewPublish& event);
 /// SIGNER_NOT_AUTHORISED (not a root or observer key), EXISTS_ALREADY, NOT_A_PARTICIPANT or NOT_ELIGIBLE (about the
 /// signer itself).
 Result<void> apply(Context& context, const v1::IndicationRaise& event);
-/// Handles `indication.weigh`, by which the monitoring group's chair or the Chair assesses an indication. Fails with
-/// NOT_FOUND, NOT_ELIGIBLE (about the signer itself), NOT_CHAIR, FIELD_OUT_OF_RANGE or WRONG_STATE (already dismissed
-/// or settled; a credible indication can only be settled).
+/// Handles `indication.weigh`, by which the monitoring group's chair or the Chair assesses a reported sign of
+/// non-compliance. Fails with NOT_FOUND, NOT_ELIGIBLE (about the signer itself), NOT_CHAIR, FIELD_OUT_OF_RANGE or
+/// WRONG_STATE. The last means that the indication is already dismissed or settled, or was found credible and can only
+/// be settled.
 Result<void> apply(Context& context, const v1::IndicationWeigh& event);
 /// Handles `indication.note` from the participant concerned, the party that raised the indication, or the Chair. Fails
 /// with NOT_FOUND, SIGNER_NOT_AUTHORISED, WRONG_STATE (dismissed or settled) or RECORD_FULL.

@@ -15,7 +15,7 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Maps an unset version (0) to version 1, which networks do not store.
+/// Returns `number`, or 1 if it is 0. A network on rules version 1 leaves the stored version unset.
 std::uint32_t version_or_first(std::uint32_t number) {
   return std::max(number, kFirstRulesVersion);
 }

@@ -23,8 +23,8 @@ std::uint32_t newest_supported_rules_version();
 /// Returns the highest rules version that a `rules.begin` event in the envelope starts, or 0 if there is no such event.
 std::uint32_t rules_version_started_by(const v1::Envelope& envelope);
 
-/// Returns the rules version for a block with time `block_time`. A new version applies to blocks with a later time than
-/// the block that started it, which are all following blocks.
+/// Returns the rules version for a block with time `block_time`. A new version applies from the block after the one
+/// that started it. Block times always increase, so comparing times is enough to decide this.
 std::uint32_t rules_version_in_force(const v1::NetworkRecord& network, TimeMs block_time);
 
 /// Returns the newest rules version in `state`, which applies from the next block on. REQUIRES: the genesis state is
