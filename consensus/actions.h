@@ -20,8 +20,9 @@ struct Received {
   std::optional<ValidatorIndex> from;
   Message message;
 };
-/// The connection to a validator was established or re-established. The replica sends that peer its latest
-/// certificates, its own votes, and the newest votes seen from the peer's key.
+/// The connection to a validator was established or re-established. The replica then sends that peer its latest
+/// certificates and its own votes. It also echoes the peer's newest votes, so that the peer can detect a rolled-back
+/// journal.
 struct PeerConnected {
   ValidatorIndex peer{};
 };
@@ -32,8 +33,8 @@ struct PeerDisconnected {
 };
 /// A timer input: a deadline may have passed.
 struct Tick {};
-/// Reports whether there is work to order: the pool holds an acceptable event, or a heartbeat block is due. Report
-/// `true` again when an event arrives after an empty Built. Repeated reports are harmless.
+/// Reports whether there is work to order: the pool holds an acceptable event, or a heartbeat block is due. If the last
+/// Built input had no block, report `true` again when the next event arrives. Repeated reports are harmless.
 struct WorkChanged {
   bool has_work{};
 };
@@ -63,8 +64,8 @@ struct CaughtUp {
   BlockRef block;
   QuorumCertificate finalization;
 };
-/// The log holds a block that our key proposed but that is missing from the vote journal. The journal is therefore not
-/// the one with which the key voted.
+/// Reports that the vote journal was lost or replaced by an older copy: the log holds a block that our key proposed,
+/// but the journal has no vote for that block.
 struct RolledBack {};
 
 using Input = std::variant<Received, PeerConnected, Tick, WorkChanged, Built, Verified, BodyReady, Durable, CaughtUp,
@@ -86,7 +87,8 @@ struct Outgoing {
   Message message;
 };
 
-/// Requests a block for `view` on `parent`, the highest certified block. The runtime responds with Built.
+/// Requests a new block to propose in `view`. The block must extend `parent`, the highest certified block. The runtime
+/// responds with a Built input.
 struct BuildRequest {
   View view;
   BlockRef parent;
@@ -126,9 +128,10 @@ struct Refusal {
   Reason reason{};
 };
 
-/// The actions that the runtime must perform after a step. There are two ordering constraints: `send_after_persist`
-/// waits for `persist`, and `keep` is written after the commit of `finalized`, because a commit deletes the kept
-/// certificates.
+/// The actions that the runtime must perform after a step. There are two ordering constraints:
+/// - Send the messages in `send_after_persist` only when the records in `persist` are on disk.
+/// - Write the certificates in `keep` after committing the blocks in `finalized`, because a commit deletes all saved
+///   certificates.
 struct Actions {
   /// Write these to the vote journal and sync. Then call step(Durable{last sequence}). A notarize record also waits
   /// until its block's body is durable.
@@ -144,20 +147,23 @@ struct Actions {
   std::vector<BlockRef> finalized;
   std::optional<QuorumCertificate> finalization;
   std::vector<FetchBlock> fetch;
-  /// Requests catch-up by log range, at least up to the block of this finalization, which is too far ahead to fetch
-  /// block by block. Any node that has the block in its final log can serve the range. Respond with CaughtUp. Until
-  /// then the replica returns no second request and no `finalized` blocks.
+  /// A finalization whose block is too far ahead to fetch block by block. The runtime must download the log at least up
+  /// to that block, from any node that has it, and then respond with a CaughtUp input. Until then the replica returns
+  /// no second request and no `finalized` blocks.
   std::optional<QuorumCertificate> catch_up;
-  /// Half of this leader's timeout has passed. Send the leader the pending envelopes that it may be missing.
+  /// If set, the current leader, which has not proposed within half of its timeout. Send it the pending envelopes,
+  /// because it may be missing them.
   std::optional<ValidatorIndex> forward_pool_to;
   std::vector<Evidence> evidence;
   /// Ignored messages, used only for metrics. A step returns few of them.
   std::vector<Refusal> refused;
-  /// Certificates that the journal, a ring buffer, is about to overwrite. Write them to disk, return them in Recovered
-  /// after a restart, and delete them at the next commit. No other action waits for this write.
+  /// Certificates to save outside the vote journal, a ring buffer that may soon overwrite them. Write them to disk,
+  /// pass them back in `Recovered` after a restart, and delete them at the next commit. No other action waits for this
+  /// write.
   std::vector<QuorumCertificate> keep;
   /// Set once, when the replica detects that our key cast votes that the journal does not hold (the journal was rolled
-  /// back). The key must not vote again. Persist this flag, because after a restart no peer may resend such a vote.
+  /// back). The key must not vote again. Persist this flag, because after a restart the replica might not see those
+  /// votes again.
   bool rolled_back{};
   /// The latest time at which the runtime must call step(Tick). Empty if no timer is running.
   std::optional<TimeMs> wake_at;

@@ -15,7 +15,7 @@ constexpr std::size_t kFinalizesRepeatedMax = kCertifiedAboveFinalMax;
 }  // namespace
 
 void Replica::Impl::send(std::optional<ValidatorIndex> to, Message message) {
-  // A follower only listens, because validators have no address at which to respond to it.
+  // A follower (a non-voting node) sends nothing, because validators have no address at which to respond to it.
   if (validators_ > 1 && config_.self) actions_.send.push_back(Outgoing{to, std::move(message)});
 }
 
@@ -36,8 +36,9 @@ void Replica::Impl::track_vote(const Vote& vote, View final_view, bool from_vote
   peers_.record_vote(vote.validator, std::min(vote.view, horizon()));
   const bool over = vote.kind != VoteKind::kFinalize && vote.view < view_;
   if (over && from_voter) {
-    // The peer may have restarted, so trust its latest vote. If the vote was only delayed, the cost is one needless
-    // certificate. A vote relayed by another peer is no evidence of the voter's current view.
+    // The peer voted in a view that has ended, perhaps because it restarted, so assume that it is still in that view.
+    // If the vote was only delayed, the cost is sending one needless certificate. A vote relayed by another peer is no
+    // evidence of the voter's current view.
     peer.reached_view = vote.view;
     peer.owed_certificate = true;
     schedule_forward();
@@ -58,8 +59,8 @@ void Replica::Impl::track_certificate(ValidatorIndex from, const QuorumCertifica
 }
 
 void Replica::Impl::detect_rollback(const Vote& vote) {
-  // A vote missing from the journal is no rollback if the journal may have overwritten it: in a closed view, or in an
-  // epoch older than the journal's.
+  // A vote by our key that the journal lacks proves a rollback, unless the journal may have overwritten its record.
+  // That is possible for views up to `own_.closed()`, and for epochs older than the journal's newest.
   if (rolled_back_ || !later_journal_.empty() || vote.view <= own_.closed() || own_.contains(vote)) return;
   rolled_back_ = actions_.rolled_back = true;  // rule 18
 }
@@ -114,8 +115,8 @@ void Replica::Impl::pull_certificates() {
   if (ahead.size() > enough) ahead.resize(enough);
   for (const ValidatorIndex validator : ahead)
     send(validator, QuorumCertificateRequest{config_.epoch, View{view_.value - 1}, false});
-  // At least one of f + 1 validators is honest, so keep pulling while that many are ahead. A smaller group may be
-  // Byzantine and gets only one request per claim.
+  // If f + 1 validators claim to be ahead, at least one of them is honest, so keep requesting certificates. A smaller
+  // group may be Byzantine, so each of its claims triggers only one request.
   if (surely_behind) pull_at_ = later(now_, config_.delta_ms);
 }
 
@@ -125,8 +126,9 @@ void Replica::Impl::request_missing_certificates(ValidatorIndex peer) {
   if (round_.wants_finalization) send(peer, QuorumCertificateRequest{config_.epoch, certificates_.final_view(), true});
 }
 
-// A response consists of many certificates, one per message. Rate-limit further requests so that each arriving
-// certificate does not trigger a request for the next gap.
+// Returns when to request missing certificates, or nullopt if no new request is needed. Requests are rate-limited: a
+// response consists of many messages with one certificate each, and every one of them would otherwise trigger a request
+// for the next gap.
 std::optional<TimeMs> Replica::Impl::certificate_request_due() const {
   if (!round_.wanted_above || round_.requested_above == round_.wanted_above) return std::nullopt;
   return round_.requested_at ? later(*round_.requested_at, short_delay_ms()) : now_;
@@ -187,8 +189,8 @@ void Replica::Impl::on(const PeerDisconnected& input) {
   if (input.peer < peers_.size()) peers_[input.peer].disconnected = true;
 }
 
-// Sends a peer the votes that its own key cast in its newest undecided view. A peer whose journal was lost or rolled
-// back lacks at least these, and one unknown vote is enough to detect that (rule 18).
+// Sends a peer its own votes from the newest undecided view in which it voted. If the peer's journal was lost or rolled
+// back, the peer will not find these votes in it, and so detects the rollback (rule 18).
 void Replica::Impl::echo_peer_votes(ValidatorIndex peer) {
   for (auto entry = votes_.rbegin(); entry != votes_.rend() && entry->first > certificates_.final_view(); ++entry) {
     const std::vector<Vote> newest = entry->second.cast_by(peer);

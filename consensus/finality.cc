@@ -21,7 +21,8 @@ void Replica::Impl::commit_final() {
     return commit(*path);
   if (!commit_stuck_since_) commit_stuck_since_ = now_;
   const QuorumCertificate& finalization = *certificates_.finalization();
-  // The height in the certificate is untrusted. It only selects between fetching blocks and catching up by range.
+  // The height in the certificate is unsigned and may be false. That is harmless, because it only decides whether to
+  // fetch single blocks or a range of the log.
   const std::uint64_t height = path ? path->back().height.value : finalization.height.value;
   const bool too_far = too_high(Height{height});
   const std::int64_t timeout_ms = path ? kFetchTimeoutDeltas * config_.delta_ms : config_.delta_ms;
@@ -45,7 +46,7 @@ void Replica::Impl::on(const CaughtUp& input) {
   commit_stuck_since_.reset();
   if (input.block.height > blocks_.root().height) blocks_.set_root(input.block);
   accept_certificate(input.finalization);
-  restart_keeping_certificates();  // catch-up commits also delete the kept certificates
+  restart_keeping_certificates();  // catch-up has also deleted the certificates saved by Actions::keep
   if (input.finalization.view < certificates_.final_view()) keep_finalization();
 }
 
@@ -88,8 +89,8 @@ std::map<Digest, std::vector<ValidatorIndex>> Replica::Impl::wanted_bodies() con
   return wanted;
 }
 
-// Obtains a missing body by verifying its proposal, if the proposal arrived after the block was already certified (rule
-// 16).
+// Asks the runtime to execute the proposal of a certified block whose body is missing, which yields the body without a
+// fetch. This covers proposals that arrive after the block's certificate (rule 16).
 void Replica::Impl::try_proposal(const Digest& digest, MissingBody& missing) {
   const BlockRef* block = blocks_.find(digest);
   if (missing.tried || block == nullptr || !blocks_.ready(block->parent) || too_high(block->height)) return;
@@ -106,8 +107,8 @@ void Replica::Impl::plan_fetches() {
   for (const auto& [digest, voters] : wanted) {
     MissingBody& missing = missing_.try_emplace(digest, MissingBody{now_, std::nullopt}).first->second;
     try_proposal(digest, missing);
-    // Wait longer before fetching a body that is being verified. Still fetch eventually: a Byzantine leader may
-    // withhold the block's envelopes to use up the next leader's time.
+    // If the block's proposal is being verified, that will probably yield the body, so wait longer before fetching it.
+    // Still fetch eventually: a Byzantine leader may withhold the block's envelopes to use up the next leader's time.
     const bool in_turn = verifying_.contains(digest) && !missing.tried;
     const std::int64_t timeout_ms = in_turn ? std::max<std::int64_t>(1, config_.delta_ms / 2) : short_delay_ms();
     const TimeMs due =

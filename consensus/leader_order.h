@@ -1,6 +1,6 @@
-// The leader schedule: the epoch's validators, shuffled by the digest of the previous epoch's last block, which no
-// single validator can choose. The order is part of the protocol, so every replica must compute the same one.
-// Thread-safe: immutable.
+// The leader schedule: the epoch's validators in shuffled order. The shuffle's seed is the digest of the previous
+// epoch's last block, which no single validator can choose. The order is part of the protocol, so every replica must
+// compute the same one. Thread-safe: immutable.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,7 @@ class LeaderOrder {
   /// of seed || counter (8 bytes, big-endian). Words that would bias the draw are skipped. REQUIRES: validators > 0.
   LeaderOrder(const Digest& seed, std::size_t validators);
 
-  /// Returns order()[view mod n].
+  /// Returns the leader of a view. Leaders take turns in the shuffled order.
   [[nodiscard]] ValidatorIndex leader(View view) const { return order_[view.value % order_.size()]; }
   [[nodiscard]] const std::vector<ValidatorIndex>& order() const { return order_; }
 

@@ -26,8 +26,12 @@ inline constexpr std::size_t kCertificatesPerResponse = 64;
 
 using Message = std::variant<VoteMessage, QuorumCertificate, Proposal, QuorumCertificateRequest>;
 
-/// Runs all checks that need no replica state: the epoch, the validator index, a zero digest in nullify votes and only
-/// there, a quorum of distinct ascending signers in a certificate, and every signature.
+/// Runs all checks of a message that need no replica state:
+/// - The epoch matches, and validator indices are in range.
+/// - The block digest is zero in nullify votes, and nonzero in all others.
+/// - A certificate has a quorum of distinct signers in ascending order.
+/// - Every signature is valid.
+///
 /// Errors: MALFORMED, FIELD_OUT_OF_RANGE, BAD_SIGNATURE, WRONG_PARTY (a proposal whose vote is not for its block).
 Result<void> verify_message(const Message& message, Epoch epoch, std::size_t validators, const VoteVerifier& verifier);
 

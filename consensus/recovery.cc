@@ -10,7 +10,7 @@ namespace kimberlite::consensus {
 
 namespace {
 
-/// Returns the root block for this epoch. A block that closed the previous epoch has view 0 in this one.
+/// Returns the last final block as this epoch sees it: if that block ended the previous epoch, its view counts as 0.
 BlockRef root_of(const Recovered& recovered) {
   BlockRef root = recovered.final_block;
   if (root.closes_epoch) {
@@ -57,8 +57,8 @@ Replica::Impl::Impl(Config config, BlockRef closing, const Impl& before)
   KIMBERLITE_ASSERT(config_.epoch.value == before.config_.epoch.value + 1, "epochs follow one another");
   const bool same_key = config_.self && before.config_.self &&
                         config_.validators[*config_.self].key == before.config_.validators[*before.config_.self].key;
-  // Continue the previous epoch's journal sequence. If the journal held later epochs instead, no vote was cast since it
-  // was read, and the delegated constructor has already restored the sequence from it.
+  // Continue the journal's sequence numbers from the previous epoch. The exception is a journal that already held votes
+  // of later epochs: we have not voted since reading it, so the delegated constructor has restored the right number.
   if (before.later_journal_.empty()) {
     checker_ = InvariantChecker(config_, closing, before.checker_);
     own_ = OwnVotes(before.own_.last_sequence());

@@ -127,7 +127,7 @@ void Replica::Impl::on(const WorkChanged& input) {
   const bool arrived = input.has_work && !has_work_;
   has_work_ = input.has_work;
   if (has_work_) round_.build_again_at.reset();
-  // Rule 12: views lost while there was no work are no sign of a slow network, so reset the back-off.
+  // Rule 12: views that timed out while there was no work do not indicate a slow network, so reset the back-off.
   if (arrived && !lost_with_work_ && back_off_.current_ms() > config_.delta_ms) {
     back_off_.reset();
     timers_.stop();
@@ -137,7 +137,8 @@ void Replica::Impl::on(const WorkChanged& input) {
 void Replica::Impl::on(const Built& input) {
   if (input.view != view_ || !round_.building) return;
   const BlockRef parent = round_.building->parent;
-  // Ignore a block that was requested for the same view number in the previous epoch.
+  // View numbers restart in each epoch, so this may be a late result from the previous epoch. Ignore it if its parent
+  // differs.
   if (input.block && input.block->parent != parent.digest) return;
   round_.building.reset();
   round_.build_again_at = later(now_, std::max<std::int64_t>(1, config_.delta_ms / 2));

@@ -13,7 +13,8 @@
 
 namespace kimberlite::consensus {
 
-/// Maximum number of certified blocks above the last final block. At this limit leaders only re-propose (rule 20).
+/// Maximum number of certified blocks above the last final block. At this limit, leaders propose the newest certified
+/// block again instead of building a new one (rule 20).
 inline constexpr std::size_t kCertifiedAboveFinalMax = 16;
 
 struct Config {
@@ -29,7 +30,7 @@ struct Config {
 /// The state from which a replica starts. The runtime reads all of it from disk before sending anything.
 struct Recovered {
   BlockRef final_block;                           ///< at genesis: digest = chain id, height 0, view 0
-  std::optional<QuorumCertificate> finalization;  ///< of `final_block`; empty if the epoch begins on it
+  std::optional<QuorumCertificate> finalization;  ///< for `final_block`; empty at the start of an epoch
   std::vector<BlockRef> bodies;                   ///< undecided blocks that are durable and were re-executed
   std::vector<JournalRecord> journal;             ///< every readable record of any epoch, oldest first
   std::vector<QuorumCertificate> certificates;    ///< this epoch's certificates saved by Actions::keep
@@ -64,10 +65,11 @@ class Replica {
   /// Processes one input and returns the resulting actions. `now` is monotonic local time and never appears in a
   /// message.
   Actions step(const Input& input, TimeMs now);
-  /// Begins the next epoch on `closing`, the block that closed the current one (rule 21). Discards all undecided state
-  /// of the old epoch. Late results of its actions are harmless.
-  /// REQUIRES: `closing` is final, committed and durable locally; config.epoch is the current epoch plus one; `config`
-  /// has the validator set that `closing` decided and our index in it.
+  /// Begins the next epoch and discards all undecided state of the current one (rule 21). The block `closing` is the
+  /// last block of the current epoch. Inputs that respond to the old epoch's actions may still arrive and are harmless.
+  ///
+  /// REQUIRES: that block is final, committed and durable locally. `config` has the next epoch number, the validator
+  /// set that the block decided, and our index in that set.
   Actions begin_epoch(Config config, BlockRef closing, TimeMs now);
   [[nodiscard]] Epoch epoch() const;
   [[nodiscard]] ReplicaStatus status() const;

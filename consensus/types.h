@@ -37,17 +37,17 @@ struct QuorumCertificate {
   Epoch epoch;
   View view;
   Digest block;
-  Height height;                           ///< an unsigned hint; never trusted
+  Height height;                           ///< a hint that the signatures do not cover
   std::vector<ValidatorIndex> validators;  ///< ascending, distinct
   std::vector<Signature> signatures;       ///< one per entry of `validators`
-  /// Empty for a certificate of validator votes. After disaster recovery, the proof that the signatures are those of
-  /// root keys (proto/disaster_recovery.h).
+  /// Normally empty. If disaster recovery made this certificate, it is signed by participants' root keys instead of
+  /// validators, and this field proves that those keys are the root keys (proto/disaster_recovery.h).
   std::string recovery_proof{};
   friend bool operator==(const QuorumCertificate&, const QuorumCertificate&) = default;
 };
 
-/// The fields of a block that consensus needs. `view` is the view in which the block was first proposed. The block on
-/// which an epoch begins (genesis, or the previous epoch's last block) has view 0 in that epoch.
+/// The fields of a block that consensus needs. `view` is the view in which the block was first proposed. An epoch's
+/// starting block (genesis, or the previous epoch's last block) counts as view 0 of that epoch.
 struct BlockRef {
   Digest digest;
   Digest parent;
@@ -57,15 +57,17 @@ struct BlockRef {
   friend bool operator==(const BlockRef&, const BlockRef&) = default;
 };
 
-/// A leader's proposal with its own notarize vote. A re-proposal has vote.view > block.view.
+/// A leader's proposal, with the leader's own notarize vote. A leader may also propose a certified block again in a
+/// later view; such a re-proposal has vote.view > block.view.
 struct Proposal {
   BlockRef block;
   Vote vote;
-  View parent_view;  ///< newest view that certified the parent, or the block itself in a re-proposal
+  View parent_view;  ///< newest view that certified the parent (in a re-proposal: the block)
   friend bool operator==(const Proposal&, const Proposal&) = default;
 };
 
-/// Returns the bytes that a vote signs, under the tag of its kind (proto/vote_payload.h).
+/// Returns the bytes that a validator signs for a vote (proto/vote_payload.h). The signature also covers vote_tag(),
+/// which differs for each kind of vote.
 std::string vote_payload(const Digest& chain_id, const Vote& vote);
 std::string_view vote_tag(VoteKind kind);
 

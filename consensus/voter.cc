@@ -9,8 +9,9 @@
 namespace kimberlite::consensus {
 namespace {
 
-/// Number of journal records since the last finalization after which certificates are also saved outside the journal.
-/// It is a small fraction of the journal's capacity, because a record with 57 signatures takes several journal blocks.
+/// After this many journal records without a finalization, certificates are also saved outside the journal, which may
+/// soon overwrite them. The number is a small fraction of the journal's capacity, because a record with 57 signatures
+/// takes several journal blocks.
 constexpr std::uint64_t kRecordsBeforeKeepingMax = 64;
 
 }  // namespace
@@ -67,8 +68,8 @@ void Replica::Impl::count_signers(const QuorumCertificate& certificate) {
   }
 }
 
-// Updates the penalty of the leader whose view `ended_by` ends (rule 22). A nullified view counts against the leader
-// only if there was work. A skipped turn does not change the penalty either way.
+// Updates the penalty of a view's leader, given the certificate `ended_by` that ended the view (rule 22). A nullified
+// view counts against the leader only if there was work. A skipped turn does not change the penalty.
 void Replica::Impl::update_leader_penalty(const QuorumCertificate& ended_by) {
   const ValidatorIndex leader = leader_of(ended_by.view);
   if (ended_by.view == view_ && round_.skipped) return;
@@ -113,8 +114,8 @@ bool Replica::Impl::needs_progress() const {
   return has_work_ || tip_late(config_.delta_ms) || others_voted();
 }
 
-// Returns whether a view was finalized within the last f + 2 views: f for consecutive faulty leaders, plus the views in
-// progress. Leaders are skipped for a penalty or a lost connection only while this holds (rules 11 and 22).
+// Returns whether one of the last f + 2 views was finalized. That window allows for f consecutive faulty leaders and
+// two views in progress. A penalized or disconnected leader is skipped only while this returns true (rules 11 and 22).
 bool Replica::Impl::finalized_recently() const {
   return view_.value <= certificates_.final_view().value + max_faulty(validators_) + 2;
 }
@@ -217,7 +218,8 @@ void Replica::Impl::consider_proposal() {
   actions_.send_after_persist.push_back(Outgoing{std::nullopt, VoteMessage{vote, certificates_.final_view()}});
 }
 
-// Rule 20. A replica whose last final block is this far below `height` must wait for a finalization or catch up.
+// Returns whether `height` is too far above the last final block to vote on (rule 20). The replica must then wait for a
+// finalization or catch up.
 bool Replica::Impl::too_high(Height height) const {
   return height.value > blocks_.root().height.value + kCertifiedAboveFinalMax;
 }
@@ -253,9 +255,9 @@ bool Replica::Impl::leader_nullified() const {
   return votes != votes_.end() && votes->second.has(VoteKind::kNullify, leader_of(view_));
 }
 
-// Returns when to nullify a view with an invalid proposal: immediately, or after lost views, once the time that
-// back-off adds to the leader timeout has passed. Without the delay, views would pass at network speed when every
-// proposal is invalid, for example after clocks were set back.
+// Returns when to nullify a view whose proposal is invalid. Normally that is immediately. If earlier views failed, the
+// replica first waits for the extra time that back-off has added to the leader timeout. Without this delay, views would
+// pass at network speed when every proposal is invalid, for example after clocks were set back.
 TimeMs Replica::Impl::invalid_due() const {
   return later(round_.entered_at, 2 * (back_off_.current_ms() - config_.delta_ms));
 }
@@ -312,16 +314,16 @@ void Replica::Impl::keep_certificates() {
     actions_.keep.push_back(std::move(certificate));
 }
 
-// Call after a commit, which deletes all kept certificates from disk, including those of views that are still
-// undecided.
+// Saves the certificates of undecided views again if they still need saving. Call after a commit, because a commit
+// deletes all certificates that Actions::keep wrote to disk.
 void Replica::Impl::restart_keeping_certificates() {
   keeping_ = false;
   keep_certificates();
 }
 
-// Saves a later finalization of an already committed block, which no commit would store. Once the journals overwrite
-// that view's notarization, the finalization is the only certificate that ends the view, because a finalized view has
-// no nullification.
+// Saves the newest finalization if its block is already committed, which happens when the block was re-proposed. No
+// commit would store this finalization, but it may become the only proof that its view ended: the journals will
+// overwrite the view's notarization, and a finalized view has no nullification.
 void Replica::Impl::keep_finalization() {
   if (certificates_.final_block() == blocks_.root().digest) actions_.keep.push_back(*certificates_.finalization());
 }

@@ -28,7 +28,7 @@ class BlockTree {
   [[nodiscard]] std::optional<std::vector<BlockRef>> path(const Digest& tip) const;
   /// Makes a newly committed block the root and removes all blocks at or below its height.
   void set_root(const BlockRef& root);
-  /// Removes the blocks that have no body and for which `unneeded` returns true.
+  /// Removes every block that has no body and for which the predicate `unneeded` returns true.
   void forget_if(const std::function<bool(const BlockRef&)>& unneeded);
 
  private:

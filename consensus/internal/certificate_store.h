@@ -14,8 +14,8 @@ namespace kimberlite::consensus {
 
 class CertificateStore {
  public:
-  /// Starts from the block `root`, final in `view` (at genesis: the chain id and view 0), with its finalization if
-  /// known.
+  /// Creates a store whose last final block is `root`, which became final in `view`. At genesis these are the chain id
+  /// and view 0. `finalization` is that block's finalization, if known.
   CertificateStore(const Digest& root, View view, std::optional<QuorumCertificate> finalization);
 
   /// Adds a verified certificate. Returns false if it is already stored or its view is at or below the newest
@@ -25,8 +25,8 @@ class CertificateStore {
   /// View of the newest finalization; 0 at genesis.
   [[nodiscard]] View final_view() const { return final_view_; }
   [[nodiscard]] const Digest& final_block() const { return final_block_; }
-  /// Returns the newest finalization. Null at genesis, and after an interrupted catch-up, which stores a finalization
-  /// only with its last commit.
+  /// Returns the newest finalization. Returns null at genesis. Also returns null after an interrupted catch-up, because
+  /// catch-up stores a finalization only with its last batch of blocks.
   [[nodiscard]] const QuorumCertificate* finalization() const { return finalization_ ? &*finalization_ : nullptr; }
   /// Return the notarization or the nullification of a view above final_view(), or null if it is not stored.
   [[nodiscard]] const QuorumCertificate* notarization(View view) const;
@@ -36,7 +36,8 @@ class CertificateStore {
   [[nodiscard]] std::optional<Digest> certified_in(View view) const;
   /// Returns the highest view below `below` that has a certified block. The result is at least final_view().
   [[nodiscard]] View highest_certified_below(View below) const;
-  /// Returns the lowest view strictly between `after` and `before` whose nullification is missing.
+  /// Returns the lowest view between `after` and `before` (both exclusive) for which no nullification is stored, or
+  /// nullopt if all of those views are nullified.
   [[nodiscard]] std::optional<View> first_gap(View after, View before) const;
   /// The notarizations of views above final_view(), in view order.
   [[nodiscard]] const std::map<View, QuorumCertificate>& notarizations() const { return notarizations_; }

@@ -108,7 +108,8 @@ void InvariantChecker::check_sent(const Outgoing& outgoing, std::uint64_t durabl
   KIMBERLITE_ASSERT(journalled->sequence <= durable, "S3: a vote leaves after it is durable");
 }
 
-// The base of a new block is its parent. The base of a re-proposed block is the block itself.
+// Checks the base of a block that we vote to notarize. The base is the certified block that the proposal relies on: the
+// parent of a new block, or the block itself if it is re-proposed.
 void InvariantChecker::check_notarized(const Vote& vote, const ReplicaState& state) {
   if (vote.block == root_.digest) return check_base(vote.view, vote.block, state);
   const auto body = bodies_.find(vote.block);
@@ -117,8 +118,9 @@ void InvariantChecker::check_notarized(const Vote& vote, const ReplicaState& sta
   check_base(vote.view, block.view < vote.view ? block.digest : block.parent, state);
 }
 
-// Checks each base only once per view. While a block is being built or executed, a newer finalization may arrive and
-// prune the certificates that a second check would need.
+// Checks that the block `base` is certified and that all views between its view and `view` are nullified. The check
+// runs only once per view and base: while a block is being built or executed, a newer finalization may prune the
+// certificates that a second check would need.
 void InvariantChecker::check_base(View view, const Digest& base, const ReplicaState& state) {
   if (checked_view_ == view && checked_base_ == base) return;
   const CertificateStore& held = *state.certificates;
@@ -131,7 +133,8 @@ void InvariantChecker::check_base(View view, const Digest& base, const ReplicaSt
   }
   const bool is_final = at == held.final_view();
   const QuorumCertificate* certificate = is_final ? held.finalization() : held.notarization(at);
-  // The root has no finalization if the epoch begins on it or if a catch-up was interrupted there.
+  // The last committed block has no finalization if it is the epoch's starting block, or if a catch-up was interrupted
+  // there.
   KIMBERLITE_ASSERT(
       certificate == nullptr
           ? base == root_.digest

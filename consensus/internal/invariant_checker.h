@@ -32,7 +32,8 @@ struct ReplicaState {
 class InvariantChecker {
  public:
   InvariantChecker(const Config& config, const Recovered& recovered);
-  /// Creates the checker for the epoch that begins on `closing`. Journal sequences continue from `before`.
+  /// Creates the checker for a new epoch. The block `closing` is the last block of the previous epoch. Journal sequence
+  /// numbers continue from those of the previous epoch's checker, `before`.
   InvariantChecker(const Config& config, const BlockRef& closing, const InvariantChecker& before);
 
   /// Checks the step caused by `input` (null for the start), and aborts unless these guarantees of README.md hold:
@@ -82,9 +83,10 @@ class InvariantChecker {
   bool may_vote_;  ///< whether the replica could vote before the current step
   LeaderOrder order_;
   std::map<View, ViewVotes> votes_;
-  /// Blocks above the last final block that were executed, or sent to verification within the last 2n views.
+  /// The undecided blocks that were executed, and those whose verification was requested within the last 2n views (n is
+  /// the number of validators).
   std::map<Digest, Body> bodies_;
-  View checked_view_;  ///< last view in which check_base succeeded, for `checked_base_`
+  View checked_view_;  ///< the view of the last successful check_base() call
   Digest checked_base_;
   std::uint64_t last_sequence_{};
   std::uint64_t durable_{};

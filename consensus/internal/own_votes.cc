@@ -35,8 +35,8 @@ OwnVotes::OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch,
     const bool held = record.vote.kind == VoteKind::kNotarize && !has_body(record.vote.block);
     (held ? withheld_ : by_view_[record.vote.view].cast).push_back(record.vote);
   }
-  // In a view that we voted to nullify, resend only the nullify vote. A validator that could not nullify the view
-  // already has its notarization, and so does not need our notarize vote.
+  // In a view that we voted to nullify, resend only the nullify vote. No peer needs our notarize vote: a peer can
+  // either nullify the view too, or it has voted to finalize and so already holds the notarization.
   for (auto& [view, recorded] : by_view_)
     if (recorded.nullified)
       std::erase_if(recorded.cast, [](const Vote& vote) { return vote.kind == VoteKind::kNotarize; });

@@ -20,17 +20,20 @@ namespace kimberlite::consensus {
 class OwnVotes {
  public:
   OwnVotes() = default;
-  /// Restores this epoch's votes from `journal` (oldest record first). A notarize vote whose body is missing was never
-  /// sent, and is withheld until release_withheld(). REQUIRES: ascending sequences.
+  /// Restores this epoch's votes from `journal` (oldest record first). If the body of a block is missing, our notarize
+  /// vote for that block was never sent, and it stays unsent until release_withheld() is called. REQUIRES: ascending
+  /// sequence numbers.
   OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch, const std::function<bool(const Digest&)>& has_body);
   /// Starts a new epoch without votes. Journal sequences continue after `last_sequence`.
   explicit OwnVotes(std::uint64_t last_sequence) : last_sequence_(last_sequence) {}
 
-  /// A notarize vote is allowed only as the first vote of an open view.
+  /// Returns whether we may vote to notarize: the view is above closed(), and we have not voted in it.
   [[nodiscard]] bool may_notarize(View view) const;
-  /// A nullify vote is allowed once per open view, unless we voted to finalize in it.
+  /// Returns whether we may vote to nullify: the view is above closed(), and we have not yet voted to nullify or
+  /// finalize it.
   [[nodiscard]] bool may_nullify(View view) const;
-  /// A finalize vote is allowed once per open view, unless we voted to nullify it or to notarize a different block.
+  /// Returns whether we may vote to finalize `block`: the view is above closed(), we have not yet voted to nullify or
+  /// finalize it, and we have not voted to notarize a different block.
   [[nodiscard]] bool may_finalize(View view, const Digest& block) const;
   /// Returns whether a vote with this kind, view and block was recorded.
   [[nodiscard]] bool contains(const Vote& vote) const;
@@ -42,8 +45,8 @@ class OwnVotes {
   JournalRecord record(const Vote& vote, std::optional<QuorumCertificate> justification);
   /// Marks the records up to `sequence` as durable and returns their votes in order.
   std::vector<Vote> mark_durable(std::uint64_t sequence);
-  /// Returns the withheld votes for `block`, which may be sent once its body is available. Drops those whose view we
-  /// have since voted to nullify.
+  /// Call when the body of `block` becomes available. Returns the restored notarize votes that were held back for lack
+  /// of that body and may now be sent. A vote is dropped instead if we have since voted to nullify its view.
   std::vector<Vote> release_withheld(const Digest& block);
   /// Durable votes of a view, in the order in which they were cast.
   [[nodiscard]] std::vector<Vote> cast_in(View view) const;
@@ -53,7 +56,7 @@ class OwnVotes {
   void close(View view);
   /// The highest closed view. No further votes are allowed in views up to this one.
   [[nodiscard]] View closed() const { return closed_; }
-  /// Number of recorded votes in views that are still open.
+  /// Returns the number of recorded votes in the views above closed().
   [[nodiscard]] std::uint64_t record_count() const;
   /// Sequence of the newest record, created or restored; 0 if there is none.
   [[nodiscard]] std::uint64_t last_sequence() const { return last_sequence_; }

@@ -1,5 +1,6 @@
-// Per-validator state of a replica: each peer's progress, activity and leader penalty, and the certificates that it
-// should be sent. Uses one fixed-size record per validator, regardless of what the validator sends. Not thread-safe.
+// What a replica tracks about each other validator: its progress, its recent activity, its leader penalty, and which
+// certificates to send it. Uses one fixed-size record per validator, regardless of what the validator sends. Not
+// thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +11,8 @@
 
 namespace kimberlite::consensus {
 
-/// Maximum leader penalty. Even at this value a leader is given time in every 1,024th turn.
+/// Maximum leader penalty. With a penalty of d, a replica waits for the leader's proposal only in one of every 2^d
+/// turns, so at worst in one of 1,024.
 inline constexpr std::uint8_t kLeaderPenaltyMax = 10;
 
 /// The state that this replica tracks for one validator.
@@ -18,7 +20,7 @@ struct Peer {
   View reached_view;         ///< highest view that the peer is known to have entered
   View final_view;           ///< highest final view that the peer reported
   View last_vote_view;       ///< highest view in which a vote by the peer was seen
-  std::uint8_t penalty{};    ///< turns lost, minus turns that ended in a certified block (rule 22)
+  std::uint8_t penalty{};    ///< failed turns as leader, minus successful ones (rule 22)
   bool disconnected{};       ///< there is no connection to the peer
   bool needs_pull{};         ///< the peer reported a view above ours since our last request
   bool owed_certificate{};   ///< the peer voted in a past view and needs our latest certificate
@@ -39,13 +41,14 @@ class PeerTracker {
   void mark_all_active(View view);
   /// Returns whether `validator` has not voted in or after view `since`, while at least `quorum_size` validators have.
   [[nodiscard]] bool silent_while_quorum_active(ValidatorIndex validator, View since, std::size_t quorum_size) const;
-  /// Raises the penalty of a leader whose turn ended without a certified block although it had time and there was work.
+  /// Raises the leader's penalty. Call when its view was nullified although there was work and its turn was not
+  /// skipped.
   void record_lost_turn(ValidatorIndex validator);
   /// Lowers the penalty of a leader whose turn ended in a certified block.
   void record_used_turn(ValidatorIndex validator);
-  /// Returns whether the validator's turn number `turn` is skipped: with penalty d, a leader is given time only in
-  /// every 2^d-th turn. Returns false while more than `faulty_max` validators have a penalty, because the fault then
-  /// lies with the network or with this replica.
+  /// Returns whether to skip the validator's turn as leader because of its penalty. With penalty d, the replica waits
+  /// for a proposal only if the turn number `turn` is a multiple of 2^d. Returns false while more than `faulty_max`
+  /// validators have a penalty, because the cause is then the network or this replica.
   [[nodiscard]] bool penalty_skips_turn(ValidatorIndex validator, std::uint64_t turn, std::size_t faulty_max) const;
   /// Returns whether the connection to `validator` is down. Returns false while more than `faulty_max` validators are
   /// disconnected, because the fault then lies with the network or with this replica.

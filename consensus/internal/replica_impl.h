@@ -29,7 +29,8 @@ inline constexpr std::int64_t kFetchTimeoutDeltas = 8;
 class Replica::Impl {
  public:
   Impl(Config config, Recovered recovered);
-  /// Creates the replica for the epoch after that of `before`, starting on the block that closed that epoch.
+  /// Creates the replica for a new epoch. The block `closing` is the last block of the previous epoch, and `before` is
+  /// that epoch's replica.
   Impl(Config config, BlockRef closing, const Impl& before);
   Actions start(TimeMs now);
   Actions step(const Input& input, TimeMs now);
@@ -40,8 +41,8 @@ class Replica::Impl {
   /// State that is reset whenever a new view is entered.
   struct Round {
     std::optional<BuildRequest> building;  ///< the outstanding build request
-    View building_on;                      ///< newest view in which that request's parent is certified
-    std::optional<TimeMs> build_again_at;  ///< earliest time to retry after an empty build
+    View building_on;                      ///< newest view that certified the parent in `building`
+    std::optional<TimeMs> build_again_at;  ///< earliest retry after a build that gave no block
     bool proposal_handled{};               ///< the proposal was sent to verification, voted on or refused
     bool invalid{};                        ///< the leader's proposal broke a rule
     TimeMs entered_at;                     ///< start of the delay before nullifying an invalid proposal (rule 6)
@@ -145,7 +146,8 @@ class Replica::Impl {
   void adopt_journal(const std::vector<JournalRecord>& journal);
   void restore_proposal();
 
-  /// False for a follower, after a detected rollback, and in an epoch that has ended (rule 21).
+  /// Returns whether this replica may cast votes. False for a follower (a non-voting node), after a journal rollback
+  /// was detected, and in an epoch that has ended (rule 21).
   [[nodiscard]] bool may_vote() const {
     return config_.self.has_value() && !rolled_back_ && !blocks_.root().closes_epoch && later_journal_.empty();
   }
@@ -167,13 +169,13 @@ class Replica::Impl {
   std::optional<QuorumCertificate> entered_by_;
   Round round_;
   BackOff back_off_;
-  bool lost_with_work_{};  ///< a view was lost while there was work, since the last finalization
+  bool lost_with_work_{};  ///< a view with work failed since the last finalization
   ViewTimers timers_;
   bool has_work_{};
   bool rolled_back_{};
 
-  /// The whole journal, if it holds votes of later epochs. That happens when the store was rebuilt and is still in an
-  /// epoch that has ended.
+  /// A copy of the whole vote journal if it holds votes of later epochs, and otherwise empty. That happens when the
+  /// node's store was rebuilt and has not yet caught up to the epoch in which the node last voted.
   std::vector<JournalRecord> later_journal_;
   OwnVotes own_;
   std::uint64_t decided_sequence_{};  ///< journal sequence before the first vote of an undecided view

@@ -24,8 +24,8 @@ constexpr std::optional<TimeMs> earlier(std::optional<TimeMs> a, std::optional<T
   return *a < *b ? a : b;
 }
 
-/// The effective Δ for timeouts. Grows by 50% with each lost view, up to a third of kViewTimeMaxMs, and is reset when a
-/// block becomes final.
+/// The message delay bound Δ from which the timeouts are computed, with back-off. It grows by 50% after each view that
+/// is nullified or times out, up to a third of kViewTimeMaxMs. It is reset when a block becomes final.
 class BackOff {
  public:
   explicit BackOff(std::int64_t delta_ms);
@@ -41,7 +41,7 @@ class BackOff {
 /// The leader timeout (t_l = 2Δ) and the view timeout (t_a = 3Δ) of the current view. Both are stopped until start().
 class ViewTimers {
  public:
-  /// Starts both timers at `now`. With `skip_leader`, both expire immediately.
+  /// Starts the leader timer and the view timer at `now`. If `skip_leader` is true, both expire immediately.
   void start(TimeMs now, std::int64_t delta_ms, bool skip_leader);
   void stop();
   /// Shortens both running timers so that they expire no later than `deadline`.

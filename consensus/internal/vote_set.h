@@ -25,8 +25,8 @@ class VoteSet {
   Added add(const Vote& vote);
 
   [[nodiscard]] std::size_t count(VoteKind kind, const Digest& block) const;
-  /// Returns a certificate if a quorum cast this vote, using the signers with the lowest indices. The height hint is
-  /// zero.
+  /// Returns a certificate if a quorum cast a vote of this kind for `block`. It contains the signatures of the voters
+  /// with the lowest indices. Its `height` field is left at zero.
   [[nodiscard]] std::optional<QuorumCertificate> certificate(VoteKind kind, const Digest& block) const;
   [[nodiscard]] bool has(VoteKind kind, ValidatorIndex validator) const { return slot(kind, validator).has_value(); }
   /// Returns the votes of a validator (at most three).
