@@ -1,4 +1,4 @@
-// Removes the typed figures from a result of the view `anomalies`. Thread-safe.
+// Prepares a result of the view `anomalies` for display, by removing the columns that only programs need. Thread-safe.
 #pragma once
 
 #include "node/tables/query_result.h"

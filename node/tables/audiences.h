@@ -1,5 +1,6 @@
-// The audiences that the access declarations assign to tables and views. The SQL conditions can use the temporary
-// table `reader`, whose only row holds the reader's `participant` and `trader`, and the views defined at the top.
+// Defines the audiences of the tables and views. An audience states which rows each kind of reader may see; the
+// policy_*.cc files assign one to each table. Its SQL conditions can use the views in `kHelperViews`, and the temporary
+// table `reader`, whose only row holds the reader's `participant` and `trader`.
 #pragma once
 
 #include <string_view>
@@ -8,8 +9,10 @@
 
 namespace kimberlite::tables::audiences {
 
-/// Temporary views for the conditions below. `own` lists the certificates that name the reader as a trader. `discussed`
-/// lists the reviews whose report is not published yet, except those that have the reader on their team.
+/// Temporary views for the conditions below:
+/// - The view `own` lists the certificates that name the reader as a trader.
+/// - The view `discussed` lists the reviews whose report is hidden from the reader. A report is hidden while it awaits
+///   publication, unless the reader is an observer on the review team.
 inline constexpr std::string_view kHelperViews = R"(
 CREATE TEMP VIEW own AS
   SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND exporter = participant
@@ -84,7 +87,7 @@ inline constexpr Audience kEventFields{.trader = kOwnEvents, .observer = kEveryR
 inline constexpr Audience kReviewReportEvents{
     .trader = kOwnEvents, .observer = rows_where("id NOT IN discussed"), .member = kEveryRow};
 
-/// The findings of a report event. An observer sees them if it sees the event.
+/// The findings listed in a `review.report` event. An observer sees them only if it may see that event.
 inline constexpr Audience kReviewFindingEvents{
     .trader = kOwnEvents,
     .observer = rows_where("(log_index, position) IN (SELECT log_index, position FROM event_review_report)"),
@@ -93,15 +96,16 @@ inline constexpr Audience kReviewFindingEvents{
 /// A table about governments, which is empty for traders.
 inline constexpr Audience kGovernmentTable{.trader = kNoRows, .observer = kEveryRow, .member = kEveryRow};
 
-/// A view about the obligations of governments. It is empty for traders, although parts follow from public records.
+/// A view about the obligations of governments. It is empty for traders, even though some of its rows could be computed
+/// from public records.
 inline constexpr Audience kGovernmentView{.trader = kNoRows, .observer = kDerived, .member = kEveryRow};
 
 /// A view that is computed from the reader's visible data: a trader's own certificates, or an observer's rows without
 /// dollars.
 inline constexpr Audience kDerivedView{.trader = kDerived, .observer = kDerived, .member = kEveryRow};
 
-/// A view that assesses whole participants. Traders are denied, because their own certificates would give false
-/// results, such as missing reports.
+/// A view that assesses a participant as a whole. Traders may not query it. It would be computed from their own
+/// certificates only, and so give false results, such as missing reports.
 inline constexpr Audience kAssessment{.observer = kDerived, .member = kEveryRow};
 
 /// Observers see all anomalies, including those about prices, but without the dollar figures.
@@ -110,7 +114,8 @@ inline constexpr Audience kAnomalies{.observer = rows_of("main.anomalies_without
 /// The stored totals cover all certificates, so a trader's totals are recomputed from its own certificates.
 inline constexpr Audience kTotals{.trader = rows_of("sums_counted"), .observer = kEveryRow, .member = kEveryRow};
 
-/// Dollar totals that are coarse enough for observers. A trader sees the totals of its own certificates.
+/// Dollar totals that observers may see, because each covers enough certificates to hide individual prices. A trader
+/// sees the totals of its own certificates.
 inline constexpr Audience kDollarTotals{.trader = kDerived, .observer = kEveryRow, .member = kEveryRow};
 
 /// The list of duties. An applicant sees the duties that arise from its own reviews.
@@ -120,8 +125,8 @@ inline constexpr Audience kToday{
     .observer = kDerived,
     .member = kEveryRow};
 
-/// A table that cannot be queried, and exists only as input to views. The rules determine what those views read from
-/// it.
+/// A table that cannot be queried, and exists only as input to views. The row rules below determine which of its rows
+/// those views see.
 inline constexpr Audience kInternalTable{
     .trader = kNoRows, .observer = kEveryRow, .member = kEveryRow, .listed = Audience::Listed::kNever};
 

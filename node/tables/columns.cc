@@ -24,12 +24,13 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using ValueKind = TableColumn::ValueKind;
 
-/// A column that a view computes has no schema field, so its name determines what kind of value it holds.
+/// Column names that identify times, party codes and amounts. A column that a view computes has no schema field, so
+/// only its name shows what kind of value it holds.
 constexpr std::string_view kTimes[] = {"at", "due", "ended", "until", "visited", "planned"};
 constexpr std::string_view kParties[] = {"participant", "exporter", "importer", "partner"};
 constexpr std::string_view kAmounts[] = {"centicarats", "cents"};
 
-/// The `participant` of the row in `summary` that totals all participants.
+/// In the view `summary`, the row with the totals of all participants has this value in the column `participant`.
 constexpr std::string_view kAll = "all";
 
 bool is_listed(std::span<const std::string_view> names, std::string_view name) {
@@ -91,8 +92,8 @@ bool is_whole_number(std::string_view text) {
   return error == std::errc() && end == text.data() + text.size();
 }
 
-/// Validates a complete or partial time such as "2026-12-23", and returns it without a trailing "Z", for use as a
-/// prefix. Returns an empty string if the text is invalid.
+/// Validates a complete or partial time such as "2026-12-23". Returns it without a trailing "Z", so that it can be
+/// matched against the start of stored times. Returns an empty string if the text is invalid.
 std::string_view time_prefix(std::string_view text) {
   constexpr std::string_view kRest = "0000-01-01T00:00:00";
   constexpr std::size_t kLengths[] = {4, 7, 10, 13, 16, 19, 23};
@@ -161,7 +162,8 @@ Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns,
 }
 
 // A computed column has no declared type, so the SQL checks the type of each cell and compares numbers with numbers and
-// text with text. A partial time matches as a prefix: "~" sorts after every character of a time.
+// text with text. To match all times that start with a partial time, "~" is appended as the upper bound. It sorts after
+// every character of a time.
 Result<Comparison> compare(const TableColumn& column, const Condition& condition, std::size_t parameter) {
   using Kind = Condition::Kind;
   const std::string name = "\"" + column.name + "\"";
@@ -195,7 +197,8 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
 Result<void> explain_empty_result(Database& database, const std::string& table, const TableColumn& column,
                                   const Condition& condition) {
   const bool checks_membership = column.value_kind == ValueKind::kParties && condition.kind == Condition::Kind::kEquals;
-  // Check the type only for range conditions, because fetching a single row can require computing the whole view.
+  // Finding the column's type means fetching a row, which can require computing the whole view. It is therefore done
+  // only for range conditions.
   const bool is_range = condition.kind != Condition::Kind::kEquals;
   const bool checks_type =
       is_range && column.value_kind == ValueKind::kTexts && !column.typed && !is_number(condition.value);

@@ -25,8 +25,9 @@ class ConnectionPool {
   using Lease = std::unique_ptr<Database, std::function<void(Database*)>>;
 
   ConnectionPool();
-  /// Returns a connection to `file` that is filtered for `reader`. For a reader with full access, the connection also
-  /// includes this node's refusals from the file `refusals`. Fails like Database::open() and apply_row_filter().
+  /// Returns a connection to the tables in `file` that shows only what `reader` may see. For a reader with full access,
+  /// it also attaches the database `refusals`, which lists the events that this node refused. Fails like
+  /// Database::open() and apply_row_filter().
   Result<Lease> borrow(const std::filesystem::path& file, const std::filesystem::path& refusals,
                        const access::Reader& reader);
 

@@ -9,8 +9,8 @@ namespace {
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 /// Prevents formula injection by inserting an apostrophe before every character that could start a formula. A
-/// spreadsheet that splits at a separator other than the comma starts new cells inside this one, so the position after
-/// each separator counts too, ignoring spaces and quotes.
+/// spreadsheet may split this cell at another separator, such as a semicolon. The first character after each such
+/// separator is therefore escaped too, skipping spaces and quotes.
 std::string without_formulas(std::string_view cell) {
   constexpr std::string_view kFormula = "=+-@\t\r";
   constexpr std::string_view kSeparators = ";\t|\r\n";

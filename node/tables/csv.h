@@ -21,8 +21,8 @@ class Csv {
 
   /// Returns the header line.
   [[nodiscard]] std::string header(const QueryResult& result) const;
-  /// Returns one line for each row. Text that a spreadsheet would run as a formula is prefixed with an apostrophe,
-  /// regardless of which separator the spreadsheet uses.
+  /// Returns one line for each row. Text that a spreadsheet would run as a formula is prefixed with an apostrophe. The
+  /// protection also holds if the spreadsheet splits cells at a separator other than the comma.
   [[nodiscard]] std::string rows(const QueryResult& result) const;
 
  private:

@@ -26,9 +26,12 @@ namespace {
 /// Increment this when a release fills existing columns with different values. Nodes then rebuild all older files.
 constexpr std::int64_t kContentVersion = 0;
 
-/// Temporary storage is in memory because each statement that fires triggers has its own undo journal, which on disk
-/// would dominate the cost. The 32 MiB cache holds the tables that triggers maintain. With the default of 2 MiB, most
-/// of them are reread for each certificate. After a long catch-up, the next write truncates the journal to 16 MB.
+/// SQLite settings for normal operation:
+/// - Temporary storage is in memory. Each statement that fires triggers has its own undo journal, which on disk would
+///   dominate the cost.
+/// - The 32 MiB cache holds the tables that triggers maintain. With the default of 2 MiB, most of them are reread for
+///   each certificate.
+/// - The write-ahead log grows during a long catch-up, so the next write truncates it to 16 MB.
 constexpr const char* kSettings =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = MEMORY; PRAGMA cache_size = -32768; "
     "PRAGMA journal_size_limit = 16000000";
@@ -104,7 +107,8 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
 
 Result<void> LedgerTables::read_metadata() {
   const auto none = fail(Reason::NOT_FOUND, "tables", "there are none of this network");
-  // Reading the schema detects corruption. A later failure then means that `tables` is missing or has other columns.
+  // Read the schema first, to detect corruption. If the next statement then fails, the cause is that the metadata table
+  // `tables` is missing or has other columns.
   TRY(read_schema(database_));
   auto row = database_.prepare(
       "SELECT chain_id, user_version, version, height, log_size, clock_ms, replay FROM tables, pragma_user_version");
@@ -188,7 +192,8 @@ Result<void> LedgerTables::prepare() {
     for (MessageTable& shape : shapes) {
       if (!only_.empty() && !only_.contains(shape.name)) continue;
       TRY_ASSIGN(auto insert, database_.prepare(insert_statement(shape)));
-      // For a list, this deletes the entries past its new end. Only records are rewritten, so events never use it.
+      // For the table of a repeated field, this statement deletes the leftover entries after the list has become
+      // shorter. Events are never rewritten, so only records use it.
       const std::string rest = shape.entries == nullptr ? "" : " AND entry >= ?";
       TRY_ASSIGN(auto remove,
                  database_.prepare("DELETE FROM \"" + shape.name + "\" WHERE \"" + shape.keys[0] + "\" = ?" + rest));
@@ -212,7 +217,8 @@ Result<void> LedgerTables::prepare() {
 
 Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>& numbers, std::string_view key,
                                  const google::protobuf::Message& message) {
-  // Write the lists before the record, because the record's triggers read them.
+  // Write the tables of the repeated fields before the record's main table, because triggers on the main table read
+  // them.
   for (Table& table : std::views::reverse(tables)) {
     const auto bind_keys = [&](Statement& statement) {
       int parameter = 0;

@@ -47,20 +47,21 @@ class LedgerTables {
   using Names = std::set<std::string, std::less<>>;
 
   /// Opens the tables of the network `chain_id`. Creates empty tables if the file is missing, is corrupt, belongs to
-  /// another network or has a different schema. If `only` is not empty, the file holds only those tables and no views.
-  /// Fails with STORE_IO.
+  /// another network or has a different schema. If the set `only` is not empty, the file holds just the tables named in
+  /// it, and no views. Fails with STORE_IO.
   static Result<LedgerTables> open(const std::filesystem::path& file, const Digest& chain_id, Names only = {});
-  /// Opens a file that any release wrote, and migrates it to this release's schema. If no table needs refilling, the
-  /// migration runs immediately, and `cancel` can interrupt it. Otherwise see outdated(). Fails with NOT_FOUND if the
-  /// file has no tables of this network, or with STORE_CORRUPT or STORE_IO.
+  /// Opens a file that any release wrote, and migrates it to this release's schema. If the existing rows can be kept,
+  /// the migration runs immediately, and the callback `cancel` can interrupt it. Otherwise it waits for catch_up(), and
+  /// outdated() lists the tables to refill. Fails with NOT_FOUND if the file has no tables of this network, or with
+  /// STORE_CORRUPT or STORE_IO.
   static Result<LedgerTables> open_and_migrate(const std::filesystem::path& file, const Digest& chain_id,
                                                std::function<bool()> cancel);
   /// Creates a file for a bulk load, without journal, indexes, views or triggers. The caller must then call catch_up(),
   /// which completes the schema. Until then the file is unusable, and a crash corrupts it. REQUIRES: the file does not
   /// exist. Fails with STORE_IO.
   static Result<LedgerTables> create_for_bulk_load(const std::filesystem::path& file, const Digest& chain_id);
-  /// Returns the tables that must be refilled for this release. Until catch_up() receives their rows, the file stays
-  /// unchanged and no block can be added.
+  /// Returns the tables whose layout has changed in this release, so that their rows must be rebuilt. Until catch_up()
+  /// receives those rows, the file stays unchanged and no block can be added.
   [[nodiscard]] const Names& outdated() const { return outdated_; }
 
   [[nodiscard]] const Position& position() const { return position_; }
@@ -73,8 +74,9 @@ class LedgerTables {
   Result<void> add_genesis(const StateChanges& state, TimeMs genesis_time);
   /// Adds blocks in one transaction. REQUIRES: the blocks are consecutive, and the first one follows position().
   Result<void> add(const std::vector<TableBlock>& blocks);
-  /// Records the root keys that signed a disaster recovery. These signatures are in an epoch link rather than in the
-  /// log. Idempotent. REQUIRES: outdated() is empty.
+  /// Records the root keys that signed a disaster recovery. They must be added separately, because the signatures are
+  /// not in the log but in the epoch link (the proof of a validator set change). Idempotent. REQUIRES: outdated() is
+  /// empty.
   Result<void> add_recovery(const Recovery& recovery);
   using NextBlocks = std::function<Result<std::vector<TableBlock>>()>;
   using NextRecords = std::function<Result<StateChanges>()>;
@@ -82,10 +84,12 @@ class LedgerTables {
   /// tables that triggers maintain are recomputed.
   enum class Records { kChanged, kAll };
   /// Brings the tables up to date in one transaction:
-  /// 1. Copies the outdated tables from the file `filled`, which must be at this file's position or later.
-  /// 2. Adds the events of the blocks from `next_blocks`, until it returns none. The blocks need no state changes.
-  /// 3. Writes the records from `next_records`, until it returns none. They must reflect the state after the last
-  ///    block.
+  /// 1. Copies the tables that outdated() lists from the database file `filled`. That file must include at least the
+  ///    blocks that this one does.
+  /// 2. Adds the events of the blocks from the callback `next_blocks`, until it returns none. The blocks need no state
+  ///    changes.
+  /// 3. Writes the records from the callback `next_records`, until it returns none. They must reflect the state after
+  ///    the last block.
   Result<void> catch_up(const NextBlocks& next_blocks, const NextRecords& next_records, Records records_are,
                         const std::filesystem::path& filled = {});
   /// Stops writing, and merges the write-ahead log into the database, so that the single file can be moved.

@@ -137,8 +137,8 @@ std::string create_statement(const MessageTable& table) {
     add(key, key == "key" ? "TEXT" : "INTEGER");
     keys.push_back("\"" + key + "\"");
   }
-  // The redundant word NULL makes the statement differ from that of older releases, which stored 0 for an unset number.
-  // Their tables are therefore refilled.
+  // The word NULL in "INTEGER NULL" has no effect in SQL. It makes the statement differ from that of older releases,
+  // which stored 0 for an unset number. The difference causes their tables to be rebuilt.
   for (const Column& column : table.columns)
     add(column.name, is_text(column) ? "TEXT" : is_optional_number(column) ? "INTEGER NULL" : "INTEGER");
   return "CREATE TABLE \"" + table.name + "\" (" + absl::StrJoin(columns, ", ") + ", PRIMARY KEY (" +

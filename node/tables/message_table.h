@@ -19,7 +19,7 @@ namespace kimberlite::tables {
 
 struct Column {
   std::string name;
-  /// The fields that lead from the message, through nested messages, to the column's value.
+  /// The path of fields from the top-level message to the column's value, through any nested messages.
   std::vector<const google::protobuf::FieldDescriptor*> path;
 };
 

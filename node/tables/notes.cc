@@ -14,7 +14,7 @@ constexpr const char* kTable =
 }  // namespace
 
 Result<Notes> Notes::open(const std::filesystem::path& file) {
-  // The sqlite3 shell leaves an empty file when it backs up a database that does not exist.
+  // Accept an empty file, because the sqlite3 shell leaves one when it backs up a database that does not exist.
   TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWriteAllowEmpty));
   TRY(database.run(kTable));
   return Notes(std::move(database));

@@ -44,7 +44,7 @@ struct Query {
   /// to group by, separated by commas. An empty value gives one row for all matches.
   std::optional<std::string> sums = {};
   std::string after = {};      ///< A cursor from QueryResult::next. Only the rows after it are returned.
-  std::uint64_t wait_for = 0;  ///< The node delays its response until its tables include this block height.
+  std::uint64_t wait_for = 0;  ///< A block height. The node delays its response until its tables include that block.
 };
 
 /// Parses a query such as "certificates?exporter=BW&issued.from=2007-02-01&order=-issued&limit=50&format=csv". Fails
@@ -53,16 +53,18 @@ Result<Query> parse_query(std::string_view target);
 /// Returns the URL form of a query, which parse_query() accepts.
 std::string to_target(const Query& query);
 
-/// A virtual table that traces the carats of the certificate `number`. Its direct and indirect sources have a negative
-/// `depth`, and the certificates drawn from it have a positive one.
+/// A virtual table that traces the carats of one certificate, which the condition `number` selects. The certificate's
+/// direct and indirect sources have a negative `depth`, and the re-exports of its goods have a positive one.
 inline constexpr std::string_view kTrace = "trace";
 
-/// A virtual table of the certificates that match `text`: a number or its last digits, a seal, or a trader.
+/// A virtual table that searches for certificates. The condition `text` gives a certificate number or its last digits,
+/// a seal number, or a trader.
 inline constexpr std::string_view kSearch = "search";
 
-/// A virtual table that shows whether a certificate `number` exists, and its state. It is public, because the number is
-/// printed on the certificate. This form is used for audit files. A node responds from its state instead, and adds a
-/// verdict (node/api/http/http_guidance.h).
+/// A virtual table that shows whether a certificate exists, and its state. The condition `number` selects the
+/// certificate. The table is public, because the number is printed on the certificate. It is queried only in files that
+/// an audit wrote. A node answers the same query from its state instead, and adds a verdict
+/// (node/api/http/http_guidance.h).
 inline constexpr std::string_view kCheck = "check";
 
 }  // namespace kimberlite::tables

@@ -19,8 +19,9 @@ constexpr const char* kOwnTable =
     "TEXT, "
     "number TEXT, reason TEXT, envelope_id TEXT UNIQUE)";
 
-/// The temporary views over the refusals. Indicators A11 and A12 count repeated attempts. A24 reuses the ledger's view
-/// `a24`, with refusals as its input instead of incidents.
+/// The temporary views over this node's refusals. Anomaly indicator A11 counts attempts to reuse a certificate number,
+/// and A12 counts attempts to confirm a receipt twice. A24 detects bursts of refusals, with the same SQL that the view
+/// `a24` applies to incidents.
 constexpr const char* kOwnViews =
     "CREATE TEMP VIEW refusals AS SELECT at, party, public_key, action, number, reason, envelope_id FROM seen.refusals;"
     "CREATE TEMP VIEW refusals_odd AS "
@@ -69,14 +70,16 @@ Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
   std::error_code none;
   if (!std::filesystem::exists(file, none)) return {};
   TRY(ledger.attach(file, "seen"));
-  // Either object may be missing, if the writer has not created it yet or an older release wrote the file.
+  // The view `a24` or the table `refusals` may be missing, if the writer has not created it yet or an older release
+  // wrote the file.
   TRY_ASSIGN(auto a24, ledger.prepare("SELECT sql FROM main.sqlite_schema WHERE name = 'a24' AND EXISTS (SELECT 1 FROM "
                                       "seen.sqlite_schema WHERE name = "
                                       "'refusals')"));
   TRY_ASSIGN(const auto found, a24.step());
   if (!found) return {};
   constexpr std::string_view kCreate = "CREATE VIEW a24";
-  // The input is replaced in the text. A temporary view with the input's name would hide that table from all queries.
+  // Make a copy of `a24` that reads the refusals, by replacing the table name in its SQL text. Shadowing
+  // `incidents_reports` with a temporary view instead would hide that table from all other queries.
   const std::string bursts =
       "CREATE TEMP VIEW refusals_a24" +
       absl::StrReplaceAll(a24.text(0).substr(kCreate.size()),

@@ -48,7 +48,8 @@ struct Projection {
   bool hides_key = false;  ///< A hidden column is part of the primary key.
 };
 
-/// Returns a projection of `table` in which the masked and the undeclared columns are NULL.
+/// Returns a select list for `table` in which the hidden columns are NULL. A column is hidden if the reader may not see
+/// it, or if the access policy does not list it.
 Result<Projection> projection_of(Database& database, const std::string& table, const Visibility& visibility) {
   TRY_ASSIGN(auto statement, database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main')"));
   Projection projection;
@@ -84,7 +85,8 @@ Result<std::string> filter_statement(Database& database, const SchemaObject& obj
     projection = std::move(of_table);
   }
   const std::string select = absl::StrCat(create, projection.select_list, " FROM main.\"", object.name, "\"");
-  // The number and order of rows that are keyed by a hidden column would disclose that column's values.
+  // Return no rows if a hidden column is part of the primary key, because the number and order of the rows would
+  // disclose its values.
   if (projection.hides_key || (rule.kind != Kind::kUnfiltered && rule.kind != Kind::kWhere))
     return select + " WHERE 0;";
   if (rule.kind == Kind::kWhere) return absl::StrCat(select, " WHERE ", std::string(rule.sql), ";");
@@ -106,7 +108,8 @@ Result<void> may_query(const Reader& reader, const Query& query) {
   if (Visibility(reader.scope).has_table(query.table)) {
     if (row_rule(query.table, reader.scope).kind != RowRule::Kind::kDenied) return {};
   } else if (reader.scope == AccessScope::kEverything || has_derived_views(reader.scope)) {
-    // open_rows_as() fails with NOT_FOUND and suggests similar names, which helps more than a request for another key.
+    // The table does not exist for this reader. Let the query proceed, so that it fails with NOT_FOUND and suggests
+    // similar names. That helps more than an access error.
     return {};
   }
   return access_denied(reader, "table",

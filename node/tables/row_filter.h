@@ -13,8 +13,8 @@ namespace kimberlite::tables {
 /// Fails with NOT_A_PARTICIPANT, naming the kind of key required, if the reader may not query the table.
 Result<void> may_query(const access::Reader& reader, const Query& query);
 
-/// Restricts a connection to the rows and values that `reader` may see. Call it once for each connection. It does not
-/// protect the tables that may_query() rejects for the reader.
+/// Restricts a connection to the rows and values that `reader` may see. Call it once for each connection. Tables that
+/// the reader may not query at all can stay unfiltered, so each query must also pass may_query().
 Result<void> apply_row_filter(Database& database, const access::Reader& reader);
 
 /// Starts a query on behalf of `reader`. REQUIRES: apply_row_filter() was called for this reader on the connection.

@@ -117,14 +117,15 @@ Result<Statement> all_tables(Database& database, const Visibility& visibility) {
   return list;
 }
 
-/// Returns how each column of `statement`, which computes the result of `question`, appears to the reader.
+/// Returns, for each result column of `statement`, whether the reader sees it, sees it as NULL, or does not get it at
+/// all.
 std::vector<ColumnAccess> result_access(const Statement& statement, const Query& query, bool is_virtual,
                                         const Visibility& visibility) {
   std::vector<ColumnAccess> all;
   for (int column = 0; column < statement.columns(); ++column) {
     const ColumnAccess declared = visibility.column_access(query.table, statement.name(column));
-    // Only a `VirtualTable` can select an undeclared column of the data. In other statements such a column is
-    // synthetic, like the row count of a sum.
+    // Hide a column that the access policy does not list only for a `VirtualTable`, whose fixed SQL could select stored
+    // data. In any other statement such a column is computed, like the row count of a sum, and is safe to show.
     all.push_back(declared == ColumnAccess::kAbsent && !is_virtual ? ColumnAccess::kVisible : declared);
   }
   return all;
@@ -133,7 +134,7 @@ std::vector<ColumnAccess> result_access(const Statement& statement, const Query&
 /// A virtual table: a fixed statement that computes rows from the value of one condition.
 struct VirtualTable {
   std::string_view name;
-  std::string_view argument;  ///< The name of the condition that supplies the value.
+  std::string_view argument;  ///< The name of the query condition that supplies the value, such as "number".
   std::string_view what;
   Result<Statement> (*rows)(Database& database, const std::string& value);
 };
@@ -160,7 +161,8 @@ struct SqlBuilder {
   [[nodiscard]] std::string name(std::size_t column) const { return "\"" + columns[column].name + "\""; }
 };
 
-/// Returns a statement that counts and totals the rows that `from` selects. It uses total(), which cannot overflow.
+/// Returns a statement that counts the rows and totals their amounts. The argument `from` holds the FROM and WHERE
+/// clauses. The statement uses SQLite's total(), which unlike sum() cannot overflow.
 Result<std::string> sums_of(SqlBuilder& builder, const std::string& from) {
   std::string groups;
   std::vector<TableColumn> shown;
@@ -208,8 +210,9 @@ Result<std::string> order_of(SqlBuilder& builder) {
   return text;
 }
 
-/// Returns the condition that selects the rows after the cursor `after`. The unary plus before a column stops SQLite
-/// from using this condition to choose an index, which would force it to sort rows that are already in order.
+/// Returns the SQL condition that selects the rows after the paging cursor in `Query::after`. A unary plus before each
+/// column stops SQLite from choosing an index for this condition. With such an index, it would have to sort rows that
+/// are otherwise read in order.
 Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   boost::system::error_code error;
   const boost::json::value after = boost::json::parse(builder.query.after, error);
@@ -234,7 +237,8 @@ Result<std::string> after_cursor_condition(SqlBuilder& builder) {
     const bool is_key = builder.columns[builder.cursor_columns[at]].key_position > 0;
     const std::string or_none = is_key ? "" : absl::StrCat(" OR ", name, " IS NULL");
     text = absl::StrCat("(", name, sign, parameter, or_none, " OR (", name, " = ", parameter, " AND ", deeper, "))");
-    // A key is never NULL, so a plain range condition lets SQLite skip the earlier rows.
+    // A primary key column is never NULL, so a plain range condition can be added. It lets SQLite skip the earlier
+    // rows.
     if (at == 0 && is_key) absl::StrAppend(&text, " AND ", name.substr(1), sign.substr(0, 2), "= ", parameter);
   }
   return text;
@@ -333,7 +337,8 @@ Result<QueryResult> Rows::next(std::size_t count) {
     row.reserve(columns);
     for (int column = 0; column < columns; ++column) {
       if (access_[column] == ColumnAccess::kAbsent) continue;
-      // A masked column is NULL in the tables already, but a sum over NULLs is 0, which would look like a price.
+      // Force the columns that this reader may not see to NULL. They are already NULL in the filtered tables, but their
+      // total is 0, which would look like a real amount.
       if (access_[column] == ColumnAccess::kMasked || statement_.is_null(column))
         row.push_back({"", true, false});
       else

@@ -40,7 +40,9 @@ class Rows {
 
   Database* database_;
   Query query_;
-  Statement as_of_;  ///< Stays unfinished to hold the read transaction, and so the snapshot, open.
+  /// A statement that is deliberately left unfinished. It keeps the read transaction open, which preserves the
+  /// snapshot.
+  Statement as_of_;
   Statement statement_;
   std::vector<std::size_t> cursor_columns_;  ///< The columns that identify a row's position for paging. May be empty.
   bool has_pending_row_{};                   ///< True if `statement_` is on a row that has not been returned yet.

@@ -69,8 +69,8 @@ const EventKind& event_named(std::string_view name) {
   return *kind;
 }
 
-/// Returns the side that signs this certificate event. An event signed with a party's own key comes from an expert that
-/// a measure names.
+/// Returns who signs this certificate event: "exporter", "importer" or "expert". Among certificate duties, only an
+/// expert signs with a party's own key rather than an office key.
 std::string_view side_of(const EventKind& kind) {
   switch (kind.option->signed_by()) {
     case v1::EventOption::EXPORTING_BODY:

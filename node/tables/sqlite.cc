@@ -115,9 +115,10 @@ void Database::Close::operator()(sqlite3* database) const {
 
 namespace {
 
-/// Prevents the deletion of a database between the opening of a connection and its first read. Such a connection would
-/// map the shared-memory file of the replacement database, consider it abandoned, and truncate it under the writer.
-/// SQLite cannot detect this, because it identifies other connections in the process only by the database file.
+/// Returns the mutex that keeps a database from being deleted between the opening of a connection and its first read.
+/// Without it, the connection could map the shared-memory file of a newly created database, consider it abandoned, and
+/// truncate it while the writer uses it. SQLite cannot detect this, because it identifies other connections in the
+/// process only by the database file.
 std::shared_mutex& removal_mutex() {
   static std::shared_mutex mutex;
   return mutex;

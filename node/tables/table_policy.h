@@ -16,8 +16,9 @@ struct RowRule {
   enum class Kind {
     kDenied,      ///< Queries are rejected. Views that read a denied table find it empty.
     kNoRows,      ///< Queries are allowed, and return no rows.
-    kUnfiltered,  ///< All rows. A view is computed from the unfiltered tables.
-    kWhere,       ///< The rows that satisfy the condition in `sql`. A view is computed from the unfiltered tables.
+    kUnfiltered,  ///< All rows. For a view, they are computed from the unfiltered tables.
+    /// The rows that satisfy the condition in `sql`. For a view, they are computed from the unfiltered tables.
+    kWhere,
     kDerived,     ///< Only for views: the view is computed from the rows and columns that the reader sees.
     kSubstitute,  ///< The rows of the view named in `sql`, which has the same columns.
   };
@@ -27,8 +28,8 @@ struct RowRule {
 
 /// The row rules of a table, one for each access scope. A rule that is omitted denies access.
 struct Audience {
-  /// The readers for which a table exists. For other readers it is absent from the list of tables, and a query for it
-  /// fails as it does for a misspelled name.
+  /// Which readers can see that the table exists. For other readers it is absent from the list of tables, and a query
+  /// for it fails as it does for a misspelled name.
   enum class Listed { kForEveryone, kForMembers, kNever };
 
   /// Returns the rule that applies to readers with `scope`.
@@ -70,8 +71,8 @@ class Visibility {
  public:
   /// For a client of a node, which sees only declared tables and columns.
   explicit Visibility(access::AccessScope scope) : scope_(scope) {}
-  /// For a program that can open the database file itself, and so has access to all data. It sees everything except
-  /// the internal tables, including tables that another release wrote.
+  /// Returns the visibility for a program that can open the database file itself, and so has access to all data. Only
+  /// the internal tables are hidden. Undeclared tables, such as those of another release, are visible.
   static Visibility of_file_owner() { return {}; }
 
   [[nodiscard]] bool has_table(std::string_view table) const;
@@ -80,7 +81,7 @@ class Visibility {
  private:
   Visibility() = default;
 
-  std::optional<access::AccessScope> scope_;  ///< Empty for the file's owner.
+  std::optional<access::AccessScope> scope_;  ///< The reader's access scope, or nullopt for of_file_owner().
 };
 
 }  // namespace kimberlite::tables

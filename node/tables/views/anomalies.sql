@@ -32,8 +32,9 @@ FROM (
 )
 WHERE mined > 0 AND exported * 100 >= mined * 105;
 
--- A07: a price per carat that is at least four times, or at most a quarter of, the median for the same exporter and
--- basis. It needs at least seven certificates. One large stone is a harmless cause.
+-- A07: a certificate whose price per carat is at least four times the median, or at most a quarter of it. The median is
+-- taken over the same exporter and basis (production or re-export), and needs at least seven certificates. One large
+-- stone can be an innocent explanation.
 CREATE VIEW a07 AS
 WITH places AS (
   SELECT exporter, basis, carat_cents / 10 AS dimes, sum(certificates) OVER (PARTITION BY exporter, basis) AS n,

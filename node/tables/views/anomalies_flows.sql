@@ -40,7 +40,8 @@ FROM (
 )
 WHERE abs(pct) >= 10;
 
--- A08: a month's carats as a z-score against the previous eight months that had trade.
+-- A08: an unusual monthly weight between two participants, as a z-score against the previous eight months that had
+-- trade.
 CREATE VIEW a08 AS
 SELECT 'A08' AS indicator, exporter || '/' || importer AS subject, month AS period, 'monthly_carats_z' AS quantity,
        printf('%.2f', z) AS value,
@@ -67,7 +68,8 @@ SELECT 'A17' AS indicator, exporter || '/' || importer AS subject, quarter AS pe
        short AS observed, certificates AS sample_size, missing_centicarats / 100.0 AS missing_carats
 FROM odd_arrivals WHERE (certificates >= 20 AND short * 50 >= certificates) OR missing_centicarats >= 50000;
 
--- A18: goods of an origin that has not appeared in this flow for two years. It needs two years of ledger history.
+-- A18: goods of an origin that this exporter has not sent to this importer for two years. The indicator needs two years
+-- of ledger history.
 CREATE VIEW a18 AS
 SELECT 'A18' AS indicator, exporter || '/' || importer AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
@@ -83,7 +85,8 @@ FROM (
   WHERE (SELECT min(first) FROM odd_origins) < date(first, '-2 years') AND (before IS NULL OR before < date(first, '-2 years'))
 ) JOIN certificates USING (number);
 
--- A19: the concentration of a flow among pairs of traders, as the sum of their squared shares (Herfindahl index).
+-- A19: trade between two participants that a few pairs of traders dominate. It is measured as the sum of the squares of
+-- the pairs' shares (Herfindahl index).
 CREATE VIEW a19 AS
 SELECT 'A19' AS indicator, exporter || '/' || importer AS subject, year AS period, 'trader_pairs_hhi' AS quantity,
        printf('%.3f', hhi) AS value, pairs || ' pairs of traders, ' || certificates || ' certificates' AS detail,

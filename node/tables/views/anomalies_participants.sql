@@ -10,8 +10,8 @@ SELECT 'A04', number, '', 'carats_left', printf('%.2f', (received_centicarats - 
        'received by ' || importer
 FROM certificates WHERE drawn_centicarats > received_centicarats;
 
--- A15: the deviation of the first digits of values from Benford's law, log10(1 + 1/d). With fewer than 500
--- certificates, a chi-square test must confirm it.
+-- A15: an exporter whose certificate values have first digits that deviate from Benford's law, which gives the digit d
+-- a share of log10(1 + 1/d). With fewer than 500 certificates, a chi-square test must confirm the deviation.
 CREATE VIEW a15 AS
 WITH RECURSIVE digits(digit, share) AS (
   SELECT 1, log10(2) UNION ALL SELECT digit + 1, log10(1 + 1.0 / (digit + 1)) FROM digits WHERE digit < 9
@@ -31,7 +31,8 @@ FROM (
 )
 WHERE deviation >= 0.015 AND (chi >= 15.51 OR n >= 500);
 
--- A16: an office's median days from arrival to receipt in a month, compared with its previous twelve months.
+-- A16: an office that is slower than usual to confirm receipts. The month's median number of days from arrival to
+-- receipt is compared with the office's previous twelve months.
 CREATE VIEW a16 AS
 WITH newest AS (
   SELECT w.receiving_body AS body, w.month, julianday(c.received) - julianday(c.arrived) AS days,
@@ -74,7 +75,8 @@ FROM (
 )
 WHERE unsorted * 100 >= total * 40;
 
--- A24: the Poisson probability of a month's number of incidents, given the rate of the previous twelve months.
+-- A24: a month in which a participant reports unusually many incidents. The value is the Poisson probability of at
+-- least that many, given the rate of the previous twelve months.
 CREATE VIEW a24 AS
 WITH RECURSIVE months AS (
   SELECT reporter, substr(at, 1, 7) AS month, count(*) AS n FROM incidents_reports GROUP BY reporter, substr(at, 1, 7)
@@ -94,7 +96,8 @@ SELECT 'A24' AS indicator, reporter AS subject, month AS period, 'incidents_by_c
        n AS observed, round(rate, 1) AS baseline
 FROM chances WHERE k = n - 1 AND 1 - below < 0.001;
 
--- A26: participants that lack at least two of the last four trade reports due, and reports more than 30 days late.
+-- A26: missing or late trade reports. It lists participants that have not filed two or more of the last four reports
+-- due, and reports that were filed more than 30 days late.
 CREATE VIEW a26 AS
 WITH newest AS (
   SELECT period, ended, r.due FROM periods r, tables WHERE kind = 'trade' AND r.due < substr(clock, 1, 10)

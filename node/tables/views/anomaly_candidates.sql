@@ -15,8 +15,8 @@ CREATE TRIGGER odd_gaps_with AFTER INSERT ON certificates BEGIN
   DELETE FROM odd_gaps WHERE number = substr(NEW.key, 1, 3) || printf('%0*d', length(NEW.key) - 3, CAST(substr(NEW.key, 4) AS INTEGER) + 1);
 END;
 
--- Each office's median days from arrival to receipt, by month. The median is NULL until the office's first receipt in a
--- later month.
+-- Each office's median number of days from arrival to receipt, by month. The median of the office's latest month is
+-- NULL, and is stored only when the office confirms a receipt in a later month.
 CREATE INDEX certificates_by_wait ON certificates (receiving_body, substr(received, 1, 7))
   WHERE received IS NOT NULL AND arrived IS NOT NULL;
 CREATE VIEW odd_waits_counted AS
@@ -37,8 +37,8 @@ FROM (
 );
 CREATE TABLE odd_waits (receiving_body TEXT, month TEXT, certificates INTEGER, days REAL,
                         PRIMARY KEY (receiving_body, month)) WITHOUT ROWID;
--- For each office and month, the median of the previous year's monthly medians. The next view adds their median
--- absolute deviation.
+-- Each office's usual delay from arrival to receipt: for each month, the median of the twelve preceding monthly
+-- medians. The next view adds their median absolute deviation.
 CREATE VIEW odd_middle_waits AS
 SELECT receiving_body, year_to, iif(n % 2, days, (days + next) / 2) AS middle
 FROM (
@@ -62,8 +62,8 @@ WHERE place = (n + 1) / 2;
 CREATE TABLE odd_usual_waits (receiving_body TEXT, year_to TEXT, middle REAL, spread REAL,
                               PRIMARY KEY (receiving_body, year_to)) WITHOUT ROWID;
 
--- Inserting into this view acts as a procedure call. It recomputes one month's median, and the baselines of the
--- following year.
+-- Inserting into this view acts as a procedure call. It recomputes an office's median delay for one month, and its
+-- usual delay for each of the next twelve months, which depends on that median.
 CREATE VIEW odd_wait AS SELECT receiving_body, month FROM odd_waits;
 CREATE TRIGGER odd_wait_counts INSTEAD OF INSERT ON odd_wait BEGIN
   DELETE FROM odd_waits WHERE receiving_body = NEW.receiving_body AND month = NEW.month;
@@ -82,8 +82,9 @@ CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS 
   SELECT receiving_body, max(month) FROM odd_waits
   WHERE receiving_body = NEW.receiving_body AND month < substr(NEW.received, 1, 7);
 END;
--- A further receipt in the latest month needs no update yet. A withdrawn receipt does, because it may have been the
--- only one in its month.
+-- Updates the median delays when a receipt changes. A new receipt in the office's latest month is skipped, because that
+-- month's median is not stored yet. A withdrawn receipt is never skipped, because it may have been the only one in its
+-- month.
 CREATE TRIGGER odd_waits_after AFTER UPDATE ON certificates
 WHEN OLD.received IS NOT NEW.received AND NOT EXISTS (
   SELECT 1 FROM odd_waits
@@ -107,8 +108,8 @@ GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centica
 CREATE TABLE odd_resales (exporter TEXT, quarter TEXT, number TEXT, centicarats INTEGER, cents INTEGER, drawn_centicarats INTEGER,
                           bought_millicents INTEGER, PRIMARY KEY (exporter, quarter, number)) WITHOUT ROWID;
 
--- Finds the candidates for A20: re-exports to a participant that exported one of their sources, at most four
--- certificates and 91 days earlier. A20 traces only these few.
+-- Finds the re-exports that may return goods to an earlier exporter, so that indicator A20 traces only these few. A
+-- re-export qualifies if its importer exported one of its sources, at most four certificates back and 91 days earlier.
 CREATE VIEW odd_purchases AS
 SELECT d.key AS number, d.number AS source, c.exporter, c.shipped
 FROM certificates_sources d JOIN certificates c ON c.key = d.number;
@@ -136,8 +137,9 @@ CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
   DELETE FROM odd_returns WHERE number = NEW.number;
   INSERT INTO odd_returns SELECT number FROM odd_returns_counted WHERE number = NEW.number;
 END;
--- A queue of re-exports to recompute. Their sources may be written later in the same transaction, so the queue is
--- drained by the update of `tables` that ends each transaction. It is therefore empty between transactions.
+-- A queue of re-exports whose anomaly rows must be recomputed. The work is delayed because their sources may be written
+-- later in the same transaction. Each transaction ends by updating the metadata table `tables`, which fires the trigger
+-- that empties the queue.
 CREATE VIEW odd_resales_due_counted AS SELECT '' AS number WHERE 0;
 CREATE TABLE odd_resales_due (number TEXT PRIMARY KEY) WITHOUT ROWID;
 CREATE TRIGGER odd_resales_settle AFTER UPDATE ON tables BEGIN

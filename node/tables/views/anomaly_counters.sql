@@ -1,6 +1,6 @@
--- Running totals for the anomaly indicators. Triggers maintain them like `sums`, so that no indicator scans all
--- certificates. The tables are internal. For each table `odd_X`, the view `odd_X_counted` computes the same rows from
--- scratch.
+-- Running totals for the anomaly indicators. Triggers maintain them, as they do the table `sums`, so that no indicator
+-- scans all certificates. The tables are internal. For each table `odd_X`, the view `odd_X_counted` computes the same
+-- rows from scratch.
 
 -- Issued certificates by office and quarter. `carats`, `tens` and `hundreds` count the weights that are multiples of 1,
 -- 10 and 100 carats.
@@ -36,7 +36,7 @@ CREATE TABLE odd_prices (exporter TEXT, basis TEXT, carat_cents INTEGER, certifi
 CREATE INDEX certificates_by_price ON certificates (exporter, basis, value_cents * 10 / weight_centicarats)
   WHERE state NOT IN ('voided', 'replaced');
 
--- Shipped certificates and carats, by flow and month.
+-- Shipped certificates and carats, by exporter, importer and month.
 CREATE VIEW odd_departure AS
 SELECT number, exporter, importer, substr(at, 1, 7) AS month, coalesce(basis, '') AS basis,
        min(weight_centicarats, 1000000000000) AS centicarats
@@ -47,15 +47,15 @@ FROM odd_departure GROUP BY exporter, importer, month, basis;
 CREATE TABLE odd_departures (exporter TEXT, importer TEXT, month TEXT, basis TEXT, certificates INTEGER, centicarats INTEGER,
                              PRIMARY KEY (exporter, importer, month, basis)) WITHOUT ROWID;
 
--- The first and last shipment of each origin, by flow and year. Entries never need removing, because a replacement
--- certificate keeps the origin and the shipping time.
+-- The first and last shipment of each origin, by exporter, importer and year. Entries never need removing, because a
+-- replacement certificate keeps the origin and the shipping time.
 CREATE VIEW odd_origins_counted AS
 SELECT exporter, importer, origin, substr(at, 1, 4) AS year, min(at) AS first, max(at) AS last
 FROM exports WHERE origin IS NOT NULL GROUP BY exporter, importer, origin, substr(at, 1, 4);
 CREATE TABLE odd_origins (exporter TEXT, importer TEXT, origin TEXT, year TEXT, first TEXT, last TEXT,
                           PRIMARY KEY (exporter, importer, origin, year)) WITHOUT ROWID;
 
--- Shipped certificates and carats, by flow, year and pair of traders.
+-- Shipped certificates and carats, by exporter, importer, year and pair of traders.
 CREATE VIEW odd_sale AS
 SELECT key AS number, exporter, importer, substr(shipped, 1, 4) AS year, coalesce(exporter_trader, '') AS exporter_trader,
        coalesce(importer_trader, '') AS importer_trader, min(weight_centicarats, 1000000000000) AS centicarats
@@ -95,9 +95,10 @@ CREATE TABLE odd_arrivals (exporter TEXT, importer TEXT, quarter TEXT, certifica
                            priced_cents INTEGER, received_centicarats INTEGER, received_cents INTEGER,
                            PRIMARY KEY (exporter, importer, quarter)) WITHOUT ROWID;
 
--- Inserting into one of the three `_tally` views acts as a procedure call. It adds a certificate to some of the totals,
--- or subtracts it if `times` is -1. No event changes a certificate's parties, offices or origin, so most events need
--- only `odd_tally`. `departure` is true if the export totals change too.
+-- Inserting into one of the three `_tally` views acts as a procedure call. It adds a certificate to a group of running
+-- totals if the column `times` is 1, and subtracts it if that column is -1. No event changes a certificate's parties,
+-- offices or origin, so most events need only `odd_tally`. Its column `departure` is true if the export totals change
+-- too.
 CREATE VIEW odd_tally AS SELECT key AS number, 1 AS times, 1 AS departure FROM certificates;
 CREATE TRIGGER odd_tally_counts INSTEAD OF INSERT ON odd_tally BEGIN
   INSERT INTO sums

@@ -23,7 +23,8 @@ LEFT JOIN event_receipt_confirm r USING (log_index, position)
 LEFT JOIN event_receipt_supplement s USING (log_index, position)
 GROUP BY h.key, h.entry;
 
--- The trade notes behind a certificate's goods, followed back step by step to the mine or the digger.
+-- The production and purchase notes that a certificate's goods come from, traced back step by step to the mine or the
+-- digger.
 CREATE VIEW diggings AS
 WITH RECURSIVE steps(number, depth, note, centicarats) AS (
   SELECT key, 1, note, weight_centicarats FROM export_notes_sources

@@ -1,11 +1,11 @@
 -- Each participant's exports and imports in dollars. These are the only ledger totals in dollars that observers see,
--- and the only ones that `published` may repeat. A row covers a span of quarters in one year, from `first_quarter` to
--- `quarter`, and appears a quarter after the span ended.
+-- and the only ones that the view `published` may repeat. A row covers a span of quarters in one year, from
+-- `first_quarter` to `quarter`. It appears one quarter after the span ended.
 --
--- On a members-only log a span grows until it has three certificates besides those of its largest partner, who could
--- otherwise subtract its own. The next span starts after it, so spans are disjoint. On a public log a span is one
--- quarter with three certificates. Later corrections never change a row, because a reader who queries twice would see
--- the difference.
+-- Spans must not reveal the price of a single certificate. On a members-only log, a span is extended until it has three
+-- certificates besides those of the largest trading partner, which could subtract its own. The next span starts after
+-- it, so spans do not overlap. On a public log, a span is one quarter with at least three certificates. Later
+-- corrections never change a row, because a reader who queries twice would see the difference.
 CREATE VIEW dollars AS
 WITH RECURSIVE corrections AS (
   SELECT c.exporter AS participant, c.shipped,

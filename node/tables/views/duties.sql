@@ -8,15 +8,17 @@
 CREATE VIEW current_participants AS
 SELECT key FROM participants, tables WHERE withdrawn IS NULL AND coalesce(admitted, '') <= clock;
 
--- One row. `presides` is the Chair, or the Vice-Chair if the Chair has withdrawn, or NULL if both have withdrawn.
+-- A single row that shows who acts as Chair. The column `presides` holds the Chair, or the Vice-Chair if the Chair has
+-- withdrawn, or NULL if both have withdrawn.
 CREATE VIEW presidency AS
 SELECT chair, vice_chair,
        iif(chair IN current_participants, chair, iif(vice_chair IN current_participants, vice_chair, NULL)) AS presides
 FROM chair;
 
--- The participants that handle a case about the party `concerned`, which never handles its own case. `leads` is the
--- chair of the Working Group on Monitoring. `decides` is the presiding participant, or the Vice-Chair in the Chair's
--- own case.
+-- For each party (column `concerned`), the participants that handle a case about it. A party never handles its own
+-- case.
+-- - The column `leads` holds the chair of the Working Group on Monitoring.
+-- - The column `decides` holds the acting Chair, or the Vice-Chair if the case is about the Chair.
 CREATE VIEW case_handlers AS
 SELECT concerned, g.chair AS leads,
        iif(presides <> concerned, presides, iif(presidency.chair = concerned, vice_chair, NULL)) AS decides
@@ -38,7 +40,8 @@ WHERE i.closed IS NULL AND r.closed IS NULL
   AND ((SELECT incident_reports_closed_separately FROM rules_features)
        OR r.entry = (SELECT max(entry) FROM incidents_reports n WHERE n.key = i.key));
 
--- The indications about which the participant concerned was asked, and whether it has answered the latest request.
+-- The indications of non-compliance on which the participant concerned was asked to comment. The column `has_answered`
+-- is true if it has replied to the latest request.
 CREATE VIEW asked_indications AS
 SELECT i.*, EXISTS (
   SELECT 1 FROM event_indication_note n JOIN events e USING (log_index, position)
@@ -55,8 +58,9 @@ WHERE state = 'open' AND closes > clock
   AND p.key NOT IN (SELECT value FROM motions_supporters s WHERE s.key = m.key
                     UNION ALL SELECT value FROM motions_objectors o WHERE o.key = m.key);
 
--- A motion whose deadline has passed must be closed by the presiding participant. Every participant may close it if
--- none presides, or under the feature `any_participant_closes_motion`, whose motions have `supports_needed` set.
+-- The acting Chair must close a motion whose deadline has passed. The duty falls to every participant if there is no
+-- acting Chair, or if the rules have the feature `any_participant_closes_motion`. A motion opened under that feature is
+-- recognized by its non-NULL `supports_needed`.
 CREATE VIEW duty_close_motion(participant, duty, about, due, partner, record, remarks) AS
 SELECT p.key, 'motion to close', id, substr(closes, 1, 10), opened_by, 'motion', NULL
 FROM motions, tables, presidency
@@ -113,8 +117,8 @@ CREATE VIEW duty_publish_review_report(participant, duty, about, due, partner, r
 SELECT leader, 'report to publish', id, date(reported, comment_days || ' days'), participant, 'review', NULL
 FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported';
 
--- An indication must be assessed within 14 days after it was raised, and again after the participant concerned has
--- answered.
+-- An indication of non-compliance must be assessed within 14 days after it was raised, and again after the participant
+-- concerned has answered.
 CREATE VIEW duty_weigh_indication(participant, duty, about, due, partner, record, remarks) AS
 SELECT coalesce(leads, decides), 'indication to weigh', id, date(raised, '14 days'), about, 'indication', NULL
 FROM indications JOIN case_handlers ON concerned = about WHERE state = 'raised'
@@ -122,7 +126,7 @@ UNION ALL
 SELECT coalesce(leads, decides), 'indication to weigh', id, NULL, about, 'indication', NULL
 FROM asked_indications JOIN case_handlers ON concerned = about WHERE has_answered;
 
--- A participant that was asked about an indication must answer.
+-- A participant that was asked about an indication of its non-compliance must answer.
 CREATE VIEW duty_answer_indication(participant, duty, about, due, partner, record, remarks) AS
 SELECT about, 'indication to answer', id, NULL, raised_by, 'indication', NULL FROM asked_indications
 WHERE NOT has_answered;

@@ -1,6 +1,6 @@
--- The anomaly indicators, with their thresholds and common harmless causes. The thresholds `watch`, `ask` and `urgent`
--- apply to an anomaly's absolute value. They are this program's defaults and have no official status. `not_here`
--- explains why an indicator never appears in `anomalies`.
+-- The anomaly indicators, with their thresholds and common harmless causes. The columns `watch`, `ask` and `urgent` are
+-- thresholds of increasing severity for an anomaly's absolute value. They are this program's defaults and have no
+-- official status. If an indicator never appears in the view `anomalies`, the column `not_here` explains why.
 CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benign_cause, not_here) AS VALUES
 ('A01', 'carats that left and arrived differ, goods under way aside', '%', 5, 15, NULL, '', 'lost, seized and refused goods',
  NULL),
@@ -38,11 +38,14 @@ CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benig
 ('A30', 'several donors for one need', 'donors', 2, 3, NULL, '', 'donors that share the work', NULL),
 ('A31', 'a need whose offers have lapsed', 'offers', 1, 2, NULL, '', 'a donor that waits for an answer', NULL);
 
--- The anomalies of all indicators. An anomaly is a reason to ask, and is not proof of wrongdoing.
--- - `subject` is a participant, a flow such as "BW/EC", an office, a certificate or a lot.
--- - `quantity` names what was measured, and `value` is the measurement, as text.
--- - `detail` gives the underlying figures in English. Programs read the typed columns after `level` instead, each of
---   which is NULL if the indicator has no such figure:
+-- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
+-- are:
+-- - `subject`: a participant, an exporter and importer such as "BW/EC", an office, a certificate or a lot.
+-- - `quantity`: the name of what was measured.
+-- - `value`: the measurement, as text.
+-- - `detail`: the underlying figures in English.
+--
+-- The columns after `level` repeat those figures for programs. Each is NULL if the indicator has no such figure:
 -- - `observed` is the unusual amount or count, and `baseline` is the amount that it was compared with. Both are in
 --   carats, dollars, dollars per carat, days or items, depending on the indicator.
 -- - `sample_size` is the number of certificates examined.

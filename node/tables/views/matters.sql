@@ -1,7 +1,7 @@
 -- The open business between participants, such as motions, reviews and plans. The console's page /scheme shows it.
 
--- The supports that each open motion has and needs. If the motion's record does not store the number needed, it is the
--- written quorum, or else a majority of the current participants.
+-- The number of supporters that each open motion has and needs. If the motion's record does not store the number
+-- needed, the parameter `written_quorum` applies, or else a majority of the current participants.
 CREATE VIEW supports AS
 SELECT id, (SELECT count(*) FROM motions_supporters s WHERE s.key = m.key) AS given,
        coalesce(supports_needed, written_quorum, (

@@ -17,14 +17,15 @@ FROM (
 )
 WINDOW versions AS (PARTITION BY participant, period ORDER BY log_index, position);
 
--- The public yearly figures of each participant. A report is included six months after it was filed (Gaborone, 2006).
--- Whole-year reports are included at once, because they were published before the ledger began. Each amount is capped
--- at ten trillion carats or dollars, so that no sum overflows.
+-- The public yearly figures of each participant. A report is included six months after it was filed, as agreed in
+-- Gaborone in 2006. Whole-year reports are included at once, because they were published before the ledger began. Each
+-- amount is capped at ten trillion carats or dollars, so that no sum overflows.
 --
--- On a members-only log, a reported value of trade appears only if it equals the sum of the year's first spans in
--- `dollars`. Any other value, subtracted from those spans or from an earlier version of the report, could be the price
--- of one parcel. The value of production is withheld if it merely repeats the value of a half-year's exports that is
--- not released.
+-- On a members-only log, some dollar values are withheld, so that subtracting two published figures cannot reveal the
+-- price of one parcel:
+-- - An export or import value appears only if it equals a year-to-date total of the rows in the view `dollars`. Any
+--   other value could be compared with those rows, or with an earlier version of the report.
+-- - A production value is withheld if it merely repeats a half-year's export value that is itself withheld.
 CREATE VIEW published AS
 WITH due AS (
   SELECT vintages.*, produced_cents = (
@@ -72,8 +73,8 @@ SELECT p.code AS participant, p.name, max(iif(r.state IN ('reported', 'published
 FROM participants p LEFT JOIN reviews r ON r.participant = p.code AND r.kind = 'visit'
 WHERE p.withdrawn IS NULL GROUP BY p.code;
 
--- A participant's printable yearly report, in sections. It has a row for each partner, kind of goods, certificate
--- state, differing report and measure.
+-- A participant's printable yearly report, in sections. It has a row for each trading partner, kind of goods,
+-- certificate state and measure, and for each reported figure that differs from the ledger.
 CREATE VIEW yearbook AS
 WITH lines(participant, year, part, place, section, item, certificates, centicarats, cents, note) AS (
   SELECT participant, year, 1, 1, 'The year', 'Mined, as reported', NULL, mined_centicarats, mined_cents, NULL FROM summary
@@ -112,9 +113,9 @@ SELECT participant, p.name, year, section, item, certificates, centicarats, cent
 FROM lines LEFT JOIN participants p ON p.key = participant
 ORDER BY participant, year, part, place;
 
--- The anomalies as observers see them. The figures of an indicator are hidden unless it is listed here as free of
--- dollars. A02 and A28 show only their percentage. A03 is listed by quantity, because it also compares a quarter's
--- dollars, which the view `dollars` may be withholding.
+-- The anomalies as observers see them, without dollar amounts. An indicator's figures are hidden unless the indicator
+-- is listed below. A02 and A28 compare prices, and show only the percentage. A03 shows only its comparisons of counts
+-- and carats, because it also compares a quarter's dollars, which the view `dollars` may be withholding.
 CREATE VIEW anomalies_without_values AS
 SELECT indicator, subject, period, quantity, iif(is_shown OR indicator IN ('A02', 'A28'), value, NULL) AS value,
        iif(is_shown, detail, NULL) AS detail, level,

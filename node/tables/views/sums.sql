@@ -31,8 +31,8 @@ FROM counted GROUP BY what, participant, partner, period, kind;
 CREATE TABLE sums (what TEXT, participant TEXT, partner TEXT, period TEXT, kind TEXT, certificates INTEGER, centicarats INTEGER,
                    cents INTEGER, PRIMARY KEY (what, participant, partner, period, kind)) WITHOUT ROWID;
 
--- These triggers update the totals by kind of goods when a certificate's HS lines change. The triggers for its other
--- fields are in anomaly_counters.sql.
+-- These triggers update the totals by kind of goods when a certificate's HS lines (its breakdown by customs tariff
+-- code) change. The triggers for the certificate's other fields are in anomaly_counters.sql.
 CREATE VIEW odd_goods AS SELECT key AS number, entry, 1 AS times FROM certificates_hs;
 CREATE TRIGGER goods_count INSTEAD OF INSERT ON odd_goods BEGIN
   INSERT INTO sums SELECT what, participant, partner, period, kind, NEW.times, NEW.times * centicarats, NEW.times * cents

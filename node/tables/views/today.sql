@@ -35,7 +35,8 @@ LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
 WHERE p.withdrawn IS NULL AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
 
--- The duties of participants and experts about certificates. The view `duties` maps each state to a duty and a side.
+-- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
+-- and to who must act: the exporter, the importer or an expert.
 CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
@@ -71,10 +72,14 @@ WITH now AS (
 SELECT coalesce(acts, party) AS participant, duty, about, due, partner
 FROM open LEFT JOIN standing ON code = party AND acts NOT IN (SELECT code FROM standing);
 
--- All open duties. `participant` must act by `due`, which is NULL if there is no deadline. `record` is the kind of
--- record concerned, and is NULL for certificates and periodic reports. `event` is the event to sign, and `next`
--- describes it, or gives the escalation step for a late report. A duty is omitted if no party may perform it, as in the
--- case of a Chair without a Vice-Chair.
+-- All open duties. The main columns are:
+-- - `participant`: the party that must act.
+-- - `due`: the deadline, or NULL if there is none.
+-- - `record`: the kind of record concerned, or NULL for certificates and periodic reports.
+-- - `event`: the event to sign.
+-- - `next`: a description of that event or, for a late report, the escalation step.
+--
+-- A duty is omitted if no party may perform it, such as a decision about the Chair when there is no Vice-Chair.
 CREATE VIEW today AS
 WITH open AS (
   SELECT participant, duty, about, due, partner, NULL AS record, NULL AS remarks FROM certificate_duties

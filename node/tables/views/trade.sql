@@ -10,8 +10,8 @@ SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
 FROM certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
--- The supplements to each certificate's current receipt, excluding those to a withdrawn receipt. Amounts are capped as
--- in `counted`.
+-- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a withdrawn
+-- receipt are excluded. Amounts are capped as in the view `counted`, to prevent overflow.
 CREATE VIEW supplements AS
 SELECT s.number, e.at, min(s.weight_centicarats, 1000000000000) AS weight_centicarats,
        min(s.value_cents, 1000000000000) AS value_cents
