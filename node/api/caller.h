@@ -15,9 +15,9 @@ inline constexpr std::array<std::string_view, 6> kProxyHeaders{
 /// "ipv6:%5B2001:db8::1%5D:4000". Returns 0.0.0.0 if the string has no address.
 boost::asio::ip::address parse_peer_address(std::string_view peer);
 
-/// Returns the address to which rate limits apply. If `caller` is a loopback or private address, it is trusted as the
-/// operator's proxy, and the last address in `forwarded_for` (the X-Forwarded-For header) is used. Otherwise returns
-/// `caller`.
+/// Returns the client address to use for rate limits. This is normally the connection's address, `caller`. A loopback
+/// or private address is trusted to be the operator's proxy, so in that case the result is the last address in
+/// `forwarded_for` (the X-Forwarded-For header).
 boost::asio::ip::address client_address(const boost::asio::ip::address& caller, std::string_view forwarded_for);
 
 }  // namespace kimberlite::api

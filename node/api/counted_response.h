@@ -18,11 +18,12 @@ namespace kimberlite::api {
 /// Maximum total size of the responses in flight. Beyond it, either another call is cancelled or the new call fails
 /// with OVERLOADED (see slot_pool.h).
 inline constexpr std::size_t kGrpcResponseBytesMax = 64 * 1024 * 1024;
-/// Minimum size charged for a response. It also limits the number of calls in flight.
+/// Every response counts as at least this many bytes against kGrpcResponseBytesMax, which also bounds the number of
+/// responses in flight.
 inline constexpr std::size_t kGrpcResponseBytesMin = 64 * 1024;
 
-/// The reactor of one call. Deletes itself when gRPC is done with the call. `context` and `response_slots`, a pool of
-/// kGrpcResponseBytesMax bytes, must outlive it.
+/// The reactor of one unary call. It deletes itself when gRPC is done with the call. `response_slots` is the shared
+/// pool of kGrpcResponseBytesMax bytes. That pool and `context` must outlive the reactor.
 class CountedResponse final : public grpc::ServerUnaryReactor {
  public:
   CountedResponse(grpc::CallbackServerContext& context, SlotPool& response_slots)

@@ -13,7 +13,8 @@ class EpochLink;
 
 namespace kimberlite::api {
 
-/// Appends to `out`, in order, the link of every epoch that ended with fewer than `below` leaves in the log.
+/// Appends epoch links (proofs of how an epoch ended) to `out`, oldest first. Includes only the epochs whose final log
+/// size is less than the limit `below`.
 void add_epoch_links(const storage::Snapshot& state, LogSize below,
                      google::protobuf::RepeatedPtrField<v1::EpochLink>& out);
 

@@ -17,7 +17,8 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 using boost::system::error_code;
 
-// Sets the options that gRPC sets on its own sockets, and detaches the descriptor. Returns -1 if that fails.
+// Sets the socket options that gRPC would set itself, and releases the socket's file descriptor to the caller. Returns
+// the descriptor, or -1 on failure.
 int release_for_grpc(tcp::socket& socket, std::chrono::milliseconds send_timeout) {
   const auto timeout_ms = static_cast<unsigned>(send_timeout.count());
   setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &timeout_ms, sizeof timeout_ms);
@@ -25,7 +26,7 @@ int release_for_grpc(tcp::socket& socket, std::chrono::milliseconds send_timeout
   error_code error;
   socket.set_option(tcp::no_delay(true), error);
   if (!error) socket.native_non_blocking(true, error);
-  if (!error) socket.remote_endpoint(error);  // gRPC logs an error for each client that has already disconnected
+  if (!error) socket.remote_endpoint(error);  // skip disconnected clients, for which gRPC would log an error
   return error ? -1 : socket.release(error);
 }
 
@@ -49,7 +50,8 @@ Result<void> GrpcListener::listen(const std::string& listen) {
   std::set<asio::ip::address> addresses;
   for (const auto& entry : tcp::resolver(context_).resolve(wanted.host, "0", tcp::resolver::passive, error))
     addresses.insert(entry.endpoint().address());
-  // A name such as localhost may resolve to an IPv6 address on a machine without IPv6.
+  // Tolerate addresses that cannot be bound: a name such as localhost may resolve to an IPv6 address on a machine
+  // without IPv6.
   for (const asio::ip::address& address : addresses) {
     error =
         add_listener(address.is_unspecified() ? asio::ip::address(asio::ip::address_v6::any()) : address, wanted.port);

@@ -24,7 +24,7 @@ class GrpcListener {
   /// Stops the thread and closes the port. `Accepted` is not called afterwards.
   ~GrpcListener();
 
-  /// Binds every address that `listen` (host:port) resolves to. "0.0.0.0" and "::" both mean all IPv4 and IPv6
+  /// Binds every address that the host:port string `listen` resolves to. "0.0.0.0" and "::" both mean all IPv4 and IPv6
   /// addresses. Returns BAD_CONFIGURATION if the port is in use, or if no address can be bound.
   Result<void> listen(const std::string& listen);
   /// Starts accepting. The kernel closes a connection whose peer accepts no data for `send_timeout`.

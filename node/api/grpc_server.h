@@ -29,7 +29,8 @@ inline constexpr int kGrpcClientPingIntervalMinMs = 60'000;
 inline constexpr int kGrpcCallsPerConnectionMax = 1'024;
 /// A submission waits at most this long for finality, whatever the client's deadline.
 inline constexpr std::int64_t kSubmitWaitMaxMs = 60'000;
-/// The "pending" response is sent this long before the client's deadline, so that it arrives in time.
+/// If an envelope is not yet final, the node responds "pending" this long before the client's deadline, so that the
+/// response arrives in time.
 inline constexpr std::int64_t kSubmitMarginMs = 100;
 
 /// Sends the gRPC library's own messages to the node's log. By default gRPC writes them to standard error, which can
@@ -38,8 +39,8 @@ void redirect_grpc_log();
 
 class GrpcServer {
  public:
-  /// Binds `listen` (host:port) and serves `node`, which must outlive the server. Uses TLS if `files` names a
-  /// certificate. Fails with BAD_CONFIGURATION if the address cannot be bound.
+  /// Starts a server for `node` on the address `listen` (host:port). The node must outlive the server. Uses TLS if
+  /// `files` names a certificate. Fails with BAD_CONFIGURATION if the address cannot be bound.
   static Result<std::unique_ptr<GrpcServer>> start(const std::string& listen, runtime::Node& node,
                                                    const CertificateFiles& files = {});
   /// Sets the health status to NOT_SERVING, ends the running calls and joins the threads. Call node.drain() first.

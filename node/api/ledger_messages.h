@@ -16,8 +16,8 @@ namespace kimberlite::api {
 inline constexpr std::size_t kKeyBytesMax = 256;
 inline constexpr const char* kKeyLengthMessage = "a key has 1 to 256 bytes, such as certificate/BW-0002601";
 
-/// Returns an error if the node was overloaded or unavailable. Returns nullopt for every other outcome, including a
-/// refusal by the rules.
+/// Returns an error if the submission failed because the node was overloaded or unavailable. Returns nullopt for every
+/// other outcome, even if the ledger's rules rejected the envelope.
 std::optional<Error> service_error(const runtime::SubmitResult& result);
 
 v1::SubmitResponse submit_response(const Digest& id, const runtime::SubmitResult& result);
@@ -26,8 +26,9 @@ v1::SubmitResponse service_error_response(const Digest& id, const Error& why);
 v1::GetEnvelopeResponse envelope_response(const runtime::SubmitResult& result);
 v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::NodeStatus& status);
 
-/// Builds the proof of `key` in the state `at`: value -> state root -> block record in the log -> checkpoint. The
-/// checkpoint `note` may be newer than `at`. Fails with STORE_CORRUPT.
+/// Builds a proof of the value of `key` in the snapshot `at`. The proof links the value to the state root, the root to
+/// a block record in the log, and the record to the signed checkpoint `note`. The checkpoint may be newer than the
+/// snapshot, so log hashes are read from the snapshot `newest`. Fails with STORE_CORRUPT.
 Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::Snapshot& newest,
                                    const runtime::Checkpoints::Note& note, const std::string& key);
 

@@ -48,8 +48,9 @@ void SlotPool::release(Id id) {
   erase_if_unused(client);
 }
 
-// Evicts slots until `size` fits, and returns false if that is not allowed. A client with unreleased evicted slots may
-// not evict; otherwise one client could use up the whole allowance for evicted slots.
+// Evicts slots until `size` fits, and returns false if that is not allowed. A client may not evict while it has not
+// released its own evicted slots. Otherwise one client could use up the whole limit on unreleased slots
+// (kEvictedFactor).
 bool SlotPool::free_capacity(Clients::iterator requester, std::size_t size) {
   KIMBERLITE_ASSERT(size > 0, "a place has a size");
   if (size > size_max_) return false;
@@ -69,8 +70,9 @@ bool SlotPool::free_capacity(Clients::iterator requester, std::size_t size) {
   return true;
 }
 
-// Returns the client that loses a slot: the largest holder, counting the requested slot. If that is the requester, the
-// evicted slot must be stalled. It is one of the requester's own slots, or any client's if the requester has none.
+// Returns the client that must give up a slot, or nullopt if none must. This is normally the client that holds the
+// most, counting the requested slot. If that client is the requester, only a stalled slot may be evicted: one of the
+// requester's own, or another client's if the requester holds none.
 std::optional<SlotPool::Clients::iterator> SlotPool::choose_victim(Clients::iterator requester, std::size_t size) {
   const auto held = [&](const Clients::value_type& client) {
     return client.second.held_size + (client.first == requester->first ? size : 0);

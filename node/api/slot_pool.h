@@ -17,15 +17,16 @@
 
 namespace kimberlite::api {
 
-/// A slot is stalled after this long without progress. The client that holds the most can evict only stalled slots;
-/// otherwise it would cancel its own recent requests.
+/// A slot counts as stalled after this long without progress. When the requester is itself the client that holds the
+/// most, it may evict only stalled slots; otherwise it would cancel its own recent requests.
 inline constexpr std::chrono::seconds kStalledAfter{10};
 /// Maximum number of open gRPC streams. Beyond it, a new stream evicts another or is refused.
 inline constexpr std::size_t kStreamsMax = 256;
-/// Evicted slots that their holders have not yet released may total this multiple of the pool's capacity.
+/// An evicted slot still uses resources until its holder releases it. The total size of such slots is limited to this
+/// multiple of the pool's capacity.
 inline constexpr std::size_t kEvictedFactor = 2;
 
-/// Thread-safe.
+/// A bounded pool of slots that clients share fairly. Thread-safe.
 class SlotPool {
  public:
   using Id = std::uint64_t;
@@ -34,8 +35,9 @@ class SlotPool {
   /// and never after release() has returned. Runs with the pool's lock held, so it must not call the pool.
   using Evict = std::function<void()>;
 
-  /// `size_max` is the capacity, in connections or bytes. Eviction takes time linear in the number of slots, so slots
-  /// that are measured in bytes should have a generous minimum size.
+  /// Creates a pool with the capacity `size_max`, in connections or bytes. Eviction takes time linear in the number of
+  /// slots. A pool that counts bytes should therefore be used with a large minimum slot size, which keeps that number
+  /// small.
   explicit SlotPool(std::size_t size_max, std::function<Time()> now = std::chrono::steady_clock::now)
       : size_max_(size_max), now_(std::move(now)) {}
   SlotPool(const SlotPool&) = delete;
@@ -43,9 +45,10 @@ class SlotPool {
 
   /// Acquires a slot of `size` (above 0) for the client at `address`. An IPv6 /64 counts as one client. Returns nullopt
   /// if `size` exceeds the capacity, or if the pool is full and one of these holds:
-  /// - With this slot the client would hold the most, and no slot that it could evict is stalled.
-  /// - The client has not yet released an evicted slot.
-  /// - Too many evicted slots of any client are unreleased.
+  /// - With this slot the client would be the largest holder, and none of the slots that it may evict is stalled (see
+  ///   kStalledAfter).
+  /// - The client has not yet released a slot that was evicted.
+  /// - The unreleased evicted slots of all clients have reached their limit (see kEvictedFactor).
   std::optional<Id> acquire(const boost::asio::ip::address& address, std::size_t size, Evict evict);
   /// Records activity on a slot, which makes it the last of its client's slots to be evicted.
   void record_progress(Id id);

@@ -14,7 +14,7 @@ class StreamAuthorizer {
  public:
   using Authorize = std::function<Result<access::Reader>(const access::Caller&, const access::AccessCheck&)>;
 
-  /// `authorize` authenticates a caller and applies an access check, like `runtime::Node::reader`.
+  /// The callback `authorize` authenticates a caller and applies an access check, like `runtime::Node::reader`.
   StreamAuthorizer(access::Caller caller, Authorize authorize)
       : caller_(std::move(caller)), authorize_(std::move(authorize)) {}
 

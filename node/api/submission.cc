@@ -17,7 +17,8 @@ Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_
   grpc::ByteBuffer bytes(request);
   if (!grpc::SerializationTraits<v1::SubmitRequest>::Deserialize(&bytes, &parsed).ok())
     return {{}, fail(Reason::MALFORMED, "request", "these bytes are not a SubmitRequest")};
-  // The three fields of a strict SignedEnvelope serialise back to the bytes that were signed and sent.
+  // Re-serialising is safe: a valid SignedEnvelope has a single canonical encoding, so this yields the bytes that the
+  // client sent.
   const std::string signed_bytes = parsed.envelope().SerializeAsString();
   auto envelope = open_envelope(signed_bytes, chain_id);
   const Digest id = envelope ? (*envelope)->id() : envelope_id(signed_bytes);

@@ -29,14 +29,16 @@ struct Submission {
 };
 Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_id);
 
-/// Returns the time at which to respond with "pending", so that the response arrives before the call's deadline.
+/// Returns when the node should stop waiting for finality and respond "pending", so that the response arrives before
+/// the call's deadline.
 runtime::SteadyTime response_deadline(const grpc::CallbackServerContext& context);
 
 /// One SubmitMany stream.
 class SubmissionStream final : public grpc::ServerBidiReactor<grpc::ByteBuffer, grpc::ByteBuffer> {
  public:
-  /// The stream deletes itself once gRPC is done with it and the node has reported on all its envelopes. It releases
-  /// `slot` as soon as gRPC is done with it. `context` must stay valid until then.
+  /// Starts reading envelopes. The stream deletes itself once gRPC is done with it and the node has reported the
+  /// outcome of all its envelopes. It releases `slot` as soon as gRPC is done with it, and `context` must stay valid
+  /// until that point.
   SubmissionStream(grpc::CallbackServerContext& context, runtime::Node& node, SlotPool& streams, SlotPool::Id slot);
 
   void OnReadDone(bool ok) override;

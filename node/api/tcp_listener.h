@@ -12,7 +12,7 @@ namespace kimberlite::api {
 
 class TcpListener {
  public:
-  /// Receives each connection. The socket's executor is a strand of its own.
+  /// Callback for each accepted connection. Each socket has its own Asio strand as its executor.
   using Accepted = std::function<void(boost::asio::ip::tcp::socket socket)>;
 
   /// `context` must outlive this object, and must be stopped before this object is destroyed.

@@ -21,8 +21,8 @@ inline constexpr std::size_t kWatchPageBytes = 256 * 1024;
 
 class WatchReactor final : public grpc::ServerWriteReactor<v1::WatchResponse> {
  public:
-  /// The reactor deletes itself and releases `slot` when gRPC is done with it. `context` must outlive it. `authorizer`
-  /// must have passed its first check.
+  /// Starts streaming at the log index `from`. When gRPC is done with the reactor, it releases `slot` and deletes
+  /// itself. `context` must outlive the reactor. REQUIRES: authorizer.may_read() has succeeded once.
   WatchReactor(grpc::CallbackServerContext& context, runtime::Node& node, boost::asio::thread_pool& thread,
                SlotPool& streams, SlotPool::Id slot, StreamAuthorizer authorizer, LogIndex from);
 

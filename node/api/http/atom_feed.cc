@@ -15,7 +15,7 @@ std::string element(const std::string& name, std::string_view text) {
   return absl::StrCat("<", name, ">", escape_html(text), "</", name, ">");
 }
 
-/// Returns an <id> element with a stable URN derived from `what`.
+/// Returns an Atom <id> element whose URN is a hash of the given text, so that the same text always gives the same id.
 std::string id_of(std::string_view what) {
   return element("id", "urn:kimberlite:" + sha256(what).hex().substr(0, 32));
 }

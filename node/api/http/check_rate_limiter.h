@@ -1,5 +1,6 @@
-// Rate limit on certificate checks by anonymous clients, on networks whose log only members may read. Without it, a
-// client could enumerate certificate numbers and learn what each participant issues, and when. Thread-safe.
+// Limits how often anonymous clients may check a certificate by its number. The limit applies on networks where only
+// members may read the log. Without it, a client could enumerate certificate numbers and learn what each participant
+// issues, and when. Thread-safe.
 #pragma once
 
 #include <boost/asio/ip/address.hpp>
@@ -14,10 +15,11 @@ namespace kimberlite::api {
 /// Number of checks that one address (for IPv6, one /64) may make in a burst. A whole customs office may share an
 /// address.
 inline constexpr std::size_t kCheckBurstMax = 1'000;
-/// An address gains one more check per interval, or 17,280 a day. About 160 certificates are issued worldwide per day.
+/// An address's allowance grows by one certificate check per interval, or 17,280 a day. For comparison, about 160
+/// certificates are issued worldwide per day.
 inline constexpr std::chrono::seconds kCheckRefillInterval{5};
-/// Maximum number of tracked addresses. At the limit, addresses with a full allowance are dropped; if there are none,
-/// all addresses are dropped.
+/// Maximum number of addresses that the rate limiter tracks. At the limit, it forgets the addresses whose allowance has
+/// fully refilled. If there are none, it forgets all addresses.
 inline constexpr std::size_t kTrackedAddressesMax = 65'536;
 
 class CheckRateLimiter {

@@ -94,7 +94,7 @@ std::string navigation(const tables::Query& query, const tables::QueryResult& re
 
 /// The table that holds a participant's printable annual report.
 constexpr std::string_view kYearbook = "yearbook";
-/// A result with this column is split into one section per value.
+/// If a query result has a column with this name, its HTML page has one section for each value in that column.
 constexpr std::string_view kSection = "section";
 
 std::size_t column_named(const tables::QueryResult& result, std::string_view name) {
@@ -127,8 +127,8 @@ std::string cell_of(const tables::QueryResult& result, std::size_t row, std::siz
          "</td>";
 }
 
-/// Renders rows [`first`, `end`) and the columns from `column` on. For a subset of the rows, omits columns that are
-/// NULL in all of them.
+/// Renders rows [`first`, `end`) as an HTML table, starting at the column with index `column`. If these are not all
+/// rows of the result, omits the columns that are NULL in every rendered row.
 std::string table_of(const tables::QueryResult& result, std::size_t column, std::size_t first, std::size_t end) {
   std::vector<std::size_t> shown;
   for (; column < result.columns.size(); ++column) {

@@ -16,8 +16,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kWait{kHttpWaitMs};
 
-/// Calls `start` with a callback, and blocks until any thread passes a value to that callback. Fails with UNAVAILABLE
-/// after kWait.
+/// Starts an asynchronous operation by calling the function `start` with a callback, and blocks until some thread
+/// passes the result to that callback. Fails with UNAVAILABLE after kWait.
 template <typename Value, typename Start>
 Result<Value> wait_for(const std::string& what, const Start& start) {
   const auto promise = std::make_shared<std::promise<Value>>();

@@ -25,7 +25,7 @@ namespace kimberlite::api {
 /// Maximum time that an HTTP request waits for an envelope to become final or for a proof to be signed.
 inline constexpr std::int64_t kHttpWaitMs = 5'000;
 
-/// Whether the node is making progress. If it is not, `why` gives the reason in one sentence.
+/// Whether the node is making progress. If it is not, the field `why` gives the reason in one sentence.
 struct Readiness {
   bool ready{};
   std::string why;
@@ -35,13 +35,13 @@ struct Readiness {
 
 /// The checkpoint that is served to clients.
 struct ServedCheckpoint {
-  std::string note;         ///< the checkpoint with only the validators' signatures; empty if there is none yet
-  std::string cosigned;     ///< the checkpoint with the validators' cosignatures added
+  std::string note;         ///< with the validators' signatures only; empty if there is no checkpoint yet
+  std::string cosigned;     ///< `note` plus the validators' C2SP witness cosignatures
   ValidatorSet validators;  ///< the validators that sign checkpoints of this log size
 };
 
-/// The node's functions that the HTTP handlers call. All are called on HTTP threads and must be thread-safe. The last
-/// five may block, for at most kHttpWaitMs.
+/// The node's functions that the HTTP handlers call. All are called on HTTP threads and must be thread-safe. `status`,
+/// `submit`, `submit_many`, `find` and `prove` may block, for at most kHttpWaitMs.
 struct HttpBackend {
   std::function<std::shared_ptr<const storage::Snapshot>()> snapshot;
   std::function<ServedCheckpoint()> checkpoint;
@@ -50,7 +50,8 @@ struct HttpBackend {
   std::function<Readiness()> readiness;
   /// Returns the genesis document.
   std::function<std::string()> genesis;
-  /// Authenticates the caller and applies the access check, like `runtime::Node::authorize`.
+  /// Authenticates the caller and runs the callback `check_access` on the resulting reader, like
+  /// `runtime::Node::reader`.
   std::function<Result<access::Reader>(const access::Caller& caller, const access::AccessCheck& check_access)>
       authorize;
   /// Returns the path of the SQLite file with the node's tables (node/tables/).
@@ -62,18 +63,18 @@ struct HttpBackend {
   /// Reports an error from the tables file or the refusals file as suspected corruption, like
   /// `runtime::Node::report_table_error`.
   std::function<void(const Error& why)> report_table_error;
-  /// Returns the path of the SQLite file with the office notes.
+  /// Returns the path of the SQLite file with the private notes that officers attach to certificates and keys.
   std::function<std::filesystem::path()> notes;
-  /// Parses an uploaded register in a separate process and returns the JSON result, like
-  /// `registers::run_reader_process`.
+  /// Parses an uploaded register (an office's spreadsheet of certificates) in a separate process and returns the JSON
+  /// result, like `registers::run_reader_process`.
   std::function<Result<std::string>(std::string_view request)> read_register;
 
   std::function<Result<v1::GetStatusResponse>()> status;
   /// Submits a serialised SignedEnvelope.
   std::function<Result<v1::SubmitResponse>(const std::string& signed_envelope)> submit;
   /// Submits several envelopes and returns their outcomes in order. Envelopes that the node was too busy to accept are
-  /// reported as pending. Returns UNAVAILABLE if the node is stopping or too stale to reject one of them; the client
-  /// then sends them all to another node.
+  /// reported as pending. The whole call fails with UNAVAILABLE if the node is stopping, or if it would reject an
+  /// envelope but its state may be out of date. The client should then send all the envelopes to another node.
   std::function<Result<std::vector<v1::SubmitResponse>>(const std::vector<std::string>& signed_envelopes)> submit_many;
   /// Returns the outcome of a submitted envelope.
   std::function<Result<v1::GetEnvelopeResponse>(const Digest& id)> find;

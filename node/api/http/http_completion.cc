@@ -113,8 +113,8 @@ class DryRunState : public StateReader {
     return change == changes_.end() ? snapshot_.get(key) : change->second;
   }
 
-  /// Applies the event as if `key` had signed it. If the ledger would refuse it, returns the refusal without the
-  /// details that the key's holder may not read.
+  /// Applies the event as if `key` had signed it. If the ledger would refuse the event, returns the refusal, with any
+  /// details removed that the key's holder may not read.
   Result<void> apply(const v1::Event& event, const std::string& party, const PublicKey& key) {
     auto envelope = std::make_unique<v1::Envelope>();
     envelope->set_chain_id(chain_id_);
@@ -147,8 +147,8 @@ json::object refusal_to_json(const Error& error) {
       {"reason", reason_name(error.reason)}, {"field", printable(error.field)}, {"message", printable(error.message)}};
 }
 
-/// Returns the exporter's typical price and weight. Returns nullopt if the reader lacks full read access, which prices
-/// require, or if the tables are unavailable.
+/// Returns the exporter's typical price per carat and shipment weight, which are used to warn about unusual values.
+/// Returns nullopt if the tables are unavailable, or if the reader lacks the full read access that prices require.
 std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
                                                   const std::string& exporter) {
   if (reader.scope != access::AccessScope::kEverything) return std::nullopt;

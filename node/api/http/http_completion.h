@@ -13,8 +13,9 @@ inline constexpr std::string_view kCompletePath = "/v1/complete";
 /// Maximum number of events in one request.
 inline constexpr std::size_t kCompletedEventsMax = 1'000;
 
-/// Handles a request of the form {"key": HEX or party, "day": "2007-01-31", "events": [{"action": ...}, ...], "try":
-/// true}. The response is {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}, where "doubts" lists
+/// Handles a request of the form {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true},
+/// where KEY is the signer's public key in hex or a party code such as BW. The response is {"events": [{"event": {...},
+/// "filled": ["usd"], "doubts": [...]}, ...]}. "filled" names the fields that the node filled in, and "doubts" lists
 /// warnings.
 ///
 /// The optional "try" dry-runs the events in order. An event that the ledger would refuse then also has "refusal":

@@ -55,7 +55,7 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
   return check;
 }
 
-/// Fails with UNAVAILABLE if this node cannot read the envelope from its log.
+/// Reads the envelope with this id from the node's log. Fails with UNAVAILABLE if it is missing or unreadable.
 Result<v1::Envelope> logged_envelope(const storage::Snapshot& snapshot, const Digest& id) {
   const auto unreadable =
       fail(Reason::UNAVAILABLE, "carats",
@@ -175,7 +175,8 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
     for (const guidance::DueStep& step : guidance::next_steps(certificate))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
-  // This call has its own concurrency limit, so that browsing cannot block submissions.
+  // Each call site of respond_blocking() has its own concurrency limit, so these read requests cannot block
+  // submissions.
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
     const auto place =
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});

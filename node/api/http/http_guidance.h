@@ -15,8 +15,9 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kActionsPath = "/v1/actions";
 
-/// Returns the verdict on a certificate as a single row. Reads the state instead of the tables, because the state is
-/// checksummed and never lags. Fails with BAD_REQUEST, MALFORMED_NUMBER or BAD_AMOUNT for invalid parameters.
+/// Returns a one-row result that states whether goods may travel on a certificate. Reads the ledger state instead of
+/// the SQL tables, because the state is checksummed and never lags. Fails with BAD_REQUEST, MALFORMED_NUMBER or
+/// BAD_AMOUNT for invalid parameters.
 Result<tables::QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query);
 
 ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request);

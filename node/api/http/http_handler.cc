@@ -71,14 +71,15 @@ ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request, s
                              : snapshot->tile(tile->level, tile->index, tile->width);
   if (!bytes) return text_response(500, bytes.error().to_string());
   if (!tile->entries) return {200, kBytes, kCacheImmutable, true, *std::move(bytes)};  // hashes do not compress
-  // Tiles are immutable: a partial tile is a prefix of the full tile and has its own path.
+  // Tiles can be cached forever, even partial ones: when the log grows, the longer tile gets a different path.
   const bool is_public = !is_for_members(*snapshot);
   const std::string_view cached = is_public ? kCacheImmutable : kCacheNoStore;
   if (!request.accepts_gzip) return {200, kBytes, cached, is_public, *std::move(bytes), "Accept-Encoding"};
   return {200, kBytes, cached, is_public, gzip(*bytes), "Accept-Encoding", "gzip"};
 }
 
-// The User-Agent of the command-line client of release 0.1.0, which rejects cosignatures as forged.
+// The User-Agent of the command-line client of release 0.1.0. That client rejects witness cosignatures as forged, so it
+// is served checkpoints without them.
 constexpr std::string_view kLegacyUserAgent = "kimberlite";
 
 ApiResponse handle_checkpoint(const HttpBackend& backend, std::string_view user_agent) {

@@ -57,8 +57,8 @@ ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request
 
 /// Returns a plain-text response of one sentence that caches must revalidate.
 ApiResponse text_response(unsigned status, std::string sentence);
-/// Returns `error` as a JSON response with the keys reason, field and message. The same keys are repeated under
-/// `refusal`, where every HTTP refusal has them.
+/// Returns `error` as a JSON response with the keys "reason", "field" and "message". The same three keys are repeated
+/// in a nested "refusal" object, so that clients find them in the same place in every kind of rejection.
 ApiResponse error_response(const Error& error);
 
 }  // namespace kimberlite::api

@@ -23,7 +23,8 @@ using tables::Note;
 
 constexpr std::size_t kNoteBytesMax = 60'000;  // large enough for a draft of a whole envelope
 constexpr std::string_view kKeyPrefix = "key/";
-/// The `about` value of drafts: events that one officer has prepared for another officer to sign.
+/// A note whose `about` field has this value is a draft: events that one officer has prepared for another officer to
+/// sign.
 constexpr std::string_view kDraft = "draft";
 /// The magic bytes of a JPEG file.
 constexpr std::string_view kJpeg = "\xff\xd8\xff";
@@ -87,7 +88,8 @@ Result<json::object> apply_notes_request(tables::Notes& notes, const ApiRequest&
   return id ? Result<json::object>(json::object{{"id", *id}}) : std::unexpected(id.error());
 }
 
-/// error_response() reports storage errors as tables that are being rebuilt. Notes cannot be rebuilt.
+/// Replaces a storage error with one that refers the user to the node's operator. error_response() would report that
+/// the tables are being rebuilt, which is wrong for notes because they cannot be rebuilt.
 Error error_for_client(const Error& error) {
   if (error.reason != Reason::STORE_IO && error.reason != Reason::STORE_CORRUPT) return error;
   return {Reason::UNAVAILABLE, "notes",

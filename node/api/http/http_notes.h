@@ -10,8 +10,12 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kNotesPath = "/v1/office-notes";
 
-/// GET with `about` lists notes. POST {about, text, picture} adds a note, and POST {remove} deletes one. Returns 403
-/// unless the caller uses a key of one of the participant's offices.
+/// Handles a request for office notes:
+/// - GET ?about=SUBJECT lists the notes on a subject, such as a certificate number.
+/// - POST {about, text, picture} adds a note.
+/// - POST {remove} deletes the note with that id.
+///
+/// Returns 403 unless the caller's key belongs to an office of this node's participant.
 ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -14,12 +14,13 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kRegisterPath = "/v1/register";
 
-/// Returns an error response if the caller may not upload a register, and nullopt otherwise. Call it before reading the
-/// body. Registers name an office's customers, so a node accepts them only from its own participant.
+/// Returns an error response if the caller may not upload a register (an office's spreadsheet of certificates), and
+/// nullopt otherwise. Call it before reading the request body. Registers name an office's customers, so a node accepts
+/// them only from its own participant.
 std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, const access::Caller& caller);
 
-/// Returns the parser's result, 400 if the file is unreadable, or 503 if the parser is unavailable. REQUIRES:
-/// check_register_upload() returned nullopt.
+/// Parses the uploaded spreadsheet and returns the result as JSON. The status is 400 if the file is unreadable, or 503
+/// if the parser is unavailable. REQUIRES: check_register_upload() returned nullopt.
 ApiResponse handle_register(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -17,11 +17,12 @@ namespace kimberlite::api {
 /// Maximum number of open connections. Beyond it, a new connection evicts another or is closed (see slot_pool.h).
 inline constexpr std::size_t kHttpConnectionsMax = 256;
 inline constexpr std::size_t kHttpRequestBytesMax = 16 * 1024;
-/// Maximum size of a POST body, except for registers. It exceeds the envelope limit, so that a slightly oversized
-/// envelope gets a specific error.
+/// Maximum size of a POST body, except for spreadsheet uploads to /v1/register. It exceeds the envelope size limit, so
+/// that a slightly oversized envelope gets a specific error instead of a generic HTTP 413.
 inline constexpr std::size_t kHttpPostBytesMax = 128 * 1024;
 inline constexpr std::int64_t kHttpIdleTimeoutMs = 30'000;
-/// Time limit for uploading a register. An upload holds one of the `registers::kReadersMax` parser slots.
+/// Time limit for uploading a spreadsheet to /v1/register. It is needed because each upload occupies one of only
+/// `registers::kReadersMax` parser slots.
 inline constexpr std::int64_t kHttpRegisterTimeoutMs = 120'000;
 /// Maximum total size of the responses being sent. Beyond it, either another connection is closed or the new response
 /// is replaced by a 503 (see slot_pool.h).
@@ -30,14 +31,14 @@ inline constexpr std::size_t kHttpResponseBytesMax = 128 * 1024 * 1024;
 /// Number of HTTP threads. It exceeds the combined limits on table queries, downloads, blocking requests and register
 /// parsing, so that a thread remains free for tiles and health checks.
 inline constexpr int kHttpThreads = 18;
-inline constexpr int kTableQueriesMax = 6;    // as many requests as one browser sends in parallel
-inline constexpr int kTableDownloadsMax = 3;  // concurrent downloads of all rows, which are read while they are sent
+inline constexpr int kTableQueriesMax = 6;    // concurrent table queries; as many as one browser sends
+inline constexpr int kTableDownloadsMax = 3;  // concurrent streamed downloads of all rows of a query
 inline constexpr int kBlockingRequestsMax = 4;
 static_assert(kTableQueriesMax + kTableDownloadsMax + kBlockingRequestsMax + registers::kReadersMax < kHttpThreads);
 
 class HttpServer {
  public:
-  /// Binds `listen` (host:port) and starts serving, with TLS if `files` names a certificate. Fails with
+  /// Starts a server on the address `listen` (host:port), with TLS if `files` names a certificate. Fails with
   /// BAD_CONFIGURATION if the address cannot be bound or the files are unusable.
   static Result<std::unique_ptr<HttpServer>> start(const std::string& listen, HttpBackend backend,
                                                    const CertificateFiles& files = {});

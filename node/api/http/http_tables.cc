@@ -37,7 +37,7 @@ using tables::QueryResult;
 constexpr std::string_view kPagePolicy =
     "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/// How often a request with `wait_for` polls the height of the tables.
+/// How often a query with the parameter `wait_for` checks whether the tables have reached the requested block height.
 constexpr std::chrono::milliseconds kHeightPollInterval{20};
 
 bool is_csv(const Query& query) {
@@ -64,8 +64,8 @@ std::string network_name(const HttpBackend& backend) {
   return network.network_name();
 }
 
-/// Returns a response with an empty body, and with headers for the result's height and time, a staleness warning and
-/// the next page.
+/// Returns a response without a body. Its headers give the result's block height and time and, where they apply, a
+/// staleness warning and a link to the next page.
 ApiResponse response_with_headers(const QueryResult& result, std::string_view content_type) {
   ApiResponse page{200, content_type, kCacheRevalidate, false, ""};
   page.headers = {{"Kimberlite-Height", std::to_string(result.height)}, {"Kimberlite-Time", result.time}};
@@ -91,7 +91,7 @@ ApiResponse format_result(const HttpBackend& backend, const Query& query, const 
   return page;
 }
 
-/// Renders rows of the view `today` as an Atom feed.
+/// Renders pending duties, the rows of the SQL view `today`, as an Atom feed.
 Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& database, const QueryResult& result) {
   TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
   const auto about = std::ranges::find(result.columns, "about") - result.columns.begin();
@@ -100,7 +100,8 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
   for (const auto& row : result.rows) {
     newest.bind(0, std::string_view(row.at(about).text));
     TRY(newest.step());
-    // Date each entry by its certificate's newest event. Other duties use their due date, or else the result's time.
+    // A duty that concerns a certificate gets the time of the certificate's newest event. Any other duty gets its due
+    // date, or the time of the query result if it has no due date.
     since.push_back(!newest.is_null(0)         ? newest.text(0)
                     : row.at(due).text.empty() ? result.time
                                                : row.at(due).text + "T00:00:00Z");

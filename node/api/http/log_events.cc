@@ -43,8 +43,8 @@ std::string LogEvents::opening_event(const Digest& chain_id, LogSize now) const 
   if (next_ > now.value)
     log["message"] = "this log ends before " + std::to_string(next_) + ": it is another one, or this node is behind";
   std::string text = "event: log\ndata: " + boost::json::serialize(log) + "\n";
-  // A client sends Last-Event-ID only after it has received an id. A stream that starts at leaf 0 of a log with leaves
-  // needs none, because the same request starts there again.
+  // Give this event an id, which the client sends back as Last-Event-ID when it reconnects. No id is needed if the
+  // stream starts at leaf 0 of a non-empty log, because repeating the request starts there again.
   if (next_ > 0)
     text += "id: " + std::to_string(next_ - 1) + "\n";
   else if (now.value == 0)

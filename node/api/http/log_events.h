@@ -18,13 +18,18 @@ inline constexpr std::string_view kLogPath = "/v1/log";
 
 class LogEvents {
  public:
-  /// Returns a stream that starts after Last-Event-ID if the request has that header, else at the parameter `from`,
-  /// else at the next new leaf. Fails with BAD_REQUEST if the position is not a number.
+  /// Returns the event stream for a request. The stream starts:
+  /// - after the leaf in the Last-Event-ID header, if the request has that header;
+  /// - otherwise at the index in the query parameter `from`, if given;
+  /// - otherwise at the current end of the log, `now`.
+  ///
+  /// Fails with BAD_REQUEST if the position is not a number.
   static Result<LogEvents> from_request(const ApiRequest& request, LogSize now);
 
   [[nodiscard]] bool has_more(const storage::Snapshot& snapshot) const { return next_ < snapshot.tip().log_size.value; }
-  /// Returns the opening event "log", with the chain id, the log size and the start index. Its id is the preceding
-  /// index, so that a client that reconnects before its first leaf misses nothing.
+  /// Returns the stream's first event, of type "log", with the chain id, the log size and the start index. The event's
+  /// id is the start index minus one, so that a client that reconnects before receiving any leaf resumes at the same
+  /// place.
   [[nodiscard]] std::string opening_event(const Digest& chain_id, LogSize now) const;
   /// Returns the events for the next page of leaves, or an empty string if there are none. Fails with STORE_*.
   Result<std::string> next(const storage::Snapshot& snapshot);

@@ -17,8 +17,8 @@ namespace json = boost::json;
 using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 
-/// One HTTP operation. Its request and response types are each a media type, the name of a JSON schema, or empty for no
-/// body.
+/// One HTTP operation in the OpenAPI document. `request_type` and `response_type` each hold a media type or the name of
+/// a JSON schema, or are empty if there is no body.
 struct Operation {
   std::string_view method;
   std::string_view path;

@@ -9,8 +9,8 @@
 
 namespace kimberlite::api {
 
-/// Calls the blocking function `fetch` and formats its result with `write`. Each call site allows kBlockingRequestsMax
-/// concurrent calls; further calls get an OVERLOADED response.
+/// Calls the blocking function `fetch` and formats its result with the function `write`. Each call site of this
+/// template allows kBlockingRequestsMax concurrent calls; further calls get an OVERLOADED response.
 template <typename Fetch, typename Write>
 ApiResponse respond_blocking(const Fetch& fetch, const Write& write) {
   static std::counting_semaphore<kBlockingRequestsMax> permits(kBlockingRequestsMax);

@@ -19,8 +19,8 @@ namespace {
 namespace http = boost::beast::http;
 using boost::beast::iequals;
 
-// HTTP/1.1 requires exactly one Host header, even with an absolute target. A node has no virtual hosts, so the value
-// matters only for access control.
+// Checks the Host header. HTTP/1.1 requires exactly one, even if the request target is a full URL. A node has no
+// virtual hosts, so the value matters only for access control.
 bool has_valid_host(const HttpRequest& request) {
   const auto lines = request.count(http::field::host);
   if (lines == 0) return request.version() < kHttp11;
@@ -58,7 +58,8 @@ bool has_zero_quality(const http::param_list& parameters) {
   });
 }
 
-// Without an Accept-Encoding header, the response is not compressed: the client of release 0.1.0 cannot decompress it.
+// Returns whether the response may be compressed with gzip. Returns false if there is no Accept-Encoding header,
+// because the client of release 0.1.0 cannot decompress responses.
 bool accepts_gzip(const HttpRequest& request) {
   bool any = false;
   const auto [first, last] = request.equal_range(http::field::accept_encoding);

@@ -79,7 +79,8 @@ std::string chunk_of(const std::string& piece, bool chunked) {
   return std::string(size, end) + "\r\n" + piece + "\r\n";
 }
 
-/// While this is on, the kernel resets the connection when the socket is closed, also if the process is killed.
+/// Enables or disables abortive close. While it is enabled, closing the socket sends a TCP reset, even if the socket
+/// closes because the process was killed.
 void reset_on_close(boost::asio::ip::tcp::socket& socket, bool on) {
   error_code ignored;
   socket.set_option(boost::asio::socket_base::linger(on, 0), ignored);
@@ -119,8 +120,8 @@ void HttpSession::run() {
   });
 }
 
-// Returns a callback that resets the connection when the current response is evicted. The callback checks the
-// response's number, because the posted reset may run after the next response has started.
+// Returns the callback that a SlotPool calls when it evicts the current response. The callback resets the connection.
+// It runs asynchronously, so it first checks that the session has not moved on to a later response.
 std::function<void()> HttpSession::eviction_callback() {
   const auto reset_if_current = [weak = weak_from_this(), response_index = response_count_] {
     const auto self = weak.lock();
@@ -183,7 +184,8 @@ void HttpSession::on_request(const error_code& error) {
   respond(*api_request, request, keep_alive);
 }
 
-// Checks the declared size of a POST body, and for registers the caller, before reading the body.
+// Starts reading a POST body, after checking its declared size. For a spreadsheet upload to /v1/register, first checks
+// that the caller may upload.
 void HttpSession::start_body(ApiRequest api_request) {
   const HttpRequest request = parser_->get();
   const bool is_register =
@@ -266,7 +268,8 @@ void HttpSession::start_response(ApiResponse response, const HttpRequest& reques
   write_piece();
 }
 
-// Writes the response in parts with a timeout for each, so that a slow connection can still download a large bundle.
+// Writes the next part of the response. The timeout applies to each part, so that a slow connection can still download
+// a large response.
 void HttpSession::write_piece() {
   stream_.tcp().expires_after(kIdleTimeout);
   http::async_write_some(stream_, *serializer_, [self = shared_from_this()](const error_code& error, std::size_t) {
@@ -277,9 +280,9 @@ void HttpSession::write_piece() {
   });
 }
 
-// Starts a streamed download. Its length is unknown, so it is chunked. For HTTP/1.0 the response ends with the
-// connection, and only a reset shows such a client (for example nginx with default settings) that the file is
-// truncated.
+// Starts a streamed download. Its length is unknown, so it uses chunked encoding. HTTP/1.0 (used by nginx with default
+// settings) has no chunks, and the response ends when the connection closes. In that case an early close must be a TCP
+// reset, so that the client can detect the truncation.
 void HttpSession::start_file(ApiResponse response, bool has_body) {
   const bool chunked = response_.version() >= kHttp11;
   response_.chunked(chunked);
@@ -354,7 +357,8 @@ void HttpSession::write_events() {
   });
 }
 
-// Sends the reason as an "ended" event, which clients do not mistake for a leaf, and closes the connection.
+// Ends the event stream: sends the error and closes the connection. The error is sent with the event type "ended", so
+// that clients do not mistake it for a log entry.
 void HttpSession::end_events(const Error& why) {
   events_.reset();
   write_event_text(LogEvents::closing_event(why));

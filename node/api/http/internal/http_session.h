@@ -77,7 +77,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   HttpStream stream_;
   boost::beast::flat_buffer buffer_;
   std::optional<boost::beast::http::request_parser<boost::beast::http::empty_body>> parser_;
-  /// parses the body of a POST
+  /// Parser for the body of a POST request.
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> body_;
   Response response_;
   std::optional<Serializer> serializer_;

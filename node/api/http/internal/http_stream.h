@@ -56,7 +56,8 @@ class HttpStream {
   void read_some(std::vector<boost::asio::mutable_buffer> buffers, Done done);
   void write_some(std::vector<boost::asio::const_buffer> buffers, Done done);
 
-  /// the TLS context that was current when the client connected
+  /// The TLS context that was current when the client connected. Holding it keeps it alive if the certificate is
+  /// reloaded.
   std::shared_ptr<boost::asio::ssl::context> certificate_;
   boost::beast::tcp_stream tcp_;
   std::optional<boost::asio::ssl::stream<boost::beast::tcp_stream&>> tls_;
