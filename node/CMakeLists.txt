@@ -99,8 +99,8 @@ target_link_libraries(kimberlite_api
 
 add_executable(kimberlited main.cc doctor.cc folder_owner.cc help.cc recovery_commands.cc service_user.cc)
 target_link_libraries(kimberlited PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
-# Threads free each other's allocations, of all sizes. With glibc's allocator that takes a fifth of a loaded node's
-# time. Sanitizer builds have their own allocator.
+# Use jemalloc. The node's threads free each other's allocations of all sizes, and with glibc's allocator that takes a
+# fifth of a loaded node's time. Sanitizer builds have their own allocator.
 if(NOT KIMBERLITE_SANITIZE)
   target_link_libraries(kimberlited PRIVATE PkgConfig::jemalloc)
 endif()

@@ -42,7 +42,7 @@ class Report {
     healthy_ = false;
     print("MEND", subject, what);
   }
-  /// Reports `warning` as a problem, or `otherwise` as a passed check if the warning is empty.
+  /// Reports a problem if `warning` is not empty. If it is empty, reports a passed check with the text `otherwise`.
   void check(const char* subject, const std::string& warning, const std::string& otherwise) {
     warning.empty() ? ok(subject, otherwise) : problem(subject, warning);
   }
@@ -161,8 +161,8 @@ void examine_permissions(const std::filesystem::path& file, const runtime::Confi
   report.ok("permissions", user + " can use the node's files");
 }
 
-/// Checks the store only if the node is stopped. A running node has already passed that check, and keeps changing the
-/// store.
+/// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
+/// store at startup, and keeps changing it.
 void examine_identity_and_store(const runtime::Configuration& configuration, bool running, Report& report) {
   const auto identity = runtime::read_identity(configuration);
   if (!identity) return report.problem("identity", identity.error().to_string());

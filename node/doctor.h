@@ -1,4 +1,5 @@
-// kimberlited doctor: checks what a node needs, whether the node runs or not. It changes no file.
+// The command `kimberlited doctor`, which checks a node's permissions, identity, store, clock, disk and readiness. It
+// works on a running or a stopped node, and changes no file.
 #pragma once
 
 #include <filesystem>
@@ -7,8 +8,8 @@
 
 namespace kimberlite {
 
-/// Prints one line for each check, made with the permissions of this process. `configuration` was read from `file`.
-/// Returns true if nothing needs a fix.
+/// Runs all checks with the permissions of this process and prints one line for each. `file` is the path from which
+/// `configuration` was read. Returns true if no check found a problem.
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration);
 
 }  // namespace kimberlite

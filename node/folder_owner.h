@@ -17,12 +17,13 @@ struct FolderOwner {
   gid_t group{};
 };
 
-/// Returns the owner of the folder, or of its nearest existing parent, if this process runs as root and that owner is
-/// another user.
+/// Returns the account that should own new files in `folder`: the owner of the folder, or of its nearest existing
+/// parent. Returns nullopt if this process is not root, or if root is that owner.
 std::optional<FolderOwner> owner_other_than_root(const std::filesystem::path& folder);
 
-/// Runs `work` as that owner if there is one, and otherwise as the current user. `work` must close the files and end
-/// the threads that it opens. Errors: those of `work`, and STORE_IO if the system refuses the change of user.
+/// Runs the callback `work` as the user that owner_other_than_root() returns, or as the current user if it returns
+/// nullopt. The callback must close all files and end all threads that it opens. Returns the callback's error, or
+/// STORE_IO if the system refuses the change of user.
 Result<void> as_folder_owner(const std::filesystem::path& folder, const std::function<Result<void>()>& work);
 
 }  // namespace kimberlite

@@ -8,7 +8,7 @@ class App;
 
 namespace kimberlite {
 
-// Exit statuses. 74 is runtime::kExitDisk.
+// Exit statuses of kimberlited. The status for a disk failure, 74, is defined as runtime::kExitDisk.
 inline constexpr int kExitNeedsFix = 1;
 inline constexpr int kExitUsage = 2;
 inline constexpr int kExitRefused = 3;

@@ -145,13 +145,14 @@ std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& co
 }
 
 int run(const std::string& file) {
-  signal(SIGHUP, SIG_IGN);  // for the time before block_signals(), which includes joining by a snapshot
+  signal(SIGHUP, SIG_IGN);  // ignore it until block_signals(), since a snapshot download may come first
   runtime::start_daemon_log();
   api::redirect_grpc_log();
   auto configuration = runtime::read_configuration(file);
   if (!configuration) return report_fatal_error(configuration.error(), kExitUsage);
   runtime::configure_log(configuration->log_level, configuration->log_format);
-  // Debian builds Abseil, which gRPC uses, with deadlock detection on. That costs a graph lookup for every lock.
+  // Turn off deadlock detection in Abseil, which gRPC uses. Debian's build enables it, at the cost of a graph lookup
+  // for every lock.
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   if (owner_other_than_root(configuration->data_dir))
     runtime::log_event(runtime::Level::kWarn, "runs_as_root",
@@ -163,7 +164,7 @@ int run(const std::string& file) {
       return report_fatal_error(made.error(), kExitRefused);
   }
   const sigset_t signals = block_signals();
-  std::optional<Error> ended;  // written before the SIGTERM that wakes the main thread
+  std::optional<Error> ended;  // the node's fatal error; set before SIGTERM wakes this thread
   auto servers = start_with_retry(*configuration, signals, [&ended](const Error& why) {
     ended = why;
     kill(getpid(), SIGTERM);

@@ -55,7 +55,7 @@ Result<std::vector<std::string>> read_all(const std::vector<std::string>& files)
   return contents;
 }
 
-/// Checks the output file before anything irreversible happens.
+/// Checks that the output file does not exist yet and can be created. Call this before doing anything irreversible.
 Result<void> check_writable(const std::string& file) {
   std::error_code ignored;
   if (std::filesystem::exists(file, ignored))
@@ -74,8 +74,9 @@ Result<void> write(const std::string& file, const std::string& bytes) {
   return {};
 }
 
-/// Opens and locks the node's store, and calls `work` with it. The key is read as the caller, because it may be
-/// readable by root only. The store is opened as the owner of its folder, so that the service can read new files.
+/// Opens and locks the node's store, and passes it to the callback `work`. The node key is read as the invoking user,
+/// because it may be readable by root only. The store is opened as the owner of its folder, so that the service can
+/// read any new files.
 Result<void> with_stopped_node(const runtime::Configuration& configuration,
                                const std::function<Result<void>(const runtime::StoppedNode&)>& work) {
   TRY_ASSIGN(auto identity, runtime::read_identity(configuration));
@@ -108,8 +109,8 @@ bool operator_confirms(const runtime::Statement& statement) {
   return response == "y" || response == "Y" || response == "yes";
 }
 
-/// Makes the node's recovery statement. If `confirms` is set, first shows the operator a dry-run statement and asks for
-/// confirmation.
+/// Makes the node's recovery statement, which irreversibly ends its voting in this epoch unless this is a dry run. If
+/// the flag `confirms` is set, first shows the operator a preview and asks for confirmation.
 Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, const Arguments& arguments, bool confirms) {
   if (confirms) {
     auto preview = runtime::make_recovery_statement(
@@ -140,7 +141,8 @@ Result<void> write_statement(const runtime::Configuration& configuration, const 
   return {};
 }
 
-/// Checks the plan against the proofs, checkpoints and mirrors that the operator named.
+/// Checks that the recovery plan keeps every part of the log that is covered by the proofs, checkpoints and mirrors
+/// that the operator supplied.
 Result<void> check_bounds(const runtime::StoppedNode& node, const RecoveryPlan& plan,
                           const std::vector<LowerBound>& bounds) {
   const auto state = node.store.snapshot();
@@ -160,7 +162,8 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
     return proposal ? Result<void>() : std::unexpected(proposal.error());
   }));
   const RecoveryPlan& plan = proposal->plan;
-  // The operator's files are read outside with_stopped_node, where they may be readable by root only.
+  // Read the operator's files outside with_stopped_node(): it switches to the data folder's owner, and the files may be
+  // readable by root only.
   TRY_ASSIGN(const auto bounds, read_lower_bounds(arguments.bounds, read_whole, *genesis, plan.epochs));
   if (!bounds.empty())
     TRY(with_stopped_node(configuration, [&](const auto& node) { return check_bounds(node, plan, bounds); }));

@@ -13,8 +13,9 @@ class App;
 
 namespace kimberlite {
 
-/// Adds the recovery subcommands to `app`. `configuration` receives the path of the configuration file. Parsing stores
-/// the selected command in `chosen` for the caller to run. The commands report on standard output.
+/// Adds the recovery subcommands to `app`. Parsing the command line stores the configuration file's path in
+/// `configuration`, and a function that runs the selected command in `chosen`. The caller must run that function. The
+/// commands report on standard output.
 void add_recovery_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen);
 
 }  // namespace kimberlite

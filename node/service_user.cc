@@ -13,7 +13,8 @@ namespace {
 
 constexpr const char* kPackageAccount = "kimberlite";
 
-// `name` is null for a user that has only a number, as in containers.
+// Permanently switches to the given user and group. `name` is null if the user id has no account name, as is common in
+// containers.
 Result<void> switch_user(uid_t user, gid_t group, const char* name) {
   if (user == geteuid()) return {};
   const int groups_set = name == nullptr ? setgroups(0, nullptr) : initgroups(name, group);

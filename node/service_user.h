@@ -9,9 +9,11 @@
 
 namespace kimberlite {
 
-/// Permanently changes this process to the account `name`. If `name` is empty, root changes to the owner of `data_dir`,
-/// or to the package's account while that folder does not exist, and other users stay who they are.
-/// Returns BAD_REQUEST if the account does not exist or the process may not change to it.
+/// Permanently switches this process to the account `name`. If `name` is empty:
+/// - Root switches to the owner of `data_dir`, or to the account "kimberlite" if that folder does not exist yet.
+/// - Any other user is left unchanged.
+///
+/// Returns BAD_REQUEST if the named account does not exist or the process may not switch to it.
 Result<void> switch_to_service_user(const std::string& name, const std::filesystem::path& data_dir);
 
 /// Returns the name of this process's account, or its number if it has no name.
