@@ -7,7 +7,7 @@
 namespace kimberlite::net {
 namespace {
 
-/// FNV-1a, 64 bits.
+/// Mixes one byte into a 64-bit FNV-1a hash.
 std::uint64_t mix(std::uint64_t hash, std::uint8_t byte) {
   return (hash ^ byte) * 0x100000001b3ULL;
 }

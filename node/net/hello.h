@@ -19,8 +19,9 @@ inline constexpr std::uint32_t kPeerProtocol = 1;
 /// Size limit for the first frame. A real Hello is much smaller.
 inline constexpr std::size_t kHelloBytesMax = 4 * 1024;
 
-/// Appends the newest supported rules version to a software string: "kimberlited 0.2.0, rules 2". The version has no
-/// field of its own, because releases that predate rules versions close the connection on any unknown field.
+/// Appends the newest version of the ledger rules that this node supports to a software string, as in "kimberlited
+/// 0.2.0, rules 2". The Hello message has no separate field for this version, because older releases close the
+/// connection on any unknown field.
 std::string software_with_rules(std::string_view software, std::uint32_t rules);
 /// Removes the suffix added by software_with_rules, if present.
 std::string_view software_without_rules(std::string_view software);
@@ -30,9 +31,10 @@ std::uint32_t rules_version_in(std::string_view software);
 /// Returns a serialised PeerMessage that contains our Hello.
 std::string encode_hello(const Digest& chain_id, std::string_view software, TimeMs now, std::uint64_t final_height);
 
-/// Parses and checks a peer's first frame. Fails with MALFORMED or another parse error if it is not a Hello, with
-/// FIELD_OUT_OF_RANGE for a clock before 1970, and with WRONG_NETWORK (naming both values) for another chain id or
-/// protocol.
+/// Parses and checks a peer's first frame. Errors:
+/// - MALFORMED or another parse error if the frame is not a Hello.
+/// - FIELD_OUT_OF_RANGE if the peer's clock is before 1970.
+/// - WRONG_NETWORK if the peer's chain id or protocol version differs from ours. The message gives both values.
 Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, TimeMs now);
 
 }  // namespace kimberlite::net

@@ -1,5 +1,5 @@
-// A short-lived client connection to the node at an address, accepting any node key. A node uses it when its log is too
-// old to contain the current peer keys. The server is not authenticated, so the caller must verify every response.
+// A short-lived client connection that accepts any node key from the server. A node uses it when its own log is too old
+// to contain the current keys of its peers. The server is not authenticated, so the caller must verify every response.
 #pragma once
 
 #include <atomic>
@@ -25,7 +25,7 @@ class OneShotClient {
   /// nullopt to end the exchange successfully.
   using FrameHandler = std::function<std::optional<std::string>(const std::string& frame)>;
 
-  /// `software` is the software string for our Hello.
+  /// `software` is the program name and version to send in our Hello message, such as "kimberlited 0.2.0".
   OneShotClient(const Digest& chain_id, std::string software) : chain_id_(chain_id), software_(std::move(software)) {}
 
   /// Connects to `address` (host:port), sends `request`, and passes each received frame to `on_frame`. Blocks until the

@@ -32,13 +32,14 @@ inline constexpr std::size_t kCatchUpQueueBytesMax = 16 * 1024 * 1024;
 inline constexpr std::size_t kInboundBytesMax = 16 * 1024 * 1024;
 /// Bytes charged per received frame in addition to its size, for bookkeeping and the parsed message.
 inline constexpr std::size_t kFrameOverheadBytes = 1'024;
-/// Maximum number of accepted connections with an unfinished handshake. Beyond it, the oldest handshake of the source
-/// address with the most handshakes is closed, so a flood evicts its own connections before a validator's.
+/// Maximum number of accepted connections with an unfinished handshake. Beyond it, the node finds the source address
+/// with the most handshakes and closes its oldest one. A flood therefore evicts its own connections before a
+/// validator's.
 inline constexpr std::size_t kHandshakesMax = 64;
 inline constexpr std::int64_t kHandshakeTimeoutMs = 10'000;
 inline constexpr std::int64_t kBackoffFirstMs = 50;
 inline constexpr std::int64_t kBackoffMaxMs = 5'000;
-/// Maximum number of distinct peer keys during the life of a process. A key keeps its index permanently, so that a late
+/// Maximum number of distinct peer keys during the life of a process. Peer indices are never reused, so that a late
 /// response still reaches the right peer.
 inline constexpr std::size_t kPeersMax = 1'024;
 /// A peer whose clock differs from ours by more than this is logged.
@@ -118,8 +119,8 @@ struct ListenerState {
 class PeerNetwork {
  public:
   /// Binds the listening address and starts the network. Fails with BAD_CONFIGURATION if that address cannot be parsed
-  /// or bound, or if a peer's key is ours or is listed twice. A malformed peer address is not an error, so membership
-  /// records cannot prevent a node from starting.
+  /// or bound, or if a peer's key is ours or is listed twice. A malformed peer address is not an error: addresses come
+  /// from the ledger, and a bad one must not prevent the node from starting.
   static Result<std::unique_ptr<PeerNetwork>> start(NetworkOptions options, const SecretKey& node_key,
                                                     NetworkHandlers handlers);
   /// Closes every connection and joins the thread. No handler is called afterwards. Never call it from a handler.
@@ -137,7 +138,8 @@ class PeerNetwork {
   /// reconnecting. A frame larger than kFrameBytesMax, or a catch-up frame that does not fit its queue, is refused and
   /// counted as dropped. REQUIRES: the message is not empty.
   virtual void send(std::size_t peer, Priority priority, std::shared_ptr<const std::string> message) = 0;
-  /// Disconnects a peer that sent an unparsable or unverifiable message, counts the fault, and backs off.
+  /// Disconnects a peer that sent an unparsable or unverifiable message, and counts the fault. The peer cannot
+  /// reconnect until a back-off delay has passed.
   virtual void punish(std::size_t peer, const Error& why) = 0;
   /// Returns the bytes in the peer's send queue for this priority. Code that serves the peer's requests should pause
   /// above half of the queue's limit.

@@ -43,7 +43,7 @@ class SendQueue {
   bool take_next();
 
   std::array<Lane, kPriorities> lanes_;
-  // the partly written frame; its header and `current_offset_` payload bytes have been written
+  // The partly written frame, or null. Its header and its first `current_offset_` payload bytes have been written.
   std::shared_ptr<const std::string> current_;
   std::size_t current_offset_{};
 };

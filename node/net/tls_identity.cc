@@ -94,7 +94,8 @@ int pinned_slot() {
   return slot;
 }
 
-/// Replaces X.509 chain verification. TLS itself proves that the peer holds the certificate's private key.
+/// OpenSSL callback that replaces X.509 chain verification: accepts the peer's certificate if its key is one of the
+/// pinned keys. TLS itself proves that the peer holds the private key.
 int verify_pinned(X509_STORE_CTX* store, void* /*unused*/) {
   const void* session = X509_STORE_CTX_get_ex_data(store, SSL_get_ex_data_X509_STORE_CTX_idx());
   auto* pinned = session == nullptr

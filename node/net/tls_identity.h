@@ -1,5 +1,5 @@
-// TLS 1.3 for peer connections, with a self-signed certificate for the Ed25519 node key that is created in memory at
-// startup. A peer is identified only by its pinned key. Certificate names, dates, issuers and chains are ignored, so an
+// TLS 1.3 for peer connections. At startup, the node creates a self-signed certificate for its Ed25519 node key in
+// memory. A peer is identified only by its pinned key. Certificate names, dates, issuers and chains are ignored, so an
 // expired certificate cannot take the network down. Connections on the same thread may share a context.
 #pragma once
 

@@ -30,8 +30,8 @@ constexpr int kUnacknowledgedTimeoutMs = 20'000;
 constexpr int kKeepaliveIdleS = 8;
 constexpr int kKeepaliveIntervalS = 4;
 constexpr int kKeepaliveProbes = 3;
-// The unacknowledged timeout also applies to keepalives, measured from the peer's last packet. If the probes took
-// longer than the timeout, a single lost probe could end the connection.
+// kUnacknowledgedTimeoutMs also applies to keepalive probes, measured from the peer's last packet. All probes must fit
+// within that timeout; otherwise a single lost probe could end the connection.
 static_assert((kKeepaliveIdleS + kKeepaliveIntervalS * kKeepaliveProbes) * 1000 <= kUnacknowledgedTimeoutMs,
               "a connection outlives all lost probes but the last");
 /// Limit on unsent bytes in the kernel, so that a vote does not wait behind megabytes of catch-up data.
@@ -48,8 +48,8 @@ void set_options(asio::ip::tcp::socket& socket) {
   socket.set_option(IntegerOption<IPPROTO_TCP, TCP_NOTSENT_LOWAT>(kUnsentBytesMax), ignored);
 }
 
-/// Returns whether the other side ended TLS with an alert. After our own handshake has finished, this means that it
-/// refused our certificate, which a TLS 1.3 server checks only at that point.
+/// Returns whether the other side ended TLS with an alert. An alert that follows our completed handshake means that the
+/// server rejected our certificate, because in TLS 1.3 the client finishes before the server checks it.
 bool is_alert(const error_code& error) {
   return error.category() == asio::error::get_ssl_category() &&
          ERR_GET_REASON(static_cast<unsigned long>(error.value())) > SSL_AD_REASON_OFFSET;

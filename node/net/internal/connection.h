@@ -23,7 +23,8 @@ namespace kimberlite::net {
 
 class Connection;
 
-/// Why a connection ended. A peer is punished for a protocol violation (kPeer), but not for a transport failure.
+/// Why a connection ended: a transport failure, or a protocol violation by the peer. After a violation, the peer may
+/// not reconnect until a back-off delay has passed.
 enum class Fault : std::uint8_t { kTransport, kPeer };
 
 /// The callbacks through which a Connection reaches its owner. All run on the network thread.

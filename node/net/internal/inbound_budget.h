@@ -15,14 +15,16 @@ namespace kimberlite::net {
 
 class InboundBudget {
  public:
-  /// `resume` is called when a paused reader may continue. It runs under a lock, so it must only post work.
+  /// The callback `resume` is called when a paused reader may continue. It runs under a lock, so it must only post work
+  /// to the reader's thread.
   explicit InboundBudget(std::function<void()> resume);
 
   void add(std::size_t bytes);
   void release(std::size_t bytes);
-  /// Returns true if the reader must pause. `resume` is then called once, when enough bytes have been released.
+  /// Returns true if the reader must pause because too many bytes are held. The resume callback is then called once,
+  /// when enough bytes have been released.
   bool pause_if_full();
-  /// Prevents any further calls to `resume`.
+  /// Prevents any further calls to the resume callback.
   void detach();
 
  private:

@@ -217,8 +217,8 @@ void Network::admit(Tcp::socket socket) {
   handshaking_.push_back({connection, source});
   connection->accept();
   if (handshaking_.size() <= kHandshakesMax) return;
-  // Do not close the newest handshake: an attacker could then lock validators out by filling all slots with idle
-  // connections.
+  // Close the oldest handshake of the address that has the most. If the newest were closed instead, an attacker could
+  // lock validators out by filling all slots with idle connections.
   oldest_of_most_crowded_source()->close(
       transport_error("more than " + std::to_string(kHandshakesMax) + " handshakes at once"), Fault::kTransport);
 }
@@ -251,8 +251,8 @@ std::optional<Error> Network::refusal_of(const PublicKey& key) const {
   return std::nullopt;
 }
 
-/// Returns the delay that the connecting side of this pair uses after `peer.failures` failures. The listener uses the
-/// same value, so it never refuses a peer that backs off correctly.
+/// Returns the reconnection delay after `peer.failures` failures. Both sides of a connection compute the same value, so
+/// the accepting side never refuses a peer that backs off correctly.
 std::chrono::milliseconds Network::back_off(const Peer& peer) const {
   const PublicKey& client = peer.our_key_is_smaller ? self_ : peer.key;
   const PublicKey& server = peer.our_key_is_smaller ? peer.key : self_;
@@ -298,8 +298,8 @@ void Network::connect_to_endpoints(std::size_t index, const Tcp::resolver::resul
 void Network::connect_failed(std::size_t index, const Error& why) {
   Peer& peer = *peers_[index];
   if (!should_connect(peer)) return;
-  // Do not report a new node's first failure: a peer that already has our key may refuse that attempt and connect to us
-  // instead.
+  // If our key is the greater one, we connect only because we are new to the network. Do not report the first failure
+  // in that case: a peer that already has our key may refuse the attempt and connect to us instead.
   if (peer.our_key_is_smaller || peer.failures > 0) attempt_failed(index, why);
   schedule_reconnect(index);
 }
@@ -327,7 +327,8 @@ Result<std::string> Network::secured(Connection& connection) {
 }
 
 void Network::established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) {
-  // Check again: a peer may open many connections and delay their Hellos, and only the first one may succeed.
+  // Repeat the check from secured(). A peer could open many connections at once and delay their Hellos, and only the
+  // first of them may succeed.
   if (const auto why = refusal_of(*connection->peer_key())) return connection->close(*why, Fault::kTransport);
   const std::size_t index = index_by_key_.at(*connection->peer_key());
   Peer& peer = *peers_[index];
@@ -343,7 +344,8 @@ void Network::established(const std::shared_ptr<Connection>& connection, const P
   peer.connection = connection;
   peer.opened_by_smaller_key = opened_by_smaller_key;
   peer.connected_at = std::chrono::steady_clock::now();
-  // Rate-limit incoming connections, including replacements, because the runtime greets each new one.
+  // Make the peer wait before it connects again, even to replace this connection, because the runtime sends messages on
+  // every new connection.
   if (!is_outgoing) peer.refused_until = peer.connected_at + back_off(peer);
   peer.reported.clear();
   peer.link.open();
@@ -408,7 +410,8 @@ void Network::attempt_failed(std::size_t index, const Error& why) {
   if (now < peer.refused_until) return;  // keep the more useful error that ended the last connection
   const std::string message = why.to_string();
   peer.link.note_error(message);
-  // A connecting peer controls the error text, so rate-limit reports even if each attempt has a different one.
+  // A peer that connects to us can influence the error text. Rate-limit the reports, so that it cannot flood the log by
+  // varying that text.
   if (peer.connection || message == peer.reported || now < peer.quiet_until) return;
   peer.reported = message;
   peer.quiet_until = now + std::chrono::milliseconds(kBackoffMaxMs);

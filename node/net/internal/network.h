@@ -78,7 +78,7 @@ class Network final : public PeerNetwork, private ConnectionOwner {
     boost::asio::steady_timer retry;
     unsigned failures{};  ///< consecutive failures, for the back-off
     SteadyTime connected_at;
-    SteadyTime refused_until;  ///< set after a punishment or a newly accepted connection
+    SteadyTime refused_until;  ///< the peer may not reconnect before this time
     std::string reported;      ///< the last connection error reported to the handler
     SteadyTime quiet_until;    ///< no further connection error is reported before this time
   };

@@ -1,9 +1,9 @@
 // The part of a peer's state that all threads share: its send queue and the counters for status and metrics.
 // Thread-safe.
 //
-// Invariant: while frames are queued on an open link, a call to fill() is pending, either because push() made its
-// caller wake the network thread or because a write is in flight. A burst of messages therefore wakes that thread only
-// once.
+// Invariant: while frames are queued on an open link, the network thread is about to call fill(). Either the caller of
+// push() has woken that thread, or a write is in flight and will continue with fill(). A burst of messages therefore
+// wakes the thread only once.
 #pragma once
 
 #include <cstddef>
@@ -21,7 +21,8 @@ class PeerLink {
   /// Queues a message if the peer is connected. Returns true if the caller must wake the network thread to start
   /// writing.
   [[nodiscard]] bool push(Priority priority, std::shared_ptr<const std::string> message);
-  /// Appends up to about `bytes_max` queued bytes to `out`. If there are none, the next push() returns true.
+  /// Appends up to about `bytes_max` queued bytes to `out`. If the queue is empty, the link becomes idle, and the next
+  /// push() tells its caller to wake the network thread.
   void fill(std::string& out, std::size_t bytes_max);
 
   /// Marks the peer as configured and records its participant and address.
