@@ -2,8 +2,8 @@
 // the tree. There is a page at the root, and for each subtree that has at least two leaves and a depth divisible by
 // four.
 //
-// A page's sixteen slots are the subtrees four levels below it. A slot is empty, holds a single leaf (which replaces
-// the collapsed levels above it), or holds the hash of a subtree with its own page. Hashes inside a page are never
+// A page's sixteen slots are the subtrees four levels below it. A slot is empty, holds the subtree's only leaf, or
+// holds the hash of a larger subtree that has its own page. The hashes between a page's root and its slots are never
 // stored on disk. Thread-safe: plain values.
 #pragma once
 
@@ -59,15 +59,15 @@ class MapPage {
  public:
   [[nodiscard]] bool is_empty(unsigned slot) const { return (occupied_ >> slot & 1U) == 0; }
   [[nodiscard]] bool is_leaf(unsigned slot) const { return (leaf_mask_ >> slot & 1U) == 1; }
-  /// REQUIRES: is_leaf(slot).
+  /// Returns the leaf in a slot. REQUIRES: is_leaf(slot).
   [[nodiscard]] const MapLeaf& leaf(unsigned slot) const { return leaves_[leaf_position(slot)]; }
 
   void set_leaf(unsigned slot, const MapLeaf& leaf);
   /// Makes `slot` refer to a subtree with its own page. REQUIRES: `hash` is not zero.
   void set_node(unsigned slot, const Digest& hash);
 
-  /// Returns the only occupied slot in [first, first + width), if that slot is a leaf. Such a range hashes to that
-  /// leaf.
+  /// If exactly one slot in [first, first + width) is occupied and it holds a leaf, returns that slot. The hash of such
+  /// a range is the hash of the leaf.
   [[nodiscard]] std::optional<unsigned> lone_leaf(unsigned first, unsigned width) const;
   [[nodiscard]] bool range_empty(unsigned first, unsigned width) const;
   /// Returns the hash of the subtree over slots [first, first + width), or zero if it is empty. `width` must be a power
@@ -93,8 +93,8 @@ class MapPage {
   friend bool operator==(const MapPage& a, const MapPage& b);
 
  private:
-  // Returns the index of a range's hash in `hashes_`, which is laid out as a binary heap: the page's hash at 1, its
-  // halves at 2 and 3, and the slots at the end.
+  // Returns the index in `hashes_` of the hash over slots [first, first + width). The array is laid out as a binary
+  // heap: the page's hash at 1, the hashes of its halves at 2 and 3, and the slots at the end.
   static std::size_t hash_position(unsigned first, unsigned width) { return (kPageSlots + first) / width; }
   [[nodiscard]] std::size_t leaf_position(unsigned slot) const;
   // Returns the hash of a range, given the hashes of its halves.

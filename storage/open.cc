@@ -27,7 +27,7 @@ struct OpenedStore {
   [[nodiscard]] bool at_genesis() const { return record.tip.height.value == 0; }
 };
 
-// One consistency check. `problem` is the error message if `holds` returns false.
+// One consistency check of a store. If the function `holds` returns false, opening fails with the message `problem`.
 struct ConsistencyCheck {
   Family family;
   std::string_view problem;

@@ -24,8 +24,8 @@ bool is_below(const Digest& path, const MapPageId& id) {
   return true;
 }
 
-// walk() visits the pages above `depth` in pre-order, obtains each from `read` and adds it to `pages`. It returns false
-// if one is missing.
+// walk() visits the map pages above `depth` in pre-order. It obtains each page from the callback `read` and adds it to
+// `pages`. It returns false if the callback returns no page.
 using Read = std::function<std::optional<MapPage>(const MapPageId& id, const Digest& hash)>;
 bool walk(const MapPageId& id, const Digest& hash, unsigned depth, const Read& read,
           std::map<MapPageId, MapPage>& pages) {
@@ -90,8 +90,9 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
         if (!page) wrong = Error{Reason::MALFORMED, field, "not a page of the map"};
         if (page && page->hash() != hash)
           wrong = Error{Reason::PROOF_INVALID, field, "not the page that its hash names"};
-        // A lone leaf gives the same hash in any slot of its range, so check its position. Otherwise a moved leaf would
-        // make its real chunk appear empty.
+        // Check that each leaf is in the slot that its path selects. The page's hash does not prove this, because a
+        // leaf without neighbours gives the same hash in nearby slots. A moved leaf would make its real chunk appear
+        // empty.
         for (unsigned slot = 0; page && slot < kPageSlots; ++slot)
           if (page->is_leaf(slot) && !is_below(page->leaf(slot).path, id.child(slot)))
             wrong = Error{Reason::PROOF_INVALID, field, "a leaf in another's place"};

@@ -1,7 +1,7 @@
-// Splits the state into independently verifiable chunks. Chunk i of 16^depth holds the items whose path starts with the
-// nibbles of i, and so forms a subtree of the sparse Merkle map. The pages above the chunks (the "top") link them to
-// the state root. A node that trusts the root can verify each chunk on arrival, from any source. Thread-safe: plain
-// values.
+// Splits the state into independently verifiable chunks. There are 16^depth chunks. Chunk i holds the items whose path
+// (the hash of the key) starts with the hex digits of i, so each chunk is a subtree of the sparse Merkle map. The map
+// pages above the chunks (the "top") link them to the state root. A node that trusts the root can verify each chunk on
+// arrival, from any source. Thread-safe: plain values.
 #pragma once
 
 #include <cstddef>
@@ -21,18 +21,20 @@
 
 namespace kimberlite::storage {
 
-/// Maximum number of path nibbles that select a chunk: 65,536 chunks, and a top of at most 2.3 MB.
+/// Maximum number of leading hex digits of a key's hash that select its chunk. This allows 65,536 chunks, and the map
+/// pages above them take at most 2.3 MB.
 inline constexpr unsigned kChunkDepthMax = 4;
-/// Target size of a chunk. Paths are hashes, so chunks stay far below the peer frame limit. Only a deliberate search
-/// for keys with a common hash prefix could produce an oversized chunk, and such a chunk is not served.
+/// Target size of a state chunk. Keys are assigned to chunks by their hash, so chunks are evenly filled and stay far
+/// below the size limit of a peer message. Only a deliberate search for keys with a common hash prefix could produce an
+/// oversized chunk, and such a chunk is not served.
 inline constexpr std::size_t kChunkBytesTarget = 256 * 1024;
 
 /// Returns the number of chunks at this depth.
 constexpr std::uint32_t chunk_count(unsigned depth) {
   return std::uint32_t{1} << (kPageBits * depth);
 }
-/// Returns the smallest depth, up to kChunkDepthMax, at which `state_bytes` of keys and values give chunks of at most
-/// `target_bytes` on average.
+/// Returns the smallest depth, up to kChunkDepthMax, at which the average chunk has at most `target_bytes`.
+/// `state_bytes` is the total size of the state's keys and values.
 unsigned chunk_depth(std::uint64_t state_bytes, std::size_t target_bytes = kChunkBytesTarget);
 /// Returns the number of the chunk that contains `key`.
 std::uint32_t chunk_of(std::string_view key, unsigned depth);

@@ -84,7 +84,8 @@ void StateOverlay::seal(MapUpdate update) {
   root_ = update.root;
 }
 
-// Returns the changes of this layer and of the deferred layers directly below. For each key the highest layer wins.
+// Returns the changes that the Merkle map does not yet include: those of this layer, and of the layers directly below
+// that skipped their map update with defer(). For each key the highest layer wins.
 std::vector<StateOverlay::Change> StateOverlay::changes_with_deferred() const {
   std::vector<Change> all;
   const StateOverlay* layer = this;

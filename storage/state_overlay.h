@@ -3,6 +3,9 @@
 // executed but not yet stored. A read searches the layers from the top. The rules read about a dozen values per event,
 // so a miss in one layer is kept to a few nanoseconds.
 //
+// An overlay accepts changes until it is sealed or deferred. seal() computes its Merkle root and map pages. defer()
+// takes the root on trust, and leaves the map pages to a later seal() of this or a higher layer.
+//
 // Not thread-safe, with two exceptions. Any thread may call changes(), page_changes() and base_root() on a sealed
 // overlay, or on a deferred one that will not be sealed later. Any thread may call map_update() on a deferred overlay,
 // as long as the owner does not seal or rebase it or any layer below it.
@@ -43,7 +46,8 @@ struct MapUpdate {
 /// A state that an overlay can be built on: a store's final state or another overlay.
 class StateSource : public StateReader {
  public:
-  /// Returns the page at `id`. Null if that subtree has fewer than two leaves, or for the root, if the map is empty.
+  /// Returns the Merkle map's page at `id`, or null if there is none. The root page exists unless the map is empty. Any
+  /// other page exists only if its subtree has at least two leaves.
   [[nodiscard]] virtual MapPagePtr page(const MapPageId& id) const = 0;
   [[nodiscard]] virtual Digest state_root() const = 0;
 };
@@ -56,35 +60,39 @@ class StateOverlay final : public StateSource {
  public:
   explicit StateOverlay(std::shared_ptr<const StateSource> parent);
 
-  /// Adds changes, overwriting earlier changes to the same keys. REQUIRES: neither sealed nor deferred.
+  /// Adds changes, overwriting earlier changes to the same keys. REQUIRES: neither seal() nor defer() has been called.
   void apply(const StateChanges& changes);
-  /// Computes the new root and the changed pages, including those of the deferred layers directly below, and makes the
-  /// overlay immutable. Costs about log2(keys) hashes per changed key.
+  /// Computes the new Merkle root and the changed map pages, and makes the overlay immutable. The pages also cover any
+  /// layers directly below that skipped this computation with defer(). Costs about log2(keys) hashes per changed key.
   void seal();
-  /// Computes the root and pages for seal(), without modifying the overlay.
+  /// Computes the new Merkle root and the changed map pages without modifying the overlay. Pass the result to seal().
   [[nodiscard]] MapUpdate map_update() const;
-  /// Seals the overlay with a result of map_update().
+  /// Makes the overlay immutable and stores its new Merkle root and map pages. `update` is a result of map_update(), so
+  /// the hashing can be done on another thread.
   void seal(MapUpdate update);
-  /// Ends the changes and adopts `root` without computing it. The next sealed layer above updates the map for both, so
-  /// a run of blocks known to be final needs only one map update. Sealing this layer later computes the true root.
+  /// Makes the overlay immutable and takes `root` as its state root on trust, without updating the Merkle map. The next
+  /// seal() of a layer above updates the map for both layers, so a run of blocks known to be final needs only one map
+  /// update. Calling seal() on this layer later computes the true root.
   void defer(const Digest& root);
-  /// True from defer() to seal().
+  /// Returns true if defer() was called and seal() has not yet computed this layer's map pages.
   [[nodiscard]] bool deferred() const { return deferred_; }
-  /// Replaces a committed parent with the store's state at the same block, which frees the parent's memory. REQUIRES:
-  /// sealed or deferred, and the new parent has the same root as the old one.
+  /// Replaces the parent layer, once it has been committed, with the store's state at the same block. This frees the
+  /// old parent's memory. REQUIRES: seal() or defer() has been called, and the new parent has the same root as the old
+  /// one.
   void rebase(std::shared_ptr<const StateSource> parent);
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
   [[nodiscard]] MapPagePtr page(const MapPageId& id) const override;
-  /// REQUIRES: sealed or deferred.
+  /// Returns the Merkle root of the state with this overlay's changes. REQUIRES: seal() or defer() has been called.
   [[nodiscard]] Digest state_root() const override;
 
   [[nodiscard]] const StateChanges& changes() const { return *changes_; }
   /// Like changes(), for callers that keep the changes longer than the overlay.
   [[nodiscard]] std::shared_ptr<const StateChanges> shared_changes() const { return changes_; }
-  /// Returns the pages to write; empty for a deferred layer. REQUIRES: sealed or deferred.
+  /// Returns the changed map pages that a commit must write. The result is empty until seal() computes them. REQUIRES:
+  /// seal() or defer() has been called.
   [[nodiscard]] const MapPages& page_changes() const;
-  /// Returns the parent's state root. REQUIRES: sealed or deferred.
+  /// Returns the parent's state root. REQUIRES: seal() or defer() has been called.
   [[nodiscard]] const Digest& base_root() const;
 
  private:

@@ -15,7 +15,8 @@
 
 namespace kimberlite::storage {
 
-/// Describes a snapshot: its block, and the map pages that link its chunks to the state root.
+/// Describes a state snapshot: the block at which it was taken, and the Merkle map pages that link its chunks to the
+/// state root.
 struct SnapshotManifest {
   std::string record_leaf;       ///< record of the final block whose state this is
   std::string finalization;      ///< finalization of that same block (opaque bytes)
@@ -34,9 +35,9 @@ std::optional<std::vector<StateItem>> decode_items(std::string_view bytes);
 class StateSnapshot {
  public:
   /// Writes `state` to `folder`/<height> and removes older snapshots. The directory gets its final name only when it is
-  /// complete. Buffers at most kSnapshotBufferBytes of items. `target_bytes` is the target chunk size.
-  /// Errors: STORE_IO, also if too little disk space would remain for the store; STORE_CORRUPT if the files cannot be
-  /// read back.
+  /// complete. Buffers at most kSnapshotBufferBytes of items. `target_bytes` is the target chunk size. Errors:
+  /// - STORE_IO if a write fails, or if the snapshot would leave too little disk space for the store.
+  /// - STORE_CORRUPT if the files cannot be read back.
   static Result<std::shared_ptr<const StateSnapshot>> take(const std::filesystem::path& folder, const Snapshot& state,
                                                            std::string finalization,
                                                            std::size_t target_bytes = kChunkBytesTarget);

@@ -50,8 +50,9 @@ struct FinalBlock {
   BlockHeader header;
   std::vector<std::string> envelope_leaves;  ///< serialised LogEntry of each accepted envelope
   std::vector<Digest> envelope_ids;
-  std::shared_ptr<const StateOverlay> state;  ///< sealed for the last block of a commit; others may be deferred
-  /// proof of how the epoch ended (opaque, kept permanently); empty unless the block closes one
+  std::shared_ptr<const StateOverlay> state;  ///< must have its map pages (seal()) in a commit's last block
+  /// The proof of how the epoch ended, which is stored permanently as opaque bytes. Empty unless this block is the last
+  /// of its epoch.
   std::string epoch_link;
 };
 
@@ -72,12 +73,13 @@ struct StateItem {
 class Snapshot : public StateSource {
  public:
   [[nodiscard]] virtual const Tip& tip() const = 0;
-  /// Returns up to `limit` items whose key starts with `prefix`, in key order, after the key `after` (empty for the
-  /// first page).
+  /// Returns up to `limit` items whose key starts with `prefix`, in key order. For paging, only keys greater than the
+  /// key `after` are returned; pass an empty string for the first page.
   [[nodiscard]] virtual std::vector<StateItem> list(std::string_view prefix, std::string_view after,
                                                     std::size_t limit) const = 0;
-  /// Returns the first `limit` keys after the key `after` (empty for the first page) that were written after block
-  /// `height`. Returns nullopt if the change history does not reach back that far.
+  /// Returns up to `limit` state keys that were written by blocks above `height`, in key order. For paging, only keys
+  /// greater than the key `after` are returned; pass an empty string for the first page. Returns nullopt if the change
+  /// history does not reach back to that height.
   [[nodiscard]] virtual std::optional<std::set<std::string>> changed_since(Height height, std::string_view after,
                                                                            std::size_t limit) const = 0;
   [[nodiscard]] virtual std::optional<EnvelopeLocation> find_envelope(const Digest& id) const = 0;
@@ -85,7 +87,8 @@ class Snapshot : public StateSource {
   /// one leaf if one exists.
   [[nodiscard]] virtual Result<std::vector<std::string>> leaves(LogIndex first, std::size_t count,
                                                                 std::size_t bytes_max) const = 0;
-  /// Returns the hash of a perfect subtree of the log.
+  /// Returns the hash of a node in the log's Merkle tree: the complete subtree of 2^level leaves at position `index` of
+  /// its level.
   [[nodiscard]] virtual Result<Digest> log_node(unsigned level, std::uint64_t index) const = 0;
   /// Returns a C2SP tlog-tiles hash tile: `width` (1 to 256) hashes at tile level `level`. Fails with NOT_FOUND beyond
   /// the end of the log.
@@ -116,18 +119,21 @@ class Store {
 
   [[nodiscard]] virtual std::shared_ptr<const Snapshot> snapshot() const = 0;
 
-  /// Returns the height that the store once had, if it was lower than that when opened: a file with its newest blocks
-  /// was deleted or damaged. Those blocks are final, so peers still have them.
+  /// Returns the store's former height if it has lost blocks, and otherwise nullopt. The loss is detected when the
+  /// store is opened, and means that a file with the newest blocks was deleted or damaged. Those blocks are final, so
+  /// peers still have them.
   [[nodiscard]] virtual std::optional<Height> height_before_loss() const = 0;
 
-  /// Writes consecutive blocks on top of the tip in one synced batch. The batch also replaces the stored finalization
-  /// (opaque bytes) with that of the last block, and deletes all undecided bodies at or below its height. Asserts that
-  /// heights, parents, sizes and roots are consistent. After a STORE_IO error the process must stop.
+  /// Writes consecutive blocks on top of the tip in one synced batch. The same batch stores `finalization`, the last
+  /// block's certificate (opaque bytes), in place of the previous one. It also deletes the bodies from put_bodies() at
+  /// or below the new height. Asserts that heights, parents, sizes and roots are consistent. After a STORE_IO error the
+  /// process must stop.
   virtual Result<void> commit(std::span<const FinalBlock> blocks, std::string_view finalization) = 0;
   /// The finalization written with the newest block; empty at genesis.
   [[nodiscard]] virtual std::string finalization() const = 0;
 
-  /// Stores certificates (opaque bytes) and syncs. The next commit deletes them all. Reading is thread-safe.
+  /// Durably stores consensus certificates (opaque bytes) until the next commit, which deletes them all.
+  /// kept_certificates() reads them back and is thread-safe.
   virtual Result<void> keep_certificates(std::span<const std::string> certificates) = 0;
   [[nodiscard]] virtual std::vector<std::string> kept_certificates() const = 0;
 
@@ -140,15 +146,15 @@ class Store {
   virtual Result<void> put_bodies(std::span<const Body> bodies) = 0;
   /// Returns a stored body, or nullopt if it is absent or was deleted by a commit. Thread-safe.
   [[nodiscard]] virtual std::optional<std::string> body(Height height, const Digest& block) const = 0;
-  /// Calls `each` with every stored body in height order. Bodies are loaded one at a time, because after a long period
-  /// without finality they might not all fit in memory.
+  /// Passes every stored block body to the callback `each`, in height order. Bodies are loaded one at a time, because
+  /// after a long period without finality they might not all fit in memory.
   virtual void for_each_body(const std::function<void(Body)>& each) const = 0;
 
   /// Stores the newest published checkpoint with its signatures (opaque bytes). Does not sync, because peers also have
   /// it.
   virtual Result<void> put_checkpoint(std::string_view note) = 0;
   [[nodiscard]] virtual std::string checkpoint() const = 0;
-  /// Stores evidence of equivocation (opaque bytes) permanently and syncs. Reading is thread-safe.
+  /// Stores evidence of equivocation (opaque bytes) permanently and syncs. evidence() reads it back and is thread-safe.
   virtual Result<void> put_evidence(std::string_view evidence) = 0;
   [[nodiscard]] virtual std::vector<std::string> evidence() const = 0;
 

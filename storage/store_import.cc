@@ -38,7 +38,8 @@ class DatabaseImport final : public StoreImport {
   DatabaseImport(StoreOptions options, std::shared_ptr<Database> database, rocksdb::Env& env)
       : options_(std::move(options)), database_(std::move(database)), env_(env) {}
 
-  // Loads the progress of an earlier run, and clears data that no progress record covers.
+  // Loads the progress that an earlier run saved. Deletes log or state data that has no progress record, which a crash
+  // in begin() can leave behind.
   Result<void> resume() {
     TRY_ASSIGN(const auto log, database_->get({}, Family::kMeta, kLogKey));
     if (log) {
@@ -209,7 +210,8 @@ class DatabaseImport final : public StoreImport {
 Result<std::unique_ptr<StoreImport>> open_import(const StoreOptions& options, rocksdb::Env& env) {
   const fs::path directory = import_directory(options.directory);
   TRY(check_free_space(directory, env));
-  // Each write records its own progress, so truncating the log leaves a consistent earlier state of the import.
+  // Each write also records the import's progress, so truncating RocksDB's write-ahead log leaves a consistent earlier
+  // state.
   TRY(Database::truncate_torn_tails(directory, env, LogWrites::kUnsynced));
   TRY_ASSIGN(auto database, Database::open(directory, env, true));
   auto import = std::make_unique<DatabaseImport>(options, std::move(database), env);

@@ -20,9 +20,9 @@ namespace kimberlite::storage {
 
 class StoreImport {
  public:
-  /// Resumes the import for `options.directory`, or starts one. Returns null if the import was already complete and
-  /// only had to be renamed; the store then exists. REQUIRES: !store_exists(options.directory). Errors: as for
-  /// Store::open.
+  /// Resumes the import for `options.directory`, or starts one. If an earlier run finished everything but the final
+  /// rename, completes the rename and returns null; the store then exists. REQUIRES: !store_exists(options.directory).
+  /// Errors: as for Store::open.
   static Result<std::unique_ptr<StoreImport>> open(const StoreOptions& options);
   virtual ~StoreImport() = default;
 
@@ -30,9 +30,9 @@ class StoreImport {
   [[nodiscard]] virtual const std::optional<SnapshotManifest>& manifest() const = 0;
   /// The header of the snapshot's block. REQUIRES: manifest() has a value.
   [[nodiscard]] virtual const BlockHeader& header() const = 0;
-  /// Selects the snapshot to import. If a different one was selected before, drops its chunks but keeps the log, unless
-  /// the log already extends beyond the new snapshot. REQUIRES: the caller has verified that the block is final.
-  /// Errors: those of decode_block_leaf and ChunkTop::decode, and STORE_IO.
+  /// Selects the snapshot to import. If a different snapshot was selected before, drops its state chunks. The log
+  /// imported so far is kept, unless it extends beyond the new snapshot's block. REQUIRES: the caller has verified that
+  /// this block is final. Errors: those of decode_block_leaf and ChunkTop::decode, and STORE_IO.
   virtual Result<void> begin(const SnapshotManifest& manifest) = 0;
 
   /// log_size() returns the number of imported leaves, and append() adds the next ones, which the caller must have
@@ -47,15 +47,15 @@ class StoreImport {
   virtual Result<void> put_chunk(std::uint32_t chunk, std::span<const StateItem> items) = 0;
 
   /// Turns the import into the store: writes the epoch links, tip and finalization, syncs, and renames the directory.
-  /// `epoch_links` has one link, as in FinalBlock, for each epoch that ended before the snapshot's. No other call may
+  /// `epoch_links` holds a FinalBlock::epoch_link for each epoch before that of the snapshot's block. No other call may
   /// follow. REQUIRES: the log is complete and no chunk is missing.
   virtual Result<void> finish(std::span<const std::string> epoch_links) = 0;
 };
 
 /// Returns whether `directory` contains a store, even a damaged one.
 bool store_exists(const std::filesystem::path& directory);
-/// Removes an unfinished import for a store that has since been created in another way. Returns whether there was one.
-/// REQUIRES: the caller has the store open, so no import is running.
+/// Removes an unfinished import that is no longer needed, because the store in `directory` was created in another way.
+/// Returns whether there was an import to remove. REQUIRES: the caller has the store open, so no import is running.
 bool drop_import(const std::filesystem::path& directory);
 
 }  // namespace kimberlite::storage

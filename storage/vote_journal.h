@@ -51,18 +51,21 @@ Result<std::unique_ptr<JournalFile>> open_journal_file(const std::filesystem::pa
 
 class VoteJournal {
  public:
-  /// Reads all records, discards a torn tail, and repairs damage that affects only one half. A file of zeros becomes a
-  /// new journal. Errors: JOURNAL_CORRUPT, JOURNAL_OTHER_KEY, STORE_IO.
+  /// Opens the journal: reads all records and discards a torn last write. The file holds two copies of each block, and
+  /// a damaged copy is repaired from the other. A file of zeros becomes a new journal. Errors: JOURNAL_CORRUPT,
+  /// JOURNAL_OTHER_KEY, STORE_IO.
   static Result<std::unique_ptr<VoteJournal>> open(std::unique_ptr<JournalFile> file, const PublicKey& identity);
 
   /// The records that open() read back, oldest first, with consecutive sequence numbers.
   [[nodiscard]] const std::vector<JournalEntry>& recovered() const { return recovered_; }
-  /// True if open() found a file of zeros. If the store's journal_created() is true as well, the votes are lost.
+  /// True if open() found a file of zeros and started a new journal. If Store::journal_created() is also true, an
+  /// earlier journal existed and its votes are lost.
   [[nodiscard]] bool is_new() const { return is_new_; }
   /// The sequence that the next record must have (1 in a new journal).
   [[nodiscard]] std::uint64_t next_sequence() const { return next_sequence_; }
-  /// Writes the records and syncs, once per group of at most 16 blocks of 4,008 payload bytes. REQUIRES: the sequence
-  /// numbers continue from next_sequence(). After a STORE_IO error the process must stop, and all later calls fail.
+  /// Writes the records and syncs them to disk. One sync covers at most 16 blocks of 4,008 payload bytes each, so a
+  /// large call syncs several times. REQUIRES: the sequence numbers continue from next_sequence(). After a STORE_IO
+  /// error the process must stop, and all later calls fail.
   Result<void> append(std::span<const JournalEntry> entries);
   [[nodiscard]] std::uint64_t synced_writes() const { return synced_writes_; }
 

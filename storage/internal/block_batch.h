@@ -18,9 +18,10 @@ class BlockBatch final : public LogBatch {
   /// the block does not extend the tip.
   void add(const FinalBlock& block);
   /// Adds the collected state changes, the tip and the finalization. Call once. REQUIRES: at least one block was added,
-  /// and the last block's state is sealed.
+  /// and StateOverlay::seal() has computed the map pages of the last block.
   void finish(std::string_view finalization);
-  /// Adds a map page. Writes only the changed slots as a merge operand, or the whole page if all its slots changed.
+  /// Adds a page of the state's Merkle map to the batch. Writes only the changed slots, as a RocksDB merge operand, or
+  /// the whole page if all its slots changed.
   void put_page(const MapPageId& id, const ChangedPage& changed);
   /// The latest version of each page changed by the blocks added so far.
   [[nodiscard]] const MapPages& pages() const { return pages_; }
@@ -33,7 +34,7 @@ class BlockBatch final : public LogBatch {
   // When several blocks change the same key or page, only the last version is written.
   std::map<std::string_view, std::string_view> values_;
   MapPages pages_;
-  bool has_map_pages_{};  // the last added block is sealed, so `pages_` is complete
+  bool has_map_pages_{};  // `pages_` is complete, because the last block's pages were computed
 };
 
 }  // namespace kimberlite::storage

@@ -155,7 +155,7 @@ Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& di
 
 Result<std::shared_ptr<Database>> Database::open_read_only(const std::filesystem::path& directory, rocksdb::Env& env) {
   rocksdb::DBOptions options = database_options(env, false);
-  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;  // a torn tail has not been truncated
+  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;  // the log may still end in a torn record
   return open_with(directory, options, true);
 }
 

@@ -44,8 +44,8 @@ inline constexpr std::size_t kWriteBufferBytes = 32ULL << 20;        ///< total 
 inline constexpr std::size_t kFamilyWriteBufferBytes = 16ULL << 20;  ///< memtable of one family
 inline constexpr std::size_t kWalBytesMax = 128ULL << 20;            ///< limit on the write-ahead log replayed at open
 inline constexpr int kOpenFilesMax = 512;
-/// Free disk space required for a write, the size of two memtables. RocksDB may abort without an error message on a
-/// full disk.
+/// Free disk space that must remain for a write to be attempted, because RocksDB may abort without an error message on
+/// a full disk. It is twice the total size of all memtables.
 inline constexpr std::uint64_t kFreeBytesMin = 64ULL << 20;
 
 /// Converts a RocksDB status to STORE_CORRUPT or STORE_IO. REQUIRES: !status.ok().
@@ -71,7 +71,7 @@ class Database {
   /// Examines a directory without opening the database. Errors: STORE_IO, STORE_CORRUPT.
   static Result<Contents> inspect(const std::filesystem::path& directory, rocksdb::Env& env);
 
-  /// Opens the database with its existing column families. With `create`, also creates the missing ones.
+  /// Opens the database with its existing column families. If the flag `create` is set, also creates the missing ones.
   /// Errors: STORE_LOCKED, STORE_CORRUPT, STORE_IO.
   static Result<std::shared_ptr<Database>> open(const std::filesystem::path& directory, rocksdb::Env& env, bool create);
   /// Opens for reading, without a lock and without changing any file. Errors: STORE_CORRUPT, STORE_IO.
@@ -82,16 +82,16 @@ class Database {
   Database& operator=(const Database&) = delete;
 
   [[nodiscard]] rocksdb::DB& rocks() const { return *rocks_; }
-  /// REQUIRES: the family was opened.
+  /// Returns the RocksDB handle of a column family. REQUIRES: has(family).
   [[nodiscard]] rocksdb::ColumnFamilyHandle* family(Family family) const;
   [[nodiscard]] bool has(Family family) const { return families_[static_cast<std::size_t>(family)] != nullptr; }
 
   /// Returns the value of a key, or nullopt if it is absent. Errors: STORE_CORRUPT, STORE_IO.
   [[nodiscard]] Result<std::optional<std::string>> get(const rocksdb::ReadOptions& options, Family family,
                                                        std::string_view key) const;
-  /// scan() visits a family's items in key order, starting at `first_key`, until `visit` returns false. Use it for all
-  /// iteration, because a plain RocksDB iterator may stop at a damaged table without reporting an error.
-  /// Errors: STORE_CORRUPT, STORE_IO.
+  /// scan() passes a column family's items to the callback `visit` in key order, starting at `first_key`, until the
+  /// callback returns false. Use it for all iteration, because a plain RocksDB iterator may stop at a damaged table
+  /// without reporting an error. Errors: STORE_CORRUPT, STORE_IO.
   using Visit = std::function<bool(std::string_view key, std::string_view value)>;
   [[nodiscard]] Result<void> scan(const rocksdb::ReadOptions& options, Family family, std::string_view first_key,
                                   const Visit& visit) const;

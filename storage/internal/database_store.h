@@ -29,7 +29,8 @@ Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::
 
 class DatabaseStore final : public Store {
  public:
-  /// REQUIRES: `record` is the database's validated tip, and `mark` belongs to the same directory.
+  /// REQUIRES: `record` is the database's tip and has been validated, and the height mark `mark` was opened in
+  /// `directory`.
   DatabaseStore(std::filesystem::path directory, const Digest& chain_id, std::shared_ptr<const Database> database,
                 TipRecord record, HeightMark mark);
 
@@ -56,7 +57,7 @@ class DatabaseStore final : public Store {
   // These reads cannot return an error, so they abort the process on damage.
   [[nodiscard]] std::string read(Family family, std::string_view key) const;
   void scan(Family family, std::string_view first_key, const Database::Visit& visit) const;
-  /// Calls `each` with the key and value of every certificate written by keep_certificates().
+  /// Calls the callback `each` with the key and value of every certificate that keep_certificates() stored.
   void for_each_kept(const std::function<void(const std::string& key, std::string value)>& each) const;
   Result<void> write(rocksdb::WriteBatch& batch, bool sync);
   Result<void> set_flag(const std::string& key);
@@ -70,7 +71,7 @@ class DatabaseStore final : public Store {
   const std::optional<Height> height_before_loss_;
   // keys of stored bodies in height order, so that commit() can delete them without a scan
   std::set<std::string> body_keys_;
-  std::set<std::string> kept_keys_;  // keys of kept certificates, for the same purpose
+  std::set<std::string> kept_keys_;  // keys written by keep_certificates(), which commit() also deletes
   std::atomic<std::uint64_t> synced_writes_{0};
   mutable std::mutex snapshot_mutex_;  // guards only `snapshot_`
   std::shared_ptr<const Snapshot> snapshot_;

@@ -10,7 +10,7 @@
 
 namespace kimberlite::storage {
 
-/// Returns the genesis state as a sealed overlay on an empty state.
+/// Returns the genesis state as an overlay on an empty state, with its Merkle root and map pages computed.
 std::shared_ptr<const StateOverlay> genesis_overlay(const StateChanges& genesis_state);
 
 /// Writes the initial content in one synced batch. Fails with STORE_IO.

@@ -16,7 +16,8 @@ std::unexpected<Error> corrupt(std::string message) {
   return fail(Reason::JOURNAL_CORRUPT, "vote journal", std::move(message));
 }
 
-// All bytes are zero if the first one is and each equals its predecessor. REQUIRES: `bytes` is not empty.
+// Returns whether all bytes are zero: the first one is, and each equals its predecessor. REQUIRES: `bytes` is not
+// empty.
 bool is_zero(std::string_view bytes) {
   return bytes.front() == '\0' && bytes.substr(1) == bytes.substr(0, bytes.size() - 1);
 }
@@ -62,8 +63,9 @@ class Recovery {
     return found != newest_.end() && found->second.block.number == number;
   }
 
-  // Returns false for a new journal. If neither header is valid, the journal is new when the rest of the file is zero
-  // (a torn header write), and corrupt otherwise.
+  // Reads the two copies of the header. Returns true for an existing journal and false for a new one. If neither copy
+  // is valid but the rest of the file is zero, the header was never completely written and the journal counts as new.
+  // If the rest is not zero, the journal is corrupt.
   Result<bool> read_header() {
     std::optional<JournalHeader> header;
     const std::string expected = encode_journal_header(file_.size(), identity_);
@@ -91,7 +93,8 @@ class Recovery {
     return true;
   }
 
-  // Finds the newest valid block for each ring position, from either half.
+  // Finds the newest valid block at each position of the ring buffer. The file holds two copies of the ring, one in
+  // each half, and the block may come from either copy.
   Result<void> read_blocks() {
     for (std::size_t half = 0; half < kHalves; ++half) {
       for (std::uint64_t position = 0; position < blocks_; ++position) {
@@ -113,7 +116,8 @@ class Recovery {
     return {};
   }
 
-  // Drops the newest group if any of its blocks is missing, because its sync then never completed.
+  // Drops the newest group (the blocks written for one sync) if any of its blocks is missing, because that sync then
+  // never completed.
   void cut_torn_group() {
     const auto newest =
         std::ranges::max_element(newest_, {}, [](const auto& item) { return item.second.block.number; });
@@ -125,9 +129,9 @@ class Recovery {
     std::erase_if(newest_, [this](const auto& item) { return item.second.block.number > last_; });
   }
 
-  // A misdirected write damages the copy that it hits, which is repaired like any other damage. But a power cut never
-  // leaves a valid block in the wrong position. So if that block, or the one it overwrote, has no good copy, the
-  // journal is corrupt rather than torn.
+  // Checks the valid blocks that were found at the wrong ring position. A misdirected disk write leaves such a block
+  // and destroys the block that belonged there. This is repairable if both blocks have a good copy. Otherwise the
+  // journal is corrupt: it cannot be a torn write, because a power cut never moves a block.
   Result<void> check_misplaced() const {
     for (const auto& [place, number] : misplaced_) {
       const auto& [half, position] = place;
@@ -138,10 +142,10 @@ class Recovery {
     return {};
   }
 
-  // Checks that every acknowledged block of the last pass over the ring is readable, except those that a torn group may
-  // have overwritten.
+  // Checks that every synced block in the latest lap of the ring buffer is readable. The oldest blocks are exempt,
+  // because a write that was torn by a power cut may have overwritten them.
   Result<void> check_complete() {
-    // highest block number that a torn group can have
+    // The highest block number that a torn last write can have reached.
     const std::uint64_t may_be_torn = last_ + kJournalGroupBlocksMax;
     const std::uint64_t first = may_be_torn > blocks_ ? may_be_torn - blocks_ + 1 : 1;
     for (std::uint64_t number = first; number <= last_; ++number)
@@ -151,7 +155,7 @@ class Recovery {
         if (!is_zero(stored(half, position_of(number))) && !misplaced_.contains({half, position_of(number)}))
           return corrupt("block " + std::to_string(number) + " was never written, but is not zero");
     }
-    // Also keep older blocks, which a torn group might have overwritten, as far back as they are consecutive.
+    // A torn write might have overwritten the blocks before `first`. Keep those that survived, back to the first gap.
     first_ = first;
     while (first_ > 1 && last_ - first_ + 1 < blocks_ && holds(first_ - 1)) --first_;
     return {};
@@ -182,8 +186,9 @@ class Recovery {
     return {};
   }
 
-  // Plans the writes that put every kept block in both halves and erase a torn group. The newest group is always
-  // rewritten: after a failed sync the kernel may mark its pages clean and never write them.
+  // Plans the writes that put every recovered block in both copies of the ring and erase a torn last write. The newest
+  // blocks are always rewritten, even if they look correct: after a failed sync, the kernel may mark their pages clean
+  // and never write them.
   void heal() {
     const std::string zeros(kJournalBlockBytes, '\0');
     for (std::uint64_t position = 0; position < blocks_; ++position) {
@@ -202,7 +207,8 @@ class Recovery {
   const std::uint64_t half_bytes_;
   std::uint64_t blocks_{};
   std::map<std::uint64_t, ValidBlock> newest_;  // by ring position
-  // (half, position) -> number of the valid block that was wrongly written there.
+  // The valid blocks that were found at the wrong position. Maps (half of the file, ring position) to the block's
+  // number.
   std::map<std::pair<std::size_t, std::uint64_t>, std::uint64_t> misplaced_;
   std::uint64_t first_{1};  // numbers of the oldest and newest recovered block
   std::uint64_t last_{};

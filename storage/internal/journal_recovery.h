@@ -1,5 +1,6 @@
-// Recovers the acknowledged records from the two halves of a journal file, and computes the writes that make both
-// halves identical again. Does no I/O. Thread-safe.
+// Recovers the vote journal after a restart. The two halves of the journal file are copies of the same ring buffer.
+// Recovery reads the synced records from them, and computes the writes that make the copies identical again. Does no
+// I/O. Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +24,7 @@ struct JournalRecovery {
   std::vector<JournalEntry> entries;
   std::uint64_t next_sequence{1};
   std::uint64_t next_block{1};
-  std::vector<Repair> repairs;  ///< writes that restore damaged copies and erase a torn group
+  std::vector<Repair> repairs;  ///< writes that restore damaged copies and erase a torn last write
 };
 
 /// Recovers a journal from the content of its whole file. Errors: JOURNAL_CORRUPT, JOURNAL_OTHER_KEY.

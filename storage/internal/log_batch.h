@@ -22,7 +22,8 @@ class LogBatch {
   /// Adds a merge operand, which the family's merge operator applies to the stored value.
   void merge(Family family, std::string_view key, std::string_view value);
 
-  /// Appends and indexes the leaf of an accepted envelope of the block after the tip.
+  /// Appends the leaf of an accepted envelope, and indexes it by `id` as part of the block that follows the current
+  /// tip.
   void append_envelope(std::string_view leaf, const Digest& id);
   /// Appends the record leaf of the next block and makes that block the tip. REQUIRES: `header` is the decoded leaf.
   void append_record(std::string_view leaf, const BlockHeader& header);

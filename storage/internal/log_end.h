@@ -19,8 +19,9 @@ enum class LogWrites { kSynced, kUnsynced };
 /// the damage, the damage is in synced data and the call fails with STORE_CORRUPT. With LogWrites::kUnsynced any log
 /// record may be torn, so the log is truncated at the first damage. May also fail with STORE_IO.
 ///
-/// A last record that was synced and later corrupted is truncated too. The loss is still detected: by the height mark
-/// for blocks, and by RocksDB for log and table files.
+/// A last record that was synced and later corrupted is truncated too, but that loss is detected elsewhere. HeightMark
+/// detects missing blocks, and RocksDB detects missing records about its log and table files.
+///
 /// REQUIRES: the database is not open.
 Result<void> cut_torn_ends(const std::filesystem::path& directory, rocksdb::Env& env, LogWrites writes);
 

@@ -13,7 +13,8 @@ class Updater {
  public:
   explicit Updater(const StateSource* source) : source_(source) {}
 
-  // Sets `leaves`, which are all below `id`, in `page`, the previous version of that page. Returns the page's new hash.
+  // Sets `leaves` in the page at `id` and in the pages below it, and returns the page's new hash. `page` is its
+  // previous content. All the leaves must be in the subtree at `id`.
   Digest update(const MapPageId& id, MapPage page, std::span<const MapLeaf> leaves) {
     std::uint16_t changed = 0;
     while (!leaves.empty()) {
@@ -54,7 +55,8 @@ class Updater {
     }
   }
 
-  // Returns `leaves` with `existing` inserted in path order, unless one of them replaces it.
+  // Returns `leaves` with the leaf `existing` inserted in path order. If `leaves` already has a leaf with that path,
+  // returns them unchanged.
   static std::vector<MapLeaf> merge_leaf(const MapLeaf& existing, std::span<const MapLeaf> leaves) {
     std::vector<MapLeaf> all(leaves.begin(), leaves.end());
     const auto at = std::ranges::lower_bound(all, existing.path, {}, &MapLeaf::path);

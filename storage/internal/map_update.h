@@ -9,8 +9,8 @@
 
 namespace kimberlite::storage {
 
-/// Sets `leaves` in the map of `source`, and returns the new root and the changed pages. REQUIRES: `leaves` is not
-/// empty, is sorted by path and has no duplicates.
+/// Computes the Merkle map that results from setting `leaves` in the state `source`, and returns its root and its
+/// changed pages. REQUIRES: `leaves` is not empty, is sorted by path and has no duplicates.
 MapUpdate update_map(const StateSource& source, std::span<const MapLeaf> leaves);
 /// Builds the pages of the subtree at `id` that contains exactly `leaves`. The returned `root` is the hash of the page
 /// at `id`. REQUIRES: as for update_map, and all leaves are below `id`.

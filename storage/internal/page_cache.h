@@ -1,6 +1,6 @@
-// A cache of decoded pages of the latest committed map, so that the top of the tree is not read and parsed for every
-// block. Each entry records a height since which the page is unchanged; older snapshots read the page from the database
-// instead. Bounded in size. Thread-safe.
+// A bounded cache of decoded pages of the latest committed Merkle map, so that the top of the tree is not read and
+// parsed for every block. Each entry records a height since which the page has not changed. A snapshot from before that
+// height reads the page from the database instead. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -35,8 +35,8 @@ class PageCache {
     MapPagePtr page;
     Height unchanged_since;
   };
-  // Two generations approximate LRU: when `young_` is full, it replaces `old_`. Never iterated, so the order is
-  // irrelevant.
+  // The cache approximates LRU with two generations of entries: when `young_` is full, it replaces `old_`. The maps are
+  // never iterated, so their nondeterministic order is harmless.
   using Pages = std::unordered_map<MapPageId, Entry, MapPageIdHash>;
 
   void insert(const MapPageId& id, const Entry& entry);

@@ -29,12 +29,12 @@ std::optional<std::uint64_t> decode_number(std::string_view bytes);
 std::string encode_format(std::uint32_t format);
 std::optional<std::uint32_t> decode_format(std::string_view bytes);
 
-/// Key of the hash at tree level 8 x tile_level.
+/// Returns the database key of a hash in the log's Merkle tree, at tree level 8 x `tile_level`.
 std::string tile_key(unsigned tile_level, std::uint64_t index);
 /// Keys of the block index: by height and by block digest.
 std::string height_key(Height height);
 std::string digest_key(const Digest& block);
-/// Key of an undecided body: its height, then its digest.
+/// Returns the database key for the body of a block that is not yet final: the block's height, then its digest.
 std::string body_key(Height height, const Digest& block);
 struct BodyKey {
   Height height;
@@ -56,7 +56,8 @@ struct ChangedRecord {
   Height last;
   std::vector<std::string_view> keys;  ///< the strings must outlive this record
 };
-/// Key of the ChangedRecord of the commit that ends at `last`. Keys are reused every kChangeHistoryBlocks heights.
+/// Returns the database key of the ChangedRecord for a commit whose last block has the height `last`. Keys are reused
+/// every kChangeHistoryBlocks heights, which bounds the history.
 std::string changed_key(Height last);
 std::string encode_changed(const ChangedRecord& changed);
 std::optional<ChangedRecord> decode_changed(std::string_view bytes);

@@ -90,7 +90,8 @@ std::optional<std::set<std::string>> DatabaseSnapshot::changed_since(Height heig
   for (Height last = record_.tip.height; last > height;) {
     const std::optional<std::string> bytes = value_or_abort(read(Family::kMeta, changed_key(last)));
     const std::optional<ChangedRecord> changed = bytes ? decode_changed(*bytes) : std::nullopt;
-    // The record may be missing, or stale if the key was reused or an older release made the commit.
+    // The record may be missing or belong to another commit: its key is reused by later commits, and older releases did
+    // not write it.
     if (!changed || changed->last != last) return std::nullopt;
     for (const std::string_view key : changed->keys) {
       if (key <= after || (keys.size() >= limit && (keys.empty() || key > *keys.rbegin()))) continue;
