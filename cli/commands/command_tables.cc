@@ -168,8 +168,7 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   else if (context.options.json)
     for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
-    print(context, options.table == "anomalies" ? tables::without_anomaly_figures(*result) : *result,
-          options.offset ? "" : empty_message);
+    print(context, tables::without_anomaly_figures(*result), options.offset ? "" : empty_message);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && !options.csv &&
       !context.options.json)
     print_root_key_uses(context, options);

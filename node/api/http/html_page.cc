@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/tables/anomaly_figures.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
@@ -213,7 +214,8 @@ std::string table_page(std::string_view network_name, const tables::Query& query
   if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>There is nothing.</p>\n");
   const std::size_t section = column_named(result, kSection);
   if (section == result.columns.size())
-    return html_page(title_of(query.table), body + table_of(result, 0, 0, result.rows.size()));
+    return html_page(title_of(query.table),
+                     body + table_of(tables::without_anomaly_figures(result), 0, 0, result.rows.size()));
   const auto name_of = [&](std::size_t row) {
     return result.rows[row][column_named(result, "name")].text + ", " +
            result.rows[row][column_named(result, "year")].text;
