@@ -39,7 +39,8 @@ enum class RulesFeature : std::uint8_t {
   kTechnicalNumberNeedsOwnPrefix,
   /// A participant can require that each shipment of its own production is first traced to its sources (`export.note`).
   kExportNotes,
-  /// Production from a mining area that its participant has closed cannot be certified or shipped.
+  /// Production from a mining area that its participant has closed cannot be certified or shipped, and the
+  /// licences for that area cannot be used.
   kClosedAreas,
   /// The ledger keeps a list of traders, and certificates may name only listed traders. This applies only if the
   /// network had the feature at genesis.
@@ -53,7 +54,7 @@ enum class RulesFeature : std::uint8_t {
   kMergers,
   /// A participant's record states whether it left by withdrawal, removal or merger.
   kExitReasonRecorded,
-  /// The measure `partial_export` limits a participant's exports to the zones that it names.
+  /// The measure `partial_export` limits a participant's exports of its own production to the zones that it names.
   kPartialExportMeasure,
   /// The measure `removal` ends the target's membership, and only a new admission lifts it. Without this feature a
   /// removal only bars trade.
@@ -65,9 +66,11 @@ enum class RulesFeature : std::uint8_t {
 
   /// A participant that has left the scheme cannot register keys.
   kKeyRegistrationNeedsMembership,
-  /// `key.register` can carry a signature by the new key, which proves that the registrant holds it.
+  /// `key.register` can carry a signature by the new key, which proves that the registrant holds it. Only
+  /// clients check this feature; the ledger relies on `since` in the schema.
   kKeyOwnershipProof,
-  /// A root key can name a recovery key that is able to replace it.
+  /// A root key can name a recovery key that is able to replace it. Only clients check this feature; the ledger relies
+  /// on `since` in the schema.
   kRecoveryKeys,
   /// A newly registered node votes only after it has sent `node.ready`.
   kCandidateNodes,
@@ -168,9 +171,11 @@ enum class RulesFeature : std::uint8_t {
 
   // Version 3: all events.
 
-  /// An event must be signed by a kind of key that its schema lists (`signed_by`, `also_signed_by`).
+  /// An event must be signed by a kind of key that its schema lists (`signed_by`, `also_signed_by`). This
+  /// does not apply to an event that a motion carries.
   kSchemaSignerCheck,
-  /// A record id that starts with a party's code, such as "BW-L-0017", can be created only by that party.
+  /// A record id that starts with a party's code, such as "BW-L-0017", can be created only by that party. This does
+  /// not apply to an event that a motion carries.
   kPartyOwnedIds,
   /// A list in a record keeps only the newest entries of each party, so that one party cannot fill the record.
   kPerPartyEntryLimit,

@@ -30,7 +30,8 @@ Result<void> admit_without_motion(Context& context, const v1::ParticipantAdmit& 
 Result<void> close_incident_by_newest_report(Context& context, const v1::IncidentClose& event);
 
 /// Handles `motion.close` in rules versions without kAnyParticipantClosesMotion. The Chair or the Vice-Chair announces
-/// the result. Other signers fail with NOT_CHAIR.
+/// the result, or any participant if both have left. The participant that opened the motion may withdraw it. Other
+/// signers fail with NOT_CHAIR.
 Result<void> close_motion_by_chair(Context& context, const v1::MotionClose& event);
 
 /// Handles `recommendation.progress` in rules versions without kIndependentRecommendationVerifier. The monitoring
