@@ -5,7 +5,7 @@
 #include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 #define APPLY_ENVELOPE \
-  "_ZN10kimberlite6ledger14apply_envelopeERKNS_11StateReaderERKNS0_10BlockPlaceERKNS_14OpenedEnvelopeE"
+  "_ZN10kimberlite6ledger14apply_envelopeERKNS_11StateReaderERKNS0_9BlockInfoERKNS_14OpenedEnvelopeE"
 
 namespace kimberlite::whole_node {
 
