@@ -22,7 +22,8 @@ using Notations = std::map<const google::protobuf::FieldDescriptor*, Notation>;
 class FileNotationLearner {
  public:
   void add(const google::protobuf::FieldDescriptor& field, std::string_view text);
-  /// Adds the string values of an object of this message type. Keys that are not fields are ignored.
+  /// Learns each field's number or date notation from the strings in `object`, which is a message of `type` in JSON.
+  /// Keys that are not fields are ignored.
   void add(const boost::json::object& object, const google::protobuf::Descriptor& type);
 
   [[nodiscard]] Notations learned() const;

@@ -51,7 +51,8 @@ export function plainAmount(text: string, field = ''): string {
 export function plainCount(text: string): string {
   const typed = plainSigns(text);
   const parts = partsOf(typed);
-  // Some programs write every number with decimals, so "2.000" is ambiguous, while "1.234" must mean 1234.
+  // A count is a whole number, so "1.234" must mean 1234. "2.000" could mean 2 or 2000, because some programs write
+  // every number with decimals.
   const count = parts && !/[1-9]/.test(parts.decimals)              ? parts.whole :
       thousands.test(typed) && ambiguous.exec(typed)?.[3] !== '000' ? typed.replace(/\D/g, '') :
                                                                       '';

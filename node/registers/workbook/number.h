@@ -34,7 +34,8 @@ struct NumberFormat {
   std::string after;
   std::vector<std::pair<int, std::string>> within;
 
-  /// Adds a literal between the digits, unless it is a thousands separator.
+  /// Records text that the format prints inside a number, such as the dash in "000-000". `digits_behind` is the number
+  /// of digits that follow the text. Thousands separators are ignored.
   void add_within(int digits_behind, std::string_view sign);
 };
 

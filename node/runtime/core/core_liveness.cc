@@ -21,8 +21,8 @@ v1::PeerMessage liveness_probe() {
 }  // namespace
 
 void Core::check_peer_liveness() {
-  // A peer that has no block yet ignores the probe. So until the first block, a peer's silence counts only while there
-  // is something to vote on.
+  // A peer without any block does not reply to liveness probes. Until the first block, a silent peer is therefore
+  // considered hung only while there is something to vote on.
   const bool must_respond = execution_.final_state().tip().height.value > 0 || work_signalled_;
   const auto states = connections_.network().states();
   for (const std::size_t peer : connections_.peers()) {

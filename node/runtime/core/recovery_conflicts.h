@@ -41,7 +41,8 @@ class RecoveryConflicts {
   };
   explicit RecoveryConflicts(Parts parts) : parts_(std::move(parts)) {}
 
-  /// Restores the conflicts of earlier runs. The node halts again if its log still has the contradicting block.
+  /// Reloads the saved evidence that a disaster recovery contradicted a finalized block. The node halts again if its
+  /// own log still contains that block.
   void restore(const std::vector<StoredConflict>& stored);
 
   /// Verifies a disaster recovery certificate and compares it with the final log.
