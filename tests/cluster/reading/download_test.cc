@@ -48,18 +48,14 @@ class DownloadThroughNginx : public testing::Test {
         << read(folder_ + "/nginx.log");
   }
 
-  /// Returns once the node has opened its tables, which includes dropping the views of earlier downloads.
+  /// Returns once the node has opened its tables, which includes restoring the view that download() replaces.
   void start_node() {
     start_ready(network_);
     cli::HttpGet http(network_.address("BW").http, kHttpMs);
-    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-      const auto list = http.get("/v1/");
-      return list && !list->contains("numbers1");
-    }));
-    // Readers can open a new file before the node's writer has checked it, and that check would drop the test's view.
+    // Readers can open a new file before the node's writer has checked it, and that check would undo the test's view.
     // A block in the tables shows that the writer has finished.
     const auto submitted =
-        test::must(network_.client("BW").submit(network_.issue("BW", "EC", views_ + 1), kWaitTimeoutMs));
+        test::must(network_.client("BW").submit(network_.issue("BW", "EC", downloads_ + 1), kWaitTimeoutMs));
     const std::string target = "/v1/tables?wait_for=" + std::to_string(submitted->height());
     EXPECT_GT(submitted->height(), 0U);
     EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return http.get(target).has_value(); }));
@@ -70,14 +66,15 @@ class DownloadThroughNginx : public testing::Test {
   bool download(int rows, int signal) {
     if (!network_.runs("BW")) start_node();
     const auto file = network_.node_folder("BW") / "data" / "tables" / "ledger.sqlite";
-    const std::string view = "numbers" + std::to_string(++views_);
+    ++downloads_;
+    // The node serves only views that its access policy declares, so the test replaces one of them.
     EXPECT_TRUE(tables::Database::open(file, tables::Database::Mode::kWrite)
                     .value()
-                    .run("CREATE VIEW " + view +
-                         " AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " +
-                         std::to_string(rows) + ") SELECT i FROM n"));
+                    .run("BEGIN IMMEDIATE; DROP VIEW review_terms; CREATE VIEW review_terms(kind, report_days, "
+                         "comment_days) AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " +
+                         std::to_string(rows) + ") SELECT '', i, i FROM n; COMMIT"));
     const std::string command = "curl --silent --fail --insecure --noproxy '*' --unix-socket '" + folder_ +
-                                "/nginx.socket' 'https://ledger.example/v1/" + view + "?format=csv'";
+                                "/nginx.socket' 'https://ledger.example/v1/review_terms?format=csv'";
     Pipe curl(popen(command.c_str(), "re"));
     std::array<char, 4'096> piece{};
     EXPECT_EQ(std::fread(piece.data(), 1, piece.size(), curl.get()), piece.size()) << read(folder_ + "/nginx.log");
@@ -100,7 +97,7 @@ class DownloadThroughNginx : public testing::Test {
   const std::string folder_ = network_.folder().string();
   std::string shipped_ = read(KIMBERLITE_SOURCE_DIR "/deploy/package/nginx.conf");
   Pipe nginx_;
-  int views_{};
+  int downloads_{};
 };
 
 TEST_F(DownloadThroughNginx, FailsIfItIsTruncatedWithTheShippedConfiguration) {

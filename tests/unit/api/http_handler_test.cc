@@ -273,14 +273,14 @@ TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (12, '2007-01-31T00:00:00Z');"
-                  "CREATE TABLE notes (number TEXT, text TEXT, weight_centicarats INTEGER);"
-                  "INSERT INTO notes VALUES ('BW-0000001', '<script>alert(1)</script>', 123456), ('B', '=1', 1)"));
-  EXPECT_EQ(get("/v1/notes?weight_centicarats=1").body,
-            R"({"columns":["number","text","weight_centicarats"],)"
-            R"("rows":[{"number":"B","text":"=1","weight_centicarats":1}],"more":false,"height":12,)"
+                  "CREATE TABLE parcels (number TEXT, seals TEXT, weight_centicarats INTEGER);"
+                  "INSERT INTO parcels VALUES ('BW-0000001', '<script>alert(1)</script>', 123456), ('B', '=1', 1)"));
+  EXPECT_EQ(get("/v1/parcels?weight_centicarats=1").body,
+            R"({"columns":["number","seals","weight_centicarats"],)"
+            R"("rows":[{"number":"B","seals":"=1","weight_centicarats":1}],"more":false,"height":12,)"
             R"("time":"2007-01-31T00:00:00Z"})");
-  EXPECT_THAT(get("/v1/notes?format=csv").body, HasSubstr("\"'=1\""));
-  const ApiResponse page = get("/v1/notes?format=html&limit=1&text.from=%22%3E%3Cb%3E");
+  EXPECT_THAT(get("/v1/parcels?format=csv").body, HasSubstr("\"'=1\""));
+  const ApiResponse page = get("/v1/parcels?format=html&limit=1&seals.from=%22%3E%3Cb%3E");
   EXPECT_EQ(page.content_type, "text/html; charset=utf-8");
   for (const char* part : {"&lt;script&gt;alert(1)", "1,234.56", "2007-01-31T00:00:00Z", "&quot;&gt;&lt;b&gt;",
                            "offset=1", "/v1/trace?number=BW-0000001&amp;format=html"})
@@ -288,15 +288,17 @@ TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_THAT(page.body, Not(HasSubstr("<script>")));
   EXPECT_THAT(page.body, Not(HasSubstr("<b>")));
   ASSERT_TRUE(
-      tables->run("CREATE VIEW slow AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n "
-                  "WHERE i < 2000000) SELECT max(i) AS i FROM n"));
-  auto slow = std::async(std::launch::async, [this] { return get("/v1/slow").status; });
+      tables->run("CREATE VIEW draws AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n "
+                  "WHERE i < 2000000) SELECT max(i) AS centicarats FROM n"));
+  auto slow = std::async(std::launch::async, [this] { return get("/v1/draws").status; });
   do {
-    EXPECT_EQ(get("/v1/notes").status, 200U) << "a slow query does not block others";
+    EXPECT_EQ(get("/v1/parcels").status, 200U) << "a slow query does not block others";
   } while (slow.wait_for(std::chrono::seconds(0)) != std::future_status::ready);
   EXPECT_EQ(slow.get(), 200U);
-  EXPECT_EQ(get("/v1/notes?colour=blue").status, 400U);
+  EXPECT_EQ(get("/v1/parcels?colour=blue").status, 400U);
   EXPECT_EQ(get("/v1/nothing").status, 404U);
+  ASSERT_TRUE(tables->run("CREATE TABLE undeclared (number TEXT)"));
+  EXPECT_EQ(get("/v1/undeclared").status, 404U) << "the access policy does not list it";
 }
 
 TEST_F(HttpHandlerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
@@ -314,8 +316,8 @@ TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
   auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (1, '');"
-                  "CREATE VIEW total AS SELECT sum(9223372036854775807) FROM (SELECT 1 UNION ALL SELECT 2)"));
-  const ApiResponse response = get("/v1/total");
+                  "CREATE VIEW sums AS SELECT sum(9223372036854775807) AS cents FROM (SELECT 1 UNION ALL SELECT 2)"));
+  const ApiResponse response = get("/v1/sums");
   EXPECT_EQ(response.status, 400U);
   EXPECT_THAT(response.body, HasSubstr(R"("refusal":{"reason":"BAD_REQUEST")"));
   EXPECT_THAT(response.body, HasSubstr("integer overflow"));

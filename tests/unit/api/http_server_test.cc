@@ -77,14 +77,14 @@ TEST_F(HttpServerTest, HeadReturnsHeadersWithoutBody) {
   EXPECT_EQ(client.send_request("GET", "/livez")->body, "alive\n");  // no stray body in between
 }
 
-/// Creates a tables file whose table `notes` has `count` rows.
+/// Creates a tables file whose table `notes_notes` has `count` rows.
 void write_notes(const HttpBackend& backend, int count) {
   auto tables = tables::Database::open(backend.tables(), tables::Database::Mode::kWrite);
   const Result<void> done = tables->run(
       "CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (12, '2007-01-31');"
-      "CREATE TABLE notes (key INTEGER PRIMARY KEY, text TEXT) WITHOUT ROWID;"
+      "CREATE TABLE notes_notes (key INTEGER PRIMARY KEY, text TEXT) WITHOUT ROWID;"
       "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " +
-      std::to_string(count) + ") INSERT INTO notes SELECT i, 'of some length, to fill a piece' FROM n");
+      std::to_string(count) + ") INSERT INTO notes_notes SELECT i, 'of some length, to fill a piece' FROM n");
   ASSERT_TRUE(done) << done.error().to_string();
 }
 
@@ -92,16 +92,16 @@ TEST_F(HttpServerTest, DownloadHasAllRowsAndPageLinksToTheNext) {
   write_notes(log_.backend(), 25'000);
   HttpClient client(server_->port());
   const auto lines = [](const HttpReply& reply) { return std::ranges::count(reply.body, '\n'); };
-  const auto page = test::must(client.send_request("GET", "/v1/notes?format=csv&limit=10"));
+  const auto page = test::must(client.send_request("GET", "/v1/notes_notes?format=csv&limit=10"));
   EXPECT_EQ(lines(*page), 11);
-  EXPECT_THAT(page->headers.at("link"), HasSubstr("<notes?"));
+  EXPECT_THAT(page->headers.at("link"), HasSubstr("<notes_notes?"));
   EXPECT_EQ(page->headers.at("kimberlite-height"), "12");
-  client.send("GET /v1/notes?format=csv HTTP/1.0\r\n\r\n");
+  client.send("GET /v1/notes_notes?format=csv HTTP/1.0\r\n\r\n");
   EXPECT_GT(client.read_to_end(), 25'000U * 30);
   HttpClient second(server_->port());
-  EXPECT_EQ(second.send_request("HEAD", "/v1/notes?format=csv")->headers.at("transfer-encoding"), "chunked");
+  EXPECT_EQ(second.send_request("HEAD", "/v1/notes_notes?format=csv")->headers.at("transfer-encoding"), "chunked");
   EXPECT_TRUE(alive(second)) << "the connection goes on";
-  second.send("GET /v1/notes?format=csv HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
+  second.send("GET /v1/notes_notes?format=csv HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
   EXPECT_GT(second.read_to_end(), 25'000U * 30);
 }
 
