@@ -15,6 +15,9 @@ target_link_libraries(fault-relay PRIVATE kimberlite_warnings chaos_links)
 # A library that is preloaded into daemons, so it has no dependencies.
 add_library(shifted_clock MODULE shifted_clock.cc)
 target_link_libraries(shifted_clock PRIVATE kimberlite_warnings)
+# The library is preloaded, so it runs before a sanitizer's runtime is initialized.
+target_compile_options(shifted_clock PRIVATE -fno-sanitize=all)
+target_link_options(shifted_clock PRIVATE -fno-sanitize=all)
 set_target_properties(shifted_clock PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 add_executable(chaos

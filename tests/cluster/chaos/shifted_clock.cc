@@ -1,7 +1,6 @@
 // An LD_PRELOAD library that shifts a process's wall clock. The file named by KIMBERLITE_CLOCK_FILE holds the offset in
 // milliseconds as a 64-bit integer, and may change while the process runs. The steady clock is unaffected, as on a
 // machine with the wrong date. Thread-safe.
-#include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -37,11 +36,10 @@ std::int64_t offset_ms() {
   return offset == nullptr ? 0 : offset->load(std::memory_order_relaxed);
 }
 
-using RealClock = int (*)(clockid_t, timespec*);
-
+// Makes the system call directly. Looking up the C library's function with dlsym() can allocate, which deadlocks when
+// AddressSanitizer's allocator reads the clock.
 int real_clock(clockid_t clock, timespec* time) {
-  static const auto next = reinterpret_cast<RealClock>(dlsym(RTLD_NEXT, "clock_gettime"));
-  return next(clock, time);
+  return static_cast<int>(syscall(SYS_clock_gettime, clock, time));
 }
 
 }  // namespace
