@@ -6,8 +6,8 @@ std::string Error::to_string() const {
   std::string text(reason_name(reason));
   if (!field.empty()) text.append(" ").append(field);
   text.append(": ").append(message);
-  if (!text.ends_with('.') && !text.ends_with('?')) text.append(".");
-  return text.append(" ").append(reason_remedy(reason));
+  const bool suggests_fix = message.ends_with('.') || message.ends_with('?');
+  return suggests_fix ? text : text.append(". ").append(reason_remedy(reason));
 }
 
 }  // namespace kimberlite

@@ -12,10 +12,13 @@ namespace kimberlite {
 /// Describes why an operation failed or an input was rejected. Thread-safe: a plain value.
 struct Error {
   Reason reason{};
-  std::string field;    ///< path of the invalid field, file or proof step; may be empty
-  std::string message;  ///< what was expected and what was found; advice on the fix comes from reason_remedy()
+  std::string field;  ///< path of the invalid field, file or proof step; may be empty
+  /// What was expected and what was found. If reason_remedy() does not fit this error, the message continues with its
+  /// own fix and ends with a full stop or a question mark. That way the fix also reaches clients over gRPC and HTTP.
+  std::string message;
 
-  /// Formats the error for display, as "REASON field: message. Remedy."
+  /// Formats the error for display, as "REASON field: message. Remedy." Omits the remedy if the message has its own
+  /// fix.
   [[nodiscard]] std::string to_string() const;
 };
 
