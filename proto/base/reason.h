@@ -11,132 +11,174 @@ namespace kimberlite {
 /// for the user.
 #define KIMBERLITE_REASONS(X)                                                                                          \
   /* protocol */                                                                                                       \
-  X(MALFORMED, "Send bytes that parse as the message; see the field named.")                                           \
-  X(UNKNOWN_FIELD, "Remove the field, or upgrade the node: it does not know this field.")                              \
-  X(MISSING_FIELD, "Set the required field.")                                                                          \
-  X(FIELD_OUT_OF_RANGE, "Use a value within the range given.")                                                         \
-  X(NOT_UTF8, "Send text as UTF-8.")                                                                                   \
-  X(TEXT_TOO_LONG, "Shorten the text to the limit given.")                                                             \
-  X(ENVELOPE_TOO_LARGE, "Split the events over several envelopes of at most 60,000 bytes.")                            \
-  X(TOO_MANY_EVENTS, "Put 1 to 256 events into an envelope.")                                                          \
-  X(MALFORMED_NUMBER, "Write a certificate's number as BW-0002601, a technical certificate's as IN-T000017.")          \
-  X(WRONG_NETWORK, "Sign for this network's chain id, or submit to a node of the other network.")                      \
-  X(ENVELOPE_EXPIRED, "Sign a new envelope with a later not_after_ms.")                                                \
-  X(NOT_AFTER_TOO_FAR, "Set not_after_ms at most 7 days ahead of the ledger's clock.")                                 \
-  X(ENVELOPE_REPLAYED, "Nothing to do: this envelope is on the log already.")                                          \
-  X(BAD_SIGNATURE, "Sign the payload exactly as it is sent, with the key that is named.")                              \
-  X(UNKNOWN_KEY, "Have the participant register the key with its root key.")                                           \
-  X(KEY_REVOKED, "Sign with a key that is in force.")                                                                  \
-  X(KEY_NOT_YET_VALID, "Wait until the delegation begins, or sign with another key.")                                  \
-  X(KEY_EXPIRED, "Have the participant delegate again, or sign with another key.")                                     \
-  X(KEY_EXISTS, "Register a new key: a key is registered once, for ever.")                                             \
-  X(WRONG_PARTY, "Name what belongs to the party that signs, or have its owner sign.")                                 \
-  X(CLOCK_NOT_ALLOWED, "Only the clock key of a replay network may advance the clock.")                                \
-  X(CLOCK_GOES_BACK, "Advance the clock to a later time than it has.")                                                 \
+  X(MALFORMED, "The data is damaged or in the wrong format. Correct it, or get a new copy from its source.")           \
+  X(UNKNOWN_FIELD, "Correct or remove the field. If it comes from a newer release, upgrade this program or the node.") \
+  X(MISSING_FIELD, "Provide the missing value.")                                                                       \
+  X(FIELD_OUT_OF_RANGE, "Use a value that is allowed for this field.")                                                 \
+  X(NOT_UTF8, "Encode the text as UTF-8.")                                                                             \
+  X(TEXT_TOO_LONG, "Shorten the text.")                                                                                \
+  X(ENVELOPE_TOO_LARGE,                                                                                                \
+    "Send fewer events at a time, or shorten their texts and lists. One envelope can have at most 60,000 bytes.")      \
+  X(TOO_MANY_EVENTS, "Send between 1 and 256 events in each envelope.")                                                \
+  X(MALFORMED_NUMBER,                                                                                                  \
+    "Check the number. A certificate number looks like BW-0002601, and a technical certificate number like "           \
+    "IN-T000017.")                                                                                                     \
+  X(WRONG_NETWORK, "Check that the node, the genesis file and any signed data all belong to the same network.")        \
+  X(ENVELOPE_EXPIRED, "Sign the transaction again, and submit it before it expires.")                                  \
+  X(NOT_AFTER_TOO_FAR,                                                                                                 \
+    "Check this computer's clock, and sign again with an expiry at most 7 days after the ledger's time.")              \
+  X(ENVELOPE_REPLAYED, "The transaction is already on the ledger, so you do not need to send it again.")               \
+  X(BAD_SIGNATURE,                                                                                                     \
+    "The data was changed after signing, or was signed with a different key. Have it signed again with the correct "   \
+    "key.")                                                                                                            \
+  X(UNKNOWN_KEY,                                                                                                       \
+    "Check that you are using the correct key. A new key must first be registered with the participant's root key.")   \
+  X(KEY_REVOKED, "This key can no longer be used. Use another registered key, or have a new key registered.")          \
+  X(KEY_NOT_YET_VALID, "Wait until the key becomes valid, or sign with another key.")                                  \
+  X(KEY_EXPIRED, "Sign with another key, or ask your participant to register a new key for you.")                      \
+  X(KEY_EXISTS, "Create a new key and use it instead. A key can be registered only once, even if it was revoked.")     \
+  X(WRONG_PARTY, "Check the number, id or key. If it belongs to another party, that party must sign.")                 \
+  X(CLOCK_NOT_ALLOWED, "The clock can be advanced only on a replay network, and only with its clock key.")             \
+  X(CLOCK_GOES_BACK, "Choose a time later than the ledger's current time.")                                            \
   /* rules of the scheme */                                                                                            \
-  X(NOT_A_PARTICIPANT, "Only a participant on the roll at this time can do this.")                                     \
+  X(NOT_A_PARTICIPANT,                                                                                                 \
+    "This is allowed only for a current participant. Check the participant's code and the key that you are using.")    \
   X(EXPORTER_EMBARGOED, "Wait until the measure on the exporter is lifted.")                                           \
-  X(PREFIX_MISMATCH, "Use a number whose prefix the register gives to the exporter at this date.")                     \
-  X(DUPLICATE_NUMBER, "Use a number that was never used, not even by a void certificate.")                             \
-  X(INTRA_PARTICIPANT, "Goods that stay within one participant need no certificate.")                                  \
-  X(IMPORTER_NOT_PARTICIPANT, "Export only to a participant on the roll.")                                             \
+  X(PREFIX_MISMATCH, "Use a number with a prefix that is currently assigned to the issuing participant.")              \
+  X(DUPLICATE_NUMBER, "Use a number that has never been used. The numbers of voided certificates cannot be reused.")   \
+  X(INTRA_PARTICIPANT, "Check the importer's code. Goods that stay within one participant need no certificate.")       \
+  X(IMPORTER_NOT_PARTICIPANT, "Check the importer's code. Goods can be exported only to a current participant.")       \
   X(IMPORTER_EMBARGOED, "Wait until the measure on the importer is lifted.")                                           \
-  X(BAD_AMOUNT, "Correct the amount as the message says.")                                                             \
-  X(HS_NOT_ROUGH, "Use the codes of rough diamonds, 710210, 710221 or 710231, each at most once.")                     \
-  X(HS_SUM_MISMATCH, "Make the lines add up to the header, in carats and in dollars.")                                 \
-  X(BAD_DATES, "Correct the date as the message says. A day looks like 2007-01-31, a time like 2007-01-31T12:00:00Z.") \
-  X(VALIDITY_TOO_LONG, "Shorten the validity to the network's parameter.")                                             \
-  X(ORIGIN_EMBARGOED, "Stones of this origin cannot be certified while the embargo lasts.")                            \
+  X(BAD_AMOUNT, "Correct the weight, value or count.")                                                                 \
+  X(HS_NOT_ROUGH, "Use only the HS codes for rough diamonds (710210, 710221 and 710231), each at most once.")          \
+  X(HS_SUM_MISMATCH, "Correct the HS lines so that they add up to the certificate's total weight and total value.")    \
+  X(BAD_DATES, "Correct the date, time or period.")                                                                    \
+  X(VALIDITY_TOO_LONG, "Choose an earlier expiry date.")                                                               \
+  X(ORIGIN_EMBARGOED, "Diamonds of this origin cannot be certified or shipped until the embargo is lifted.")           \
   X(ORIGIN_NOT_PROVEN,                                                                                                 \
-    "Production comes from a territory of the exporter. A re-export has the one origin that all its sources share, "   \
-    "or none.")                                                                                                        \
-  X(SOURCE_UNKNOWN, "Draw from a certificate or an opening lot that is on the ledger.")                                \
-  X(SOURCE_NOT_CONFIRMED, "Draw only from a confirmed import.")                                                        \
-  X(SOURCE_NOT_HELD, "Draw only from what the exporter itself imported or held at the opening.")                       \
-  X(SOURCE_OVERDRAWN, "Draw at most the undrawn balance of the source.")                                               \
-  X(SOURCES_NOT_EQUAL, "Make the draws add up to the certificate's carats.")                                           \
-  X(UNKNOWN_CERTIFICATE, "Check the number: no such certificate is on the ledger. Report a forged paper as incident.") \
-  X(KNOWN_CERTIFICATE, "The number is on the ledger: hold, refuse or seize the certificate instead.")                  \
-  X(SIGNER_NOT_AUTHORISED, "Have the body or party that this rule names sign.")                                        \
-  X(NOT_IMPORTING_AUTHORITY, "Only an importing body of the destination can do this.")                                 \
-  X(WRONG_STATE, "Look at its state: this comes earlier or later in its life.")                                        \
-  X(NOT_SHIPPED, "Record the shipment first.")                                                                         \
-  X(NOT_THE_IMPORTER, "Only the importer that the certificate names can acknowledge it.")                              \
-  X(ALREADY_ACKNOWLEDGED, "Nothing to do: the importer acknowledged this certificate.")                                \
-  X(ACKNOWLEDGEMENT_MISSING, "Have the importer acknowledge first, or give a cause for going without.")                \
-  X(ALREADY_CONFIRMED, "The receipt is confirmed. If another paper bears this number, report an incident.")            \
-  X(EXCESS_OVER_TOLERANCE, "Hold the goods: more arrived than declared and the tolerance allow.")                      \
-  X(CO_APPROVAL_MISSING, "An expert named by the measure must co-approve first.")                                      \
-  X(CERT_EXPIRED, "Expire the certificate and issue a new one.")                                                       \
+    "For production, give a territory of the exporter as the origin, and no sources. For a re-export, give the "       \
+    "origin that all sources share, or none if they differ.")                                                          \
+  X(SOURCE_UNKNOWN,                                                                                                    \
+    "Check the source's number. A source must be a certificate or a lot of opening stock on the ledger.")              \
+  X(SOURCE_NOT_CONFIRMED, "Confirm the receipt of that import first, or use another source.")                          \
+  X(SOURCE_NOT_HELD, "Use only the exporter's own imports or opening stock as sources.")                               \
+  X(SOURCE_OVERDRAWN, "Take a weight above zero and no more than the source has left.")                                \
+  X(SOURCES_NOT_EQUAL, "Correct the sources so that their carats add up to the certificate's weight.")                 \
+  X(UNKNOWN_CERTIFICATE,                                                                                               \
+    "Check the number. If it appears on a printed certificate, report that certificate as an incident.")               \
+  X(KNOWN_CERTIFICATE,                                                                                                 \
+    "An incident report is only for a number that was never issued. Report a duplicate, or hold, refuse or seize the " \
+    "goods instead.")                                                                                                  \
+  X(SIGNER_NOT_AUTHORISED,                                                                                             \
+    "Have the responsible office or party sign, with a key that is authorized for this action.")                       \
+  X(NOT_IMPORTING_AUTHORITY, "Only an importing office of the destination participant can do this.")                   \
+  X(WRONG_STATE, "Check the current state of the certificate or record. This step is not possible in that state.")     \
+  X(NOT_SHIPPED, "The exporting office must record the shipment first.")                                               \
+  X(NOT_THE_IMPORTER, "Only the importing trader named on the certificate can acknowledge receipt.")                   \
+  X(ALREADY_ACKNOWLEDGED, "You do not need to acknowledge it again.")                                                  \
+  X(ACKNOWLEDGEMENT_MISSING,                                                                                           \
+    "Ask the importing trader to acknowledge receipt first, or give a cause for confirming without the "               \
+    "acknowledgement.")                                                                                                \
+  X(ALREADY_CONFIRMED,                                                                                                 \
+    "You do not need to confirm it again. If other goods arrive with the same number, report a duplicate "             \
+    "certificate.")                                                                                                    \
+  X(EXCESS_OVER_TOLERANCE, "Check the weight. If it is correct, hold the goods instead of confirming receipt.")        \
+  X(CO_APPROVAL_MISSING, "Wait until an expert named in the measure has co-approved the export.")                      \
+  X(CERT_EXPIRED, "Record the certificate as expired, and issue a new one.")                                           \
   X(NOT_EXPIRED, "Wait until the day after the expiry date.")                                                          \
-  X(CORRECTION_NOT_ALLOWED, "Carats of a re-export are tied to its sources: refuse or return it instead.")             \
-  X(CORRECTION_TOO_LARGE, "Correct clerical errors within the network's parameter; otherwise refuse.")                 \
-  X(REPLACEMENT_DIFFERS, "A replacement repeats carats, dollars and importer of the lost certificate.")                \
-  X(NOT_CHAIR, "Only the Chair can do this.")                                                                          \
-  X(NO_ADOPTED_MOTION, "Name a motion on this subject that was adopted.")                                              \
-  X(PARTICIPANT_EXISTS, "Nothing to do: a participant is admitted once, under a code of its own.")                     \
-  X(NO_VOTING_NODE, "Register a node first: the participant has none that votes.")                                     \
-  X(TOO_MANY_CHANGES, "Try again later: the validators are being changed, or you changed yours a short while ago.")    \
-  X(TOO_FEW_VALIDATORS, "Have another participant register a node first: at least 4 must vote.")                       \
-  X(TOO_MANY_VALIDATORS, "Have another node retired first: at most 128 vote.")                                         \
-  X(NO_SUCH_MEASURE, "Name a measure that is in force.")                                                               \
-  X(DUPLICATE_MEASURE, "Give the measure an id of its own.")                                                           \
-  X(RECORD_FULL, "Nothing more fits this record: take up the matter outside the ledger.")                              \
-  X(TOO_COSTLY, "Put fewer events, or fewer sources, into one envelope.")                                              \
-  X(KNOWN_EVIDENCE, "Nothing to do: the ledger keeps one proof against each node key.")                                \
-  X(NOT_YET_IN_FORCE, "Wait until the network's rules have the number named; `kimberlite status` tells it.")           \
-  X(EXISTS_ALREADY, "Nothing to do: it is on the ledger already.")                                                     \
-  X(DUPLICATE_MOTION, "Give the motion an id of its own.")                                                             \
-  X(UNKNOWN_MOTION, "Check the id: no such motion is on the ledger.")                                                  \
-  X(PERIOD_TOO_SHORT, "Leave the others more time to object.")                                                         \
-  X(MOTION_STILL_OPEN, "Wait until the time for objections is over.")                                                  \
-  X(MOTION_CLOSED, "Nothing to do: the time of this motion is over.")                                                  \
-  X(NO_OBJECTION, "Nothing to do: no objection of yours stands.")                                                      \
-  X(WRONG_RESULT, "Announce the result that objections and supports give.")                                            \
-  X(NOT_ELIGIBLE, "Leave it to another party: a measure, an office or a part in the matter bars this one.")            \
-  X(NOT_VICE_CHAIR, "Hand over to the Vice-Chair, or have a motion on chair:CODE adopted for another participant.")    \
-  X(TERM_NOT_ENDED, "Wait until the year is over, or have a motion on chair:CODE adopted.")                            \
-  X(PERIOD_NOT_ENDED, "Wait until the period is over.")                                                                \
-  X(ALREADY_REPORTED, "Say why the earlier report is replaced (`cause`).")                                             \
-  X(ALREADY_ON_ROLL, "Nothing to do: it is on the roll.")                                                              \
-  X(CANDIDATE_EMBARGOED, "Wait until the measure on the candidate is lifted.")                                         \
-  X(PREFIX_TAKEN, "Choose a prefix that the register gives to nobody else.")                                           \
-  X(UNKNOWN_TRADER, "Have the trader registered by its participant, or correct the name.")                             \
-  X(IMPORTER_RULE, "Refuse the goods, or have the importer lift its ban.")                                             \
-  X(ZONE_NOT_ALLOWED, "Name a zone from which production may leave.")                                                  \
-  X(TOO_LATE, "The time for this is over: settle it outside the ledger.")                                              \
-  X(BALANCE_SPENT, "Wait a few days, or have a motion raise daily_kilobytes: a party writes so much a day.")           \
+  X(CORRECTION_NOT_ALLOWED, "The importing office must refuse the goods and return them instead.")                     \
+  X(CORRECTION_TOO_LARGE,                                                                                              \
+    "Only small clerical errors can be corrected. For a larger difference, the importing office must refuse the "      \
+    "goods.")                                                                                                          \
+  X(REPLACEMENT_DIFFERS, "Use the same weight, value and importer as on the lost certificate.")                        \
+  X(NOT_CHAIR, "Ask the Chair to sign this with its root key.")                                                        \
+  X(NO_ADOPTED_MOTION, "Give the id of an adopted motion that authorizes this action and has not been used yet.")      \
+  X(PARTICIPANT_EXISTS,                                                                                                \
+    "Check the code. Each participant and observer needs its own code, and cannot be admitted while it is a member.")  \
+  X(NO_VOTING_NODE,                                                                                                    \
+    "Check the participant's code. A participant must register a node before that node can vote or be retired.")       \
+  X(TOO_MANY_CHANGES, "The network limits how often validators can change. Try again later.")                          \
+  X(TOO_FEW_VALIDATORS, "Have another participant add a validator first.")                                             \
+  X(TOO_MANY_VALIDATORS, "Have another participant retire its node first.")                                            \
+  X(NO_SUCH_MEASURE, "Give the id of a measure that is in force.")                                                     \
+  X(DUPLICATE_MEASURE, "Check whether this measure was already imposed. A new measure needs an unused id.")            \
+  X(RECORD_FULL, "The ledger cannot store more in this record. Handle the matter outside the ledger.")                 \
+  X(TOO_COSTLY, "Send fewer events at a time, or use fewer sources.")                                                  \
+  X(KNOWN_EVIDENCE,                                                                                                    \
+    "You do not need to report it. The ledger keeps only one proof of misbehaviour for each node key.")                \
+  X(NOT_YET_IN_FORCE,                                                                                                  \
+    "This needs a newer rules version or release. `kimberlite status` shows the network's current rules version.")     \
+  X(EXISTS_ALREADY,                                                                                                    \
+    "If it is already recorded, you do not need to send it again. A new record needs its own id or key.")              \
+  X(DUPLICATE_MOTION, "Give the motion an unused id.")                                                                 \
+  X(UNKNOWN_MOTION, "Check the id. `kimberlite list motions` shows all motions.")                                      \
+  X(PERIOD_TOO_SHORT, "Choose a later time, so that the other participants get enough notice.")                        \
+  X(MOTION_STILL_OPEN, "Wait until the objection period has ended.")                                                   \
+  X(MOTION_CLOSED, "It is too late to act on this motion. Open a new motion if the matter still needs a decision.")    \
+  X(NO_OBJECTION, "There is no objection to withdraw. Check the motion's id.")                                         \
+  X(WRONG_RESULT, "Announce the result that follows from the recorded supports and objections.")                       \
+  X(NOT_ELIGIBLE, "Another party must take this role.")                                                                \
+  X(NOT_VICE_CHAIR,                                                                                                    \
+    "Hand over to the Vice-Chair. To choose another participant, have a motion with the subject chair:CODE adopted.")  \
+  X(TERM_NOT_ENDED, "Wait until the Chair's term has ended, or have a motion with the subject chair:CODE adopted.")    \
+  X(PERIOD_NOT_ENDED, "Wait until the period has ended.")                                                              \
+  X(ALREADY_REPORTED,                                                                                                  \
+    "To replace an earlier report for the same period or meeting, give a cause for the replacement.")                  \
+  X(ALREADY_ON_ROLL, "A current participant does not need to apply again. Check the code.")                            \
+  X(CANDIDATE_EMBARGOED, "Wait until the measure on the applicant is lifted.")                                         \
+  X(PREFIX_TAKEN, "Choose a prefix that is not assigned to another participant.")                                      \
+  X(UNKNOWN_TRADER, "Correct the trader's pseudonym, or ask the trader's participant to register the trader.")         \
+  X(IMPORTER_RULE, "Refuse the goods, or wait until the importing participant lifts its ban.")                         \
+  X(ZONE_NOT_ALLOWED,                                                                                                  \
+    "Give the mining zone of the goods. Production can be exported only from a zone that is open and permitted.")      \
+  X(TOO_LATE, "The deadline has passed. Handle the matter outside the ledger.")                                        \
+  X(BALANCE_SPENT,                                                                                                     \
+    "Wait until your write quota has refilled, or open a motion to raise the network parameter daily_kilobytes.")      \
   /* service */                                                                                                        \
-  X(OVERLOADED, "Try again after a moment: the node's queue is full.")                                                 \
-  X(UNAVAILABLE, "Try again, or ask another node.")                                                                    \
-  X(NOT_FOUND, "Check what you asked for.")                                                                            \
-  X(BAD_REQUEST, "Correct the request as the message says.")                                                           \
-  X(BAD_CONFIGURATION, "Correct the setting named.")                                                                   \
-  X(WRONG_CLOCK, "Set this machine's clock: it is far from its peers' clocks.")                                        \
-  X(NODES_NOT_READY, "Have the nodes named upgraded first, then send it again.")                                       \
-  X(RULES_TOO_NEW, "Install the release that the message names, or a newer one. Nothing is lost.")                     \
-  X(PASS_REFUSED, "Sign a new reader's pass for this node, with a key that is in force.")                              \
+  X(OVERLOADED, "The node is busy. Try again in a moment.")                                                            \
+  X(UNAVAILABLE, "Try again later, or use another node.")                                                              \
+  X(NOT_FOUND, "Check the name, number or path that you gave.")                                                        \
+  X(BAD_REQUEST, "Correct the input and try again.")                                                                   \
+  X(BAD_CONFIGURATION, "Correct the configuration and try again.")                                                     \
+  X(WRONG_CLOCK, "Check this machine's clock, and synchronize it with a time server.")                                 \
+  X(NODES_NOT_READY, "Ask the operators of those nodes to upgrade them and bring them online, then try again.")        \
+  X(RULES_TOO_NEW, "Install a release that supports the network's rules version. No data is lost.")                    \
+  X(PASS_REFUSED, "Sign a new access token for this node with a valid key, and check this computer's clock.")          \
   /* storage */                                                                                                        \
-  X(STORE_OTHER_NETWORK, "Point the node at the data folder of its own network.")                                      \
-  X(STORE_NEWER_FORMAT, "Run the release that wrote this store, or a newer one.")                                      \
-  X(STORE_LOCKED, "Another process uses this data folder: stop it first.")                                             \
-  X(STORE_CORRUPT, "Stop, keep a copy, and rebuild this node from its peers.")                                         \
-  X(STORE_IO, "Check the disk: space, permissions, hardware. Nothing was sent after the failure.")                     \
-  X(JOURNAL_MISSING, "Run as follower and register a new node key: this key may have voted elsewhere.")                \
-  X(JOURNAL_CORRUPT, "Run as follower and register a new node key: votes may have been forgotten.")                    \
-  X(JOURNAL_ROLLED_BACK, "Run as follower and register a new node key: this key voted what its journal lacks.")        \
-  X(JOURNAL_OTHER_KEY, "Give the node the key that wrote this journal.")                                               \
+  X(STORE_OTHER_NETWORK, "Configure the node with the data folder and genesis file of the same network.")              \
+  X(STORE_NEWER_FORMAT, "Run the release that wrote this data folder, or a newer one.")                                \
+  X(STORE_LOCKED, "Stop the other process that is using this data folder.")                                            \
+  X(STORE_CORRUPT,                                                                                                     \
+    "Keep a copy of the damaged data, then rebuild it from other nodes. For a node, see "                              \
+    "manual/operations/recover.md.")                                                                                   \
+  X(STORE_IO, "Check the path, the file permissions, the free disk space and the disk itself.")                        \
+  X(JOURNAL_MISSING,                                                                                                   \
+    "This node key may have voted before, so it must not vote again. Replace the node key; see "                       \
+    "manual/operations/recover.md.")                                                                                   \
+  X(JOURNAL_CORRUPT,                                                                                                   \
+    "The node may have lost votes that it cast, so its key must not vote again. Replace the node key; see "            \
+    "manual/operations/recover.md.")                                                                                   \
+  X(JOURNAL_ROLLED_BACK, "This node key must not vote again. Replace the node key; see manual/operations/recover.md.") \
+  X(JOURNAL_OTHER_KEY, "Start the node with the key that wrote this vote journal.")                                    \
   /* verification */                                                                                                   \
-  X(PROOF_TRUNCATED, "Fetch the proof again: it is not whole.")                                                        \
-  X(PROOF_INVALID, "Do not trust what you were shown: the link named does not hold.")                                  \
-  X(NOTE_MALFORMED, "Fetch the checkpoint again: it is not a signed note.")                                            \
-  X(NOT_ENOUGH_SIGNATURES, "Obtain the signatures of more participants.")                                              \
-  X(LOG_INCONSISTENT, "Keep both checkpoints: they prove that their signers showed two different logs.")               \
-  X(LEAF_ALTERED, "Do not trust this copy of the log: the leaf named was changed.")                                    \
-  X(STATE_ROOT_DIFFERS, "Do not trust this copy of the log: replaying it gives another state.")                        \
+  X(PROOF_TRUNCATED, "The data is incomplete or damaged. Fetch it again.")                                             \
+  X(PROOF_INVALID, "Do not trust this data. Get a new copy from its signer or from another node.")                     \
+  X(NOTE_MALFORMED, "The checkpoint or verifier key is damaged or in the wrong format. Fetch it again.")               \
+  X(NOT_ENOUGH_SIGNATURES, "Collect signatures from more participants, or fetch a copy that has more signatures.")     \
+  X(LOG_INCONSISTENT,                                                                                                  \
+    "Keep the checkpoints and log copies as evidence that conflicting logs were signed, and notify the other "         \
+    "participants.")                                                                                                   \
+  X(LEAF_ALTERED, "Do not trust this copy of the log, because an entry was altered. Get a copy from another node.")    \
+  X(STATE_ROOT_DIFFERS,                                                                                                \
+    "Do not trust this copy of the ledger, because its records do not match the signed state. Compare it with "        \
+    "another node's copy.")                                                                                            \
   /* disaster recovery */                                                                                              \
-  X(RECOVERY_LOSES_BLOCKS, "Propose again with a statement from a node that holds the newer blocks.")                  \
-  X(RECOVERY_ALREADY_SIGNED, "Two signed proposals for one epoch can fork the log: agree on one before you sign.")
+  X(RECOVERY_LOSES_BLOCKS,                                                                                             \
+    "This recovery would discard final blocks. Make a new proposal with a recovery statement from a node that has "    \
+    "those blocks.")                                                                                                   \
+  X(RECOVERY_ALREADY_SIGNED,                                                                                           \
+    "Agree with the other signers on one proposal before you sign. Two signed proposals for the same epoch can fork "  \
+    "the log.")
 
 /// Stable reason codes.
 enum class Reason {
