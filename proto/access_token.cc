@@ -34,16 +34,17 @@ std::string sign_access_token(const SecretKey& key, const Digest& chain_id, std:
 
 Result<AccessToken> open_access_token(std::string_view text, const Digest& chain_id) {
   const auto bytes = from_base64(text);
-  if (!bytes) return fail(Reason::MALFORMED, "pass", "a reader's pass is padded base64");
+  if (!bytes) return fail(Reason::MALFORMED, "pass", "the access token is not valid base64 with padding");
   TRY_ASSIGN(const auto signed_token, parse_with_forms<v1::SignedReadPass>(*bytes));
   TRY_ASSIGN(const auto token, parse_with_forms<v1::ReadPass>(signed_token.payload()));
   if (token.chain_id() != chain_id.view())
-    return fail(Reason::WRONG_NETWORK, "pass",
-                "it is for the network " + to_hex(token.chain_id()) + ", this is " + chain_id.hex());
+    return fail(
+        Reason::WRONG_NETWORK, "pass",
+        "the access token is for network " + to_hex(token.chain_id()) + ", but this is network " + chain_id.hex());
   const PublicKey key = PublicKey::from_bytes(signed_token.public_key()).value_or(PublicKey{});
   const Signature signature = Signature::from_bytes(signed_token.signature()).value_or(Signature{});
   if (!verify_tagged(key, kAccessTokenTag, signed_token.payload(), signature))
-    return fail(Reason::BAD_SIGNATURE, "pass", "its signature is not that of key " + key.hex());
+    return fail(Reason::BAD_SIGNATURE, "pass", "the access token's signature is not valid for key " + key.hex());
   return AccessToken{key, token.party(), token.node(), TimeMs{token.until_ms()}};
 }
 

@@ -29,11 +29,13 @@ Result<void> check_record(const v1::BlockRecord& record) {
     return fail(forms.error().reason, "block." + forms.error().field, std::move(forms.error().message));
   constexpr std::uint64_t kMax = std::numeric_limits<std::uint64_t>::max();
   if (record.count() >= kMax - record.first_index())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "block.count", "first_index + count + 1 must fit 64 bits");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "block.count", "first_index + count + 1 must fit in 64 bits");
   if (!record.next_validators().empty() && digest_or_zero(record.next_validators()).is_zero())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "block.next_validators", "an absent set is left out, not zero");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "block.next_validators",
+                "the digest is all zeros, but must be omitted if the validator set does not change");
   if (record.rescue() && record.next_validators().empty())
-    return fail(Reason::MISSING_FIELD, "block.next_validators", "who votes after the epoch that root keys end");
+    return fail(Reason::MISSING_FIELD, "block.next_validators",
+                "a disaster recovery block must name the validators of the next epoch");
   return {};
 }
 
@@ -76,7 +78,7 @@ std::string encode_block_leaf(const BlockHeader& header) {
 Result<BlockHeader> decode_block_leaf(std::string_view leaf) {
   v1::LogEntry entry;
   TRY(parse_strict(leaf, entry));
-  if (!entry.has_block()) return fail(Reason::MALFORMED, "block", "the leaf is not a block record");
+  if (!entry.has_block()) return fail(Reason::MALFORMED, "block", "the log entry is not a block record");
   const v1::BlockRecord& record = entry.block();
   TRY(check_record(record));
   BlockHeader header;
@@ -116,7 +118,7 @@ Result<std::string> decode_accepted_leaf(std::string_view leaf) {
   if (const auto envelope = only_field(leaf, kAcceptedTag); envelope && !envelope->empty())
     return std::string(*envelope);
   if (const auto record = only_field(leaf, kBlockTag); record && !record->empty()) return std::string();
-  return fail(Reason::MALFORMED, "", "the leaf is neither an accepted envelope nor a block record");
+  return fail(Reason::MALFORMED, "", "the log entry is neither an accepted envelope nor a block record");
 }
 
 }  // namespace kimberlite

@@ -54,14 +54,14 @@ Result<Checkpoint> Checkpoint::from_text(std::string_view text) {
   const std::optional<std::string_view> origin = take_line(text);
   const std::optional<std::string_view> size_line = origin ? take_line(text) : std::nullopt;
   const std::optional<std::string_view> root_line = size_line ? take_line(text) : std::nullopt;
-  if (!root_line) return malformed("a checkpoint has three lines: origin, size and root");
-  if (!text.empty()) return malformed("a checkpoint of this log has no line after the root");
-  if (origin->empty()) return malformed("the origin is empty");
+  if (!root_line) return malformed("the checkpoint must have three lines: origin, size and root hash");
+  if (!text.empty()) return malformed("the checkpoint has extra lines after the root hash");
+  if (origin->empty()) return malformed("the checkpoint's origin line is empty");
   const std::optional<std::uint64_t> size = parse_size(*size_line);
-  if (!size) return malformed("the size is not a decimal number of 64 bits without leading zeros");
+  if (!size) return malformed("the checkpoint's size must be a 64-bit decimal number without leading zeros");
   const std::optional<std::string> root_bytes = from_base64(*root_line);
   const std::optional<Digest> root = root_bytes ? Digest::from_bytes(*root_bytes) : std::nullopt;
-  if (!root) return malformed("the root is not the base64 of 32 bytes");
+  if (!root) return malformed("the checkpoint's root hash must be 32 bytes in base64");
   return Checkpoint{std::string(*origin), LogSize{*size}, *root};
 }
 
@@ -95,8 +95,9 @@ NoteVerifier cosigner_key(const Validator& validator, std::string_view origin) {
 
 std::string log_policy(const ValidatorSet& validators, std::string_view origin) {
   const std::string needed = std::to_string(validators.weak_quorum_size());
-  std::string policy = "# A checkpoint of " + std::string(origin) + " counts once " + needed + " of its " +
-                       std::to_string(validators.size()) + " validators cosigned it: one of them is honest.\n";
+  std::string policy = "# A checkpoint of " + std::string(origin) + " is trusted when " + needed + " of its " +
+                       std::to_string(validators.size()) +
+                       " validators have cosigned it, because at least one of them is honest.\n";
   for (const NoteVerifier& key : log_keys(validators, origin)) policy += "log " + key.to_string() + "\n";
   std::string group = "group validators " + needed;
   for (const Validator& validator : validators.all()) {
@@ -118,13 +119,13 @@ Result<VerifiedCheckpoint> verify_checkpoint(std::string_view note, std::string_
   TRY_ASSIGN(Checkpoint checkpoint, Checkpoint::from_text(parsed.text));
   if (checkpoint.origin != origin) {
     return fail(Reason::PROOF_INVALID, "origin",
-                "the checkpoint is of '" + checkpoint.origin + "', expected '" + std::string(origin) + "'");
+                "the checkpoint is for the network '" + checkpoint.origin + "', not for '" + std::string(origin) + "'");
   }
   TRY_ASSIGN(std::vector<std::size_t> signers, verify_note(parsed, log_keys(validators, origin)));
   if (signers.size() < needed) {
     return fail(Reason::NOT_ENOUGH_SIGNATURES, "",
-                std::to_string(signers.size()) + " of " + std::to_string(needed) +
-                    " signatures needed; missing: " + names_of_missing(validators, signers));
+                "the checkpoint has only " + std::to_string(signers.size()) + " of the " + std::to_string(needed) +
+                    " required signatures. It is not signed by " + names_of_missing(validators, signers));
   }
   return VerifiedCheckpoint{std::move(checkpoint), std::move(signers)};
 }

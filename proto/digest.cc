@@ -27,17 +27,18 @@ class Hasher {
   }
 
   void start() {
-    KIMBERLITE_ASSERT(EVP_DigestInit_ex2(context_.get(), algorithm_.get(), nullptr) == 1, "SHA-256 starts");
+    KIMBERLITE_ASSERT(EVP_DigestInit_ex2(context_.get(), algorithm_.get(), nullptr) == 1,
+                      "OpenSSL initializes SHA-256");
   }
   void add(std::string_view bytes) {
     if (bytes.empty()) return;
-    KIMBERLITE_ASSERT(EVP_DigestUpdate(context_.get(), bytes.data(), bytes.size()) == 1, "SHA-256 takes bytes");
+    KIMBERLITE_ASSERT(EVP_DigestUpdate(context_.get(), bytes.data(), bytes.size()) == 1, "OpenSSL hashes the input");
   }
   Digest finish() {
     Digest digest;
     unsigned size = 0;
     KIMBERLITE_ASSERT(EVP_DigestFinal_ex(context_.get(), digest.bytes.data(), &size) == 1 && size == Digest::kSize,
-                      "SHA-256 gives 32 bytes");
+                      "a SHA-256 digest has 32 bytes");
     return digest;
   }
 

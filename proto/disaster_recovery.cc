@@ -44,13 +44,15 @@ Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::
   const bool first = digest == ending.start_block;
   if (!first && (header->chain_id != ending.chain_id || header->epoch != ending.epoch ||
                  header->validators != ending.voters.digest() || !header->next_validators.is_zero()))
-    return fail(Reason::PROOF_INVALID, ".rescue.record_leaf", "not a block of the epoch that ends");
+    return fail(Reason::PROOF_INVALID, ".rescue.record_leaf",
+                "the recovery's base block does not belong to the epoch that the recovery ends");
   ExpectedLastBlock expected{digest, made_by_nodes, *std::move(header)};
   if (first && !made_by_nodes) return expected;
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
   if ((!notarized && votes.kind() != v1::VOTE_KIND_FINALIZE) || votes.epoch() != ending.epoch.value ||
       (votes.block() != digest.view() && !made_by_nodes))
-    return fail(Reason::PROOF_INVALID, ".rescue.certificate", "not a certificate of this block in its epoch");
+    return fail(Reason::PROOF_INVALID, ".rescue.certificate",
+                "the quorum certificate is not for the recovery's base block and epoch");
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (!holds) return fail(holds.error().reason, ".rescue.certificate" + holds.error().field, holds.error().message);
@@ -64,13 +66,14 @@ Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::strin
   const auto key = PublicKey::from_bytes(root.public_key());
   v1::KeyRecord record;
   if (!key || !record.ParseFromString(root.record()))
-    return fail(Reason::MALFORMED, ".rescue.roots", "a key of 32 bytes with its record");
+    return fail(Reason::MALFORMED, ".rescue.roots", "each root key must have 32 bytes and a valid key record");
   if (!is_root_key(record, participant, base.time_ms))
     return fail(Reason::PROOF_INVALID, ".rescue.roots", key->hex() + " is not the root key of " + participant);
   StateMapProof proof;
   for (const std::string& sibling : root.map().siblings()) {
     const auto digest = Digest::from_bytes(sibling);
-    if (!digest) return fail(Reason::MALFORMED, ".rescue.roots", "siblings of 32 bytes");
+    if (!digest)
+      return fail(Reason::MALFORMED, ".rescue.roots", "each sibling hash in a root key's proof must have 32 bytes");
     proof.siblings.push_back(*digest);
   }
   const Result<void> holds = verify_state_map(base.state_root, key_of_record(*key), root.record(), proof);
@@ -83,26 +86,31 @@ Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::strin
 Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testimony& statement,
                                       std::uint64_t base_view) {
   if (statement.chain_id() != ending.chain_id.view())
-    return fail(Reason::WRONG_NETWORK, "testimonies", "a testimony of another network");
+    return fail(Reason::WRONG_NETWORK, "testimonies", "a recovery statement belongs to another network");
   if (statement.epoch() != ending.epoch.value || statement.validator() >= ending.voters.size())
     return fail(Reason::PROOF_INVALID, "testimonies",
-                "a testimony of epoch " + std::to_string(statement.epoch()) + ", not of epoch " +
-                    std::to_string(ending.epoch.value));
+                "a recovery statement for epoch " + std::to_string(statement.epoch()) +
+                    " is not from a validator of epoch " + std::to_string(ending.epoch.value));
   const Validator& author = ending.voters[statement.validator()];
   const auto signature = Signature::from_bytes(statement.signature());
   if (!signature ||
       !verify_tagged(author.key, kRecoveryStatementTag, recovery_statement_payload(statement), *signature))
-    return fail(Reason::BAD_SIGNATURE, "testimonies", "not as the node of " + author.participant + " signed it");
+    return fail(Reason::BAD_SIGNATURE, "testimonies",
+                "the recovery statement of " + author.participant + " does not have a valid signature by its node");
   if (!statement.has_certificate()) return {};
   const v1::QuorumCertificate& votes = statement.certificate();
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (votes.epoch() != ending.epoch.value || !holds)
-    return fail(Reason::PROOF_INVALID, "testimonies", "the newest block of " + author.participant + " has no quorum");
+    return fail(
+        Reason::PROOF_INVALID, "testimonies",
+        "the newest block in the recovery statement of " + author.participant + " has no valid quorum certificate");
   if (votes.view() > base_view)
     return fail(Reason::PROOF_INVALID, "testimonies",
-                "the node of " + author.participant + " knows a newer block than the one on which this stands");
+                "the node of " + author.participant +
+                    " has a newer block than the one that the proposal builds on. Make a new proposal that includes "
+                    "that block.");
   return {};
 }
 
@@ -114,17 +122,20 @@ bool ascends(const List& list) {
 
 Result<void> check_recovery_statements(const EndingEpoch& ending, const v1::RescueProposal& proposal,
                                        RecoveryPlan& plan) {
-  if (!ascends(proposal.testimonies())) return fail(Reason::MALFORMED, "testimonies", "one of each node, in order");
+  if (!ascends(proposal.testimonies()))
+    return fail(Reason::MALFORMED, "testimonies",
+                "the proposal must have at most one recovery statement from each node, in validator order");
   for (const v1::Testimony& statement : proposal.testimonies()) {
     TRY(check_recovery_statement(ending, statement, proposal.rescue().certificate().view()));
     plan.statements.push_back(summarize_statement(statement, ending.voters[statement.validator()].participant));
   }
   const std::size_t needed = recovery_threshold(ending.voters.size());
   if (plan.statements.size() >= needed) return {};
-  return fail(Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
-              "statements of " + std::to_string(needed) + " of the " + std::to_string(ending.voters.size()) +
-                  " validators are needed, and there are " + std::to_string(plan.statements.size()) +
-                  ". With fewer, the recovery could discard a final block");
+  return fail(
+      Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
+      "recovery statements from " + std::to_string(needed) + " of the " + std::to_string(ending.voters.size()) +
+          " validators are required, but the proposal has only " + std::to_string(plan.statements.size()) +
+          ". With too few, the recovery could discard a final block. Collect statements from more surviving nodes.");
 }
 
 /// Checks the proposal's recent leaf hashes. They must lead to the log root in the last block's record, and they must
@@ -141,7 +152,8 @@ Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPla
   if (leaves.size() % Digest::kSize != 0 || count > std::min(kRecentLeavesMax, end) || count < plan.last.count ||
       recent.first_index() != end - count || recent.peaks_size() != std::popcount(recent.first_index()) ||
       std::cmp_not_equal(peaks.size(), recent.peaks_size()))
-    return fail(Reason::MALFORMED, "recent", "these are not the hashes of the leaves before the last block's record");
+    return fail(Reason::MALFORMED, "recent",
+                "the proposal's hashes do not cover the log entries before the last block's record");
   plan.before_recent = CompactRange(LogSize{recent.first_index()}, std::move(peaks));
   CompactRange range = plan.before_recent;
   for (std::uint64_t i = 0; i < count; ++i) {
@@ -150,11 +162,12 @@ Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPla
     range.append(plan.recent_leaves.back());
   }
   if (range.root() != plan.last.events_root)
-    return fail(Reason::PROOF_INVALID, "recent", "the hashes do not give the log root in the last block's record");
+    return fail(Reason::PROOF_INVALID, "recent",
+                "the proposal's hashes do not match the log root in the last block's record");
   const auto hash_of = [](const std::string& envelope) { return leaf_hash(encode_accepted_leaf(envelope)); };
   if (!std::ranges::equal(proposal.blocks().rbegin()->envelopes(), std::span(plan.recent_leaves).last(plan.last.count),
                           {}, hash_of))
-    return fail(Reason::PROOF_INVALID, "blocks", "the last block's envelopes are not those that its record commits to");
+    return fail(Reason::PROOF_INVALID, "blocks", "the last block's envelopes do not match its block record");
   plan.recent_leaves.push_back(plan.block);
   return {};
 }
@@ -162,18 +175,22 @@ Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPla
 Result<void> check_root_signatures(const EndingEpoch& ending, const v1::RescueProposal& proposal,
                                    const BlockHeader& base, RecoveryPlan& plan) {
   if (static_cast<std::size_t>(proposal.rescue().roots_size()) != ending.voters.size())
-    return fail(Reason::MALFORMED, "rescue.roots", "a root key for each participant whose node voted");
+    return fail(Reason::MALFORMED, "rescue.roots",
+                "the proposal must list one root key for each validator of the epoch");
   if (!ascends(proposal.signatures()))
-    return fail(Reason::MALFORMED, "signatures", "one of each participant, in order");
+    return fail(Reason::MALFORMED, "signatures",
+                "the proposal must have at most one signature from each participant, in validator order");
   const std::string payload = vote_payload(ending.chain_id, ending.epoch, plan.last.view, plan.block);
   for (const v1::RootSignature& each : proposal.signatures()) {
-    if (each.validator() >= ending.voters.size()) return fail(Reason::MALFORMED, "signatures", "not a validator's");
+    if (each.validator() >= ending.voters.size())
+      return fail(Reason::MALFORMED, "signatures",
+                  "a signature is from a participant that is not a validator of the epoch");
     const std::string& participant = ending.voters[each.validator()].participant;
     TRY_ASSIGN(const auto key,
                check_root_key(proposal.rescue().roots(static_cast<int>(each.validator())), participant, base));
     const auto signature = Signature::from_bytes(each.signature());
     if (!signature || !verify_tagged(key, kRecoveryTag, payload, *signature))
-      return fail(Reason::BAD_SIGNATURE, "signatures", "not the signature of the root key of " + participant);
+      return fail(Reason::BAD_SIGNATURE, "signatures", "the signature is not valid for the root key of " + participant);
     plan.signed_by.push_back(participant);
   }
   return {};
@@ -189,11 +206,14 @@ Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
   TRY_ASSIGN(auto expected, check_base_block(ending, recovery_proof, certificate.block()));
   if (certificate.kind() != v1::VOTE_KIND_FINALIZE || certificate.epoch() != ending.epoch.value ||
       recovery_proof.roots_size() != certificate.validators_size())
-    return fail(Reason::PROOF_INVALID, ".rescue", "not of the epoch's last block, with a root key for each signature");
+    return fail(Reason::PROOF_INVALID, ".rescue",
+                "the recovery's quorum certificate must finalize the epoch's last block and have one root key for each "
+                "signature");
   std::vector<PublicKey> keys(ending.voters.size());
   for (int i = 0; i < recovery_proof.roots_size(); ++i) {
     const std::uint32_t signer = certificate.validators(i);
-    if (signer >= ending.voters.size()) return fail(Reason::FIELD_OUT_OF_RANGE, ".validators", "not a validator");
+    if (signer >= ending.voters.size())
+      return fail(Reason::FIELD_OUT_OF_RANGE, ".validators", "a signer is not a validator of the epoch");
     TRY_ASSIGN(const auto key,
                check_root_key(recovery_proof.roots(i), ending.voters[signer].participant, expected.base));
     keys[signer] = key;
@@ -204,7 +224,7 @@ Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
 
 std::vector<Validator> recovery_signers(const v1::QuorumCertificate& certificate) {
   v1::Rescue recovery_proof;
-  KIMBERLITE_ASSERT(recovery_proof.ParseFromString(certificate.rescue()), "a verified recovery parses");
+  KIMBERLITE_ASSERT(recovery_proof.ParseFromString(certificate.rescue()), "a verified recovery proof can be parsed");
   std::vector<Validator> signers;
   for (const v1::ProvenRootKey& root : recovery_proof.roots()) {
     v1::KeyRecord record;
@@ -247,7 +267,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
   const Epoch epoch{plan.epochs.sets.size()};
   const EndingEpoch ending{genesis.chain_id, plan.voters(), epoch, plan.epochs.start_block(genesis.chain_id)};
 
-  if (proposal.blocks().empty()) return fail(Reason::MALFORMED, "blocks", "the block that ends the epoch is missing");
+  if (proposal.blocks().empty())
+    return fail(Reason::MALFORMED, "blocks", "the proposal lacks the block that ends the epoch");
   const std::string& leaf = proposal.blocks().rbegin()->record_leaf();
   auto last = decode_block_leaf(leaf);
   if (!last) return fail(last.error().reason, "blocks", last.error().message);
@@ -260,7 +281,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
   plan.next = ValidatorSet(std::move(next));
   if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !expected.matches(plan.last) ||
       plan.last.validators != ending.voters.digest() || plan.last.next_validators != plan.next.digest())
-    return fail(Reason::PROOF_INVALID, "blocks", "the last block does not end the epoch as the proposal says");
+    return fail(Reason::PROOF_INVALID, "blocks",
+                "the proposal's last block does not match its network, epoch, base block or validator sets");
 
   plan.base = expected.base;
   TRY(check_recent_hashes(proposal, plan));

@@ -18,7 +18,7 @@ static_assert(PublicKey::kSize == crypto_sign_PUBLICKEYBYTES && Signature::kSize
 
 void start_sodium() {
   static const bool started = sodium_init() >= 0;
-  KIMBERLITE_ASSERT(started, "libsodium starts");
+  KIMBERLITE_ASSERT(started, "libsodium initializes");
 }
 
 const unsigned char* octets(std::string_view bytes) {
@@ -70,7 +70,7 @@ SecretKey::SecretKey() {
 SecretKey SecretKey::generate() {
   SecretKey key;
   const int made = crypto_sign_keypair(key.public_key_.bytes.data(), key.secret_.data());
-  KIMBERLITE_ASSERT(made == 0, "libsodium makes a key pair");
+  KIMBERLITE_ASSERT(made == 0, "libsodium generates a key pair");
   return key;
 }
 
@@ -108,7 +108,7 @@ SecretKey::~SecretKey() {
 }
 
 std::string SecretKey::seed() const {
-  KIMBERLITE_ASSERT(holds_secret(), "a secret that lies elsewhere has no seed here");
+  KIMBERLITE_ASSERT(holds_secret(), "the seed is never read from a key that uses an external signer");
   return {reinterpret_cast<const char*>(secret_.data()), kSeedSize};
 }
 
@@ -117,7 +117,7 @@ Signature SecretKey::sign(std::string_view message) const {
   Signature signature;
   const int made =
       crypto_sign_detached(signature.bytes.data(), nullptr, octets(message), message.size(), secret_.data());
-  KIMBERLITE_ASSERT(made == 0, "libsodium signs");
+  KIMBERLITE_ASSERT(made == 0, "libsodium signs the message");
   return signature;
 }
 

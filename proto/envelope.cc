@@ -13,7 +13,8 @@ namespace {
 
 Result<void> too_many_events(int found) {
   return fail(Reason::TOO_MANY_EVENTS, "events",
-              std::to_string(found) + " events instead of 1 to " + std::to_string(kEnvelopeEventsMax));
+              "the envelope has " + std::to_string(found) + " events, but must have 1 to " +
+                  std::to_string(kEnvelopeEventsMax));
 }
 
 Result<void> read_payload(const std::string& payload, v1::Envelope& envelope) {
@@ -27,7 +28,8 @@ Result<void> check_network(const v1::Envelope& envelope, const Digest& chain_id)
   const std::string& named = envelope.chain_id();
   if (named.size() != Digest::kSize || named == chain_id.view()) return {};
   return fail(Reason::WRONG_NETWORK, "chain_id",
-              "signed for network " + Digest::from_bytes(named)->hex() + ", this is network " + chain_id.hex());
+              "the envelope was signed for network " + Digest::from_bytes(named)->hex() + ", but this is network " +
+                  chain_id.hex());
 }
 
 // A parsed envelope, with the payload and signature that still have to be verified.
@@ -39,9 +41,9 @@ struct Opened {
 
 Result<Opened> open(std::string_view signed_bytes, const Digest& chain_id) {
   if (signed_bytes.size() > kEnvelopeBytesMax) {
-    return fail(
-        Reason::ENVELOPE_TOO_LARGE, "",
-        std::to_string(signed_bytes.size()) + " bytes, at most " + std::to_string(kEnvelopeBytesMax) + " are allowed");
+    return fail(Reason::ENVELOPE_TOO_LARGE, "",
+                "the envelope has " + std::to_string(signed_bytes.size()) + " bytes, but at most " +
+                    std::to_string(kEnvelopeBytesMax) + " are allowed");
   }
   v1::SignedEnvelope signed_envelope;
   auto envelope = std::make_unique<v1::Envelope>();
@@ -89,7 +91,7 @@ Result<EnvelopePtr> open_envelope(std::string_view signed_bytes, const Digest& c
   TRY_ASSIGN(Opened opened, open(signed_bytes, chain_id));
   if (!verify_tagged(opened.envelope->key(), kEnvelopeSignatureTag, opened.payload, opened.signature)) {
     return fail(Reason::BAD_SIGNATURE, "signature",
-                "not a signature of key " + opened.envelope->key().hex() + " over this payload");
+                "the envelope's signature is not valid for key " + opened.envelope->key().hex());
   }
   return std::move(opened.envelope);
 }

@@ -51,15 +51,17 @@ class LinkChecker {
     auto header = decode_block_leaf(link_.record_leaf());
     if (!header) return link_error(header.error().reason, ".record_leaf", header.error().message);
     if (header->chain_id != chain_id_)
-      return link_error(Reason::WRONG_NETWORK, ".record_leaf", "a record of network " + header->chain_id.hex());
+      return link_error(Reason::WRONG_NETWORK, ".record_leaf",
+                        "the block record belongs to another network, " + header->chain_id.hex());
     if (header->epoch != epoch_)
       return link_error(Reason::PROOF_INVALID, ".record_leaf",
-                        "a record of epoch " + std::to_string(header->epoch.value) + ", not of epoch " +
+                        "the block record is from epoch " + std::to_string(header->epoch.value) + ", not from epoch " +
                             std::to_string(epoch_.value));
     if (header->validators != voters_.digest())
-      return link_error(Reason::PROOF_INVALID, ".record_leaf", "a record of another set than the link before named");
+      return link_error(Reason::PROOF_INVALID, ".record_leaf",
+                        "the block record names a different validator set than the previous epoch link");
     if (header->next_validators.is_zero())
-      return link_error(Reason::PROOF_INVALID, ".record_leaf", "a record that does not close its epoch");
+      return link_error(Reason::PROOF_INVALID, ".record_leaf", "the block record does not end its epoch");
     return header;
   }
 
@@ -67,10 +69,11 @@ class LinkChecker {
     const v1::QuorumCertificate& votes = link_.finalization();
     if (votes.kind() != v1::VOTE_KIND_FINALIZE || votes.epoch() != epoch_.value ||
         votes.block() != block_digest(link_.record_leaf()).view())
-      return link_error(Reason::PROOF_INVALID, ".finalization", "not a finalization of this record in its epoch");
+      return link_error(Reason::PROOF_INVALID, ".finalization",
+                        "the quorum certificate does not finalize this block record in its epoch");
     if (header.is_recovery && votes.rescue().empty())
       return link_error(Reason::PROOF_INVALID, ".finalization.rescue",
-                        "root keys end an epoch with a block of this kind");
+                        "a disaster recovery block must be signed by root keys");
     const Result<void> holds = votes.rescue().empty()
                                    ? check_quorum(chain_id_, votes, kFinalizeTag, voters_, node_keys(voters_))
                                    : check_root_keys(header);
@@ -82,7 +85,8 @@ class LinkChecker {
     TRY_ASSIGN(const auto end,
                verify_recovery_certificate({chain_id_, voters_, epoch_, start_block_}, link_.finalization()));
     if (end.matches(header)) return {};
-    return fail(Reason::PROOF_INVALID, ".rescue", "the record is another block than root keys may end the epoch with");
+    return fail(Reason::PROOF_INVALID, ".rescue",
+                "the root keys signed a block that is not a valid last block for this recovery");
   }
 
   [[nodiscard]] Result<ValidatorSet> check_set(const Digest& named) const {
@@ -92,12 +96,14 @@ class LinkChecker {
     for (const v1::EpochValidator& each : link_.validators()) {
       const auto key = PublicKey::from_bytes(each.node_key());
       if (!key || !participants.insert(each.participant()).second || !keys.insert(*key).second)
-        return link_error(Reason::MALFORMED, ".validators", "distinct participants with distinct keys of 32 bytes");
+        return link_error(Reason::MALFORMED, ".validators",
+                          "each validator must have a unique participant code and a unique 32-byte key");
       validators.push_back({each.participant(), *key});
     }
     ValidatorSet set(std::move(validators));
     if (set.size() == 0 || set.digest() != named)
-      return link_error(Reason::PROOF_INVALID, ".validators", "not the set that the record names: " + named.hex());
+      return link_error(Reason::PROOF_INVALID, ".validators",
+                        "the validators do not match the validator set digest in the block record, " + named.hex());
     return set;
   }
 
@@ -114,7 +120,7 @@ class LinkChecker {
 std::optional<Recovery> recovery_of(const v1::EpochLink& link) {
   if (link.finalization().rescue().empty()) return std::nullopt;
   const auto last = decode_block_leaf(link.record_leaf());
-  KIMBERLITE_ASSERT(last, "a verified link holds a block record");
+  KIMBERLITE_ASSERT(last, "a verified epoch link contains a block record");
   return Recovery{.epoch = last->epoch,
                   .height = last->height,
                   .record_index = last->record_index(),
@@ -139,7 +145,8 @@ Digest EpochSets::start_block(const Digest& chain_id) const {
 
 Result<void> extend_epoch_chain(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link) {
   if (known.closing_sizes.size() == kEpochLinksMax)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "epochs", "at most " + std::to_string(kEpochLinksMax) + " links");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "epochs",
+                "at most " + std::to_string(kEpochLinksMax) + " epoch links are allowed");
   return LinkChecker(genesis.chain_id, known, link).extend(known);
 }
 

@@ -69,7 +69,7 @@ std::string substitute_fields(std::string text, const EventContent& event) {
   for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', open)) {
     const std::size_t close = text.find('}', open);
     const FieldDescriptor* field = event.kind->type->FindFieldByName(text.substr(open + 1, close - open - 1));
-    KIMBERLITE_ASSERT(field != nullptr, "braces hold a field of the event");
+    KIMBERLITE_ASSERT(field != nullptr, "each name in braces is a field of the event");
     const std::string own = text_in_key(*event.message, *field);
     text.replace(open, close + 1 - open, own);
     open += own.size();
@@ -80,7 +80,9 @@ std::string substitute_fields(std::string text, const EventContent& event) {
 Result<EventContent> unpack(const google::protobuf::Any& packed) {
   const EventKind* kind = packed_kind(packed);
   if (kind == nullptr)
-    return fail(Reason::NOT_YET_IN_FORCE, "other", "this release knows no event \"" + packed.type_url() + "\"");
+    return fail(Reason::NOT_YET_IN_FORCE, "other",
+                "this release does not support the event \"" + packed.type_url() +
+                    "\". Check the event's type, or upgrade to a release that supports it.");
   std::unique_ptr<Message> message = new_message(*kind->type);
   if (Result<void> parsed = parse_strict(packed.value(), *message); !parsed) {
     Error& error = parsed.error();
@@ -95,12 +97,13 @@ Result<EventContent> unpack(const google::protobuf::Any& packed) {
 Result<EventContent> open_event(const v1::Event& event) {
   if (event.has_other()) return unpack(event.other());
   const FieldDescriptor* field = field_of(event);
-  if (field == nullptr) return fail(Reason::MISSING_FIELD, "kind", "an event sets one of its kinds");
+  if (field == nullptr)
+    return fail(Reason::MISSING_FIELD, "kind", "the event is empty, because none of its kinds is set");
   return EventContent{event_kind_of(*field->message_type()), &event.GetReflection()->GetMessage(event, field), nullptr};
 }
 
 v1::Event make_event(const Message& content) {
-  KIMBERLITE_ASSERT(event_kind_of(*content.GetDescriptor()) != nullptr, "an event's message");
+  KIMBERLITE_ASSERT(event_kind_of(*content.GetDescriptor()) != nullptr, "the message is an event");
   v1::Event event;
   const Descriptor& type = *v1::Event::descriptor();
   for (int index = 0; index < type.field_count(); ++index) {

@@ -64,7 +64,7 @@ bool contradict(const v1::CheckpointSignature& first, const v1::CheckpointSignat
 
 Result<void> check_evidence_signatures(const v1::EvidencePair& pair, const Digest& chain_id, std::string_view origin) {
   const auto key = PublicKey::from_bytes(pair.node_key());
-  if (!key) return invalid("node_key", "this is no public key");
+  if (!key) return invalid("node_key", "the node key is not a 32-byte public key");
   const bool checkpoints = pair.has_first_checkpoint();
   const std::string suffix = checkpoints ? "_checkpoint" : "";
   if (checkpoints ? !contradict(pair.first_checkpoint(), pair.second_checkpoint())
@@ -72,9 +72,9 @@ Result<void> check_evidence_signatures(const v1::EvidencePair& pair, const Diges
     return invalid("second" + suffix,
                    std::string("the ") + (checkpoints ? "checkpoints" : "votes") + " do not contradict each other");
   if (checkpoints ? !is_signed(pair.first_checkpoint(), *key, origin) : !is_signed(pair.first(), *key, chain_id))
-    return invalid("first" + suffix, "the first signature does not hold");
+    return invalid("first" + suffix, "the first signature is not valid");
   if (checkpoints ? !is_signed(pair.second_checkpoint(), *key, origin) : !is_signed(pair.second(), *key, chain_id))
-    return invalid("second" + suffix, "the second signature does not hold");
+    return invalid("second" + suffix, "the second signature is not valid");
   return {};
 }
 

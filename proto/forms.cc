@@ -39,7 +39,7 @@ struct TextForm {
 };
 
 constexpr std::array kTextForms{
-    TextForm{Form::HOST_PORT, is_host_port, Reason::FIELD_OUT_OF_RANGE, "host:port"},
+    TextForm{Form::HOST_PORT, is_host_port, Reason::FIELD_OUT_OF_RANGE, "an address of the form HOST:PORT"},
     TextForm{Form::CODE, is_participant_code, Reason::FIELD_OUT_OF_RANGE, "a code of two capital letters"},
     TextForm{Form::PARTY, is_party_code, Reason::FIELD_OUT_OF_RANGE, "a code of two to eight capital letters"},
     TextForm{Form::HOLDER, is_holder_code, Reason::FIELD_OUT_OF_RANGE,
@@ -47,9 +47,9 @@ constexpr std::array kTextForms{
     TextForm{Form::RECORD_ID, is_record_id, Reason::FIELD_OUT_OF_RANGE,
              "an id of at most 32 letters, digits and hyphens"},
     TextForm{Form::TECHNICAL_NUMBER, is_technical_number, Reason::MALFORMED_NUMBER,
-             "a technical certificate's number such as IN-T000017"},
+             "a technical certificate number such as IN-T000017"},
     TextForm{Form::SOURCE_NUMBER, is_holder_code, Reason::MALFORMED_NUMBER,
-             "the number of a certificate or an opening lot"},
+             "a certificate number or the name of a lot of opening stock"},
     TextForm{Form::HS_CODE, is_hs_code, Reason::FIELD_OUT_OF_RANGE, "an HS code of six digits"},
 };
 
@@ -73,20 +73,22 @@ Fault fault(Reason reason, std::string message, std::string field = {}) {
 Fault check_key_kind(const Message& message) {
   const v1::KeyKind kind = static_cast<const v1::KeyRegister&>(message).kind();
   if (kind == v1::KEY_KIND_BODY || kind == v1::KEY_KIND_TRADER || kind == v1::KEY_KIND_DELEGATE) return {};
-  return fault(Reason::FIELD_OUT_OF_RANGE, "a participant registers keys of bodies, traders and delegates only");
+  return fault(Reason::FIELD_OUT_OF_RANGE, "the kind of key must be body (an office), trader or delegate");
 }
 
 Fault check_delegation_end(const Message& message) {
   const auto& event = static_cast<const v1::KeyRegister&>(message);
   if (event.to_ms() == 0 || event.to_ms() > event.from_ms()) return {};
-  return fault(Reason::FIELD_OUT_OF_RANGE, "later than from_ms, or 0 for open");
+  return fault(Reason::FIELD_OUT_OF_RANGE,
+               "the key's validity must end after it begins. Choose a later end, or omit the end.");
 }
 
 Fault check_new_node_address(const Message& message) {
   const auto& event = static_cast<const v1::ParticipantAdmit&>(message);
   if (event.node_key().empty() || is_host_port(event.node_address())) return {};
-  if (event.node_address().empty()) return fault(Reason::MISSING_FIELD, "not set");
-  return fault(Reason::FIELD_OUT_OF_RANGE, quoted_excerpt(event.node_address()) + " is not host:port");
+  if (event.node_address().empty()) return fault(Reason::MISSING_FIELD, "this field is required");
+  return fault(Reason::FIELD_OUT_OF_RANGE,
+               quoted_excerpt(event.node_address()) + " is not an address of the form HOST:PORT");
 }
 
 // Checks only that the pair holds two votes or two checkpoints. check_evidence_signatures verifies the rest.
@@ -97,7 +99,7 @@ Fault check_pair(const Message& message) {
   const bool other =
       votes ? pair.has_first_checkpoint() || pair.has_second_checkpoint() : pair.has_first() || pair.has_second();
   if ((votes || checkpoints) && !other) return {};
-  return fault(Reason::FIELD_OUT_OF_RANGE, "two votes or two checkpoints");
+  return fault(Reason::FIELD_OUT_OF_RANGE, "the evidence must be either two votes or two checkpoints");
 }
 
 struct CrossFieldCheck {
@@ -144,7 +146,7 @@ const std::vector<FieldCheck>& checks_of(const Descriptor* type) {
 }
 
 Fault not_set() {
-  return fault(Reason::MISSING_FIELD, "not set");
+  return fault(Reason::MISSING_FIELD, "this field is required");
 }
 
 Fault check_message(const Message& message);
@@ -152,7 +154,7 @@ Fault check_message(const Message& message);
 Fault check_opened(const EventContent& event) {
   // Reject a motion inside a motion, because motions could otherwise be nested without limit.
   if (event.kind->type == v1::MotionOpen::descriptor())
-    return fault(Reason::FIELD_OUT_OF_RANGE, "a motion holds no other motion");
+    return fault(Reason::FIELD_OUT_OF_RANGE, "a motion cannot contain another motion");
   Fault found = check_message(*event.message);
   if (found) found->field.insert(0, event.kind->path + ".");
   return found;
@@ -176,14 +178,15 @@ Fault check_text(const FieldCheck& check, const std::string& value, bool optiona
   if (!option.choices().empty()) {
     if (std::ranges::find(option.choices(), value) != option.choices().end()) return {};
     const std::string choices = absl::StrJoin(option.choices(), ", ");
-    return fault(Reason::FIELD_OUT_OF_RANGE,
-                 value.empty() ? "not set: one of " + choices : quoted_excerpt(value) + " is none of " + choices);
+    return fault(Reason::FIELD_OUT_OF_RANGE, value.empty() ? "this field is required, and must be one of: " + choices
+                                                           : quoted_excerpt(value) + " is not one of: " + choices);
   }
   if (value.empty()) return optional ? Fault() : not_set();
   if (check.bytes != 0 && value.size() != check.bytes)
-    return fault(Reason::MALFORMED, std::to_string(value.size()) + " bytes instead of " + std::to_string(check.bytes));
+    return fault(Reason::MALFORMED, "the value has " + std::to_string(value.size()) + " bytes, but must have " +
+                                        std::to_string(check.bytes));
   if (option.bytes_max() != 0 && value.size() > option.bytes_max())
-    return fault(Reason::TEXT_TOO_LONG, std::to_string(value.size()) + " bytes, at most " +
+    return fault(Reason::TEXT_TOO_LONG, "the text has " + std::to_string(value.size()) + " bytes, but at most " +
                                             std::to_string(option.bytes_max()) + " are allowed");
   if (option.form() == Form::EVENT) return check_event(value);
   if (option.form() == Form::CERTIFICATE_NUMBER && !is_certificate_number(value))
@@ -199,8 +202,8 @@ Fault check_entries(const Message& message, const FieldCheck& check) {
   if (count == 0) return check.option->optional() ? Fault() : not_set();
   const auto most = static_cast<int>(check.option->entries_max());
   if (most != 0 && count > most)
-    return fault(Reason::FIELD_OUT_OF_RANGE,
-                 std::to_string(count) + " entries, at most " + std::to_string(most) + " are allowed");
+    return fault(Reason::FIELD_OUT_OF_RANGE, "the list has " + std::to_string(count) + " entries, but at most " +
+                                                 std::to_string(most) + " are allowed");
   for (int index = 0; index < count; ++index) {
     std::string scratch;
     Fault found =
@@ -216,7 +219,7 @@ Fault check_entries(const Message& message, const FieldCheck& check) {
 
 Fault check_time(std::int64_t ms, bool optional) {
   if (ms == 0 && !optional) return not_set();
-  return ms >= 0 ? Fault() : fault(Reason::FIELD_OUT_OF_RANGE, "a time after 1970-01-01T00:00:00Z in milliseconds");
+  return ms >= 0 ? Fault() : fault(Reason::FIELD_OUT_OF_RANGE, "the time must be after 1970-01-01T00:00:00Z");
 }
 
 Fault check_value(const Message& message, const FieldCheck& check) {
@@ -262,7 +265,7 @@ Fault check_message(const Message& message) {
       std::vector<std::string> others;
       for (auto other = check + 1; other != checks.end(); ++other)
         if (is_missing(check_field(message, *other))) others.push_back(other->field->name());
-      if (!others.empty()) found->message += "; nor are " + absl::StrJoin(others, ", ");
+      if (!others.empty()) found->message += " (also missing: " + absl::StrJoin(others, ", ") + ")";
     }
     found->field.insert(0, check->field->name());
     return found;
@@ -295,8 +298,10 @@ Fault find_invisible_text(const Message& message, IsText is_text) {
                                        ? reflection.GetRepeatedStringReference(message, field, index, &scratch)
                                        : reflection.GetStringReference(message, field, &scratch);
         if (is_text(value)) continue;
-        return fault(Reason::FIELD_OUT_OF_RANGE, quoted_excerpt(value) + " has characters that cannot be seen",
-                     path(index));
+        return fault(
+            Reason::FIELD_OUT_OF_RANGE,
+            quoted_excerpt(value) + " contains invisible or control characters. Remove them, or type the text again.",
+            path(index));
       }
       Fault found = find_invisible_text(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, index)
                                                              : reflection.GetMessage(message, field),

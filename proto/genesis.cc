@@ -30,7 +30,8 @@ void fill_defaults(v1::Genesis& genesis) {
 
 Error error_of(const std::vector<internal::GenesisFault>& faults) {
   Error error{Reason::BAD_CONFIGURATION, faults.front().path,
-              faults.size() == 1 ? "1 fault:" : std::to_string(faults.size()) + " faults:"};
+              faults.size() == 1 ? "the genesis document has 1 error:"
+                                 : "the genesis document has " + std::to_string(faults.size()) + " errors:"};
   const std::size_t shown = std::min(faults.size(), internal::kGenesisFaultsMax);
   for (std::size_t index = 0; index < shown; ++index)
     error.message.append("\n").append(faults[index].path).append(": ").append(faults[index].what);
@@ -53,11 +54,13 @@ Result<GenesisDocument> parse_genesis(std::string_view json) {
   json = without_byte_order_mark(json);  // an editor may have added the mark, which must not change the chain id
   if (json.size() > kGenesisBytesMax) {
     return fail(Reason::MALFORMED, "",
-                std::to_string(json.size()) + " bytes, at most " + std::to_string(kGenesisBytesMax) + " are allowed");
+                "the genesis document has " + std::to_string(json.size()) + " bytes, but at most " +
+                    std::to_string(kGenesisBytesMax) + " are allowed");
   }
   auto genesis = std::make_shared<v1::Genesis>();
   const auto status = google::protobuf::util::JsonStringToMessage({json.data(), json.size()}, genesis.get());
-  if (!status.ok()) return fail(Reason::MALFORMED, "", "not a genesis document: " + status.ToString());
+  if (!status.ok())
+    return fail(Reason::MALFORMED, "", "the file is not a valid genesis document: " + status.ToString());
   fill_defaults(*genesis);
   const std::vector<internal::GenesisFault> faults = internal::check_genesis(*genesis);
   if (!faults.empty()) return std::unexpected(error_of(faults));
@@ -75,7 +78,7 @@ std::string format_genesis(const v1::Genesis& genesis) {
   options.preserve_proto_field_names = true;
   std::string json;
   const auto status = google::protobuf::util::MessageToJsonString(genesis, &json, options);
-  KIMBERLITE_ASSERT(status.ok(), "a genesis message has only UTF-8 text and so has a JSON form");
+  KIMBERLITE_ASSERT(status.ok(), "a genesis message has only UTF-8 text, so it converts to JSON");
   return json;
 }
 

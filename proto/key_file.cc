@@ -83,14 +83,14 @@ std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std:
 
 void disable_core_dumps() {
   rlimit limit{};
-  KIMBERLITE_ASSERT(getrlimit(RLIMIT_CORE, &limit) == 0, "a process may ask for its own limits");
+  KIMBERLITE_ASSERT(getrlimit(RLIMIT_CORE, &limit) == 0, "the process can read its own core dump limit");
   // When dumps are piped to a program, the kernel ignores RLIMIT_CORE, except that a limit of exactly 1 disables them.
   // A limit of 1 byte also prevents dump files.
   limit.rlim_cur = std::min<rlim_t>(limit.rlim_max, 1);
   const bool set = setrlimit(RLIMIT_CORE, &limit) == 0;
   // With a hard limit of 0, the soft limit cannot be 1, so mark the process as not dumpable instead.
   const bool closed = limit.rlim_max != 0 || prctl(PR_SET_DUMPABLE, 0) == 0;
-  KIMBERLITE_ASSERT(set && closed, "a process may lower its own limit, and may close itself to dumps");
+  KIMBERLITE_ASSERT(set && closed, "the process can disable its own core dumps");
 }
 
 }  // namespace kimberlite

@@ -86,19 +86,20 @@ Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound
   if (size.value == 0) return {};
   const BlockHeader& kept = plan.newest_kept();
   const auto loses_blocks = fail(Reason::RECOVERY_LOSES_BLOCKS, bound.source,
-                                 "it shows a final log of " + std::to_string(size.value) +
-                                     " entries, which the recovery does not continue. The " + "recovery keeps " +
+                                 "this evidence shows a final log of " + std::to_string(size.value) +
+                                     " entries, which the recovery does not fully include. The " + "recovery keeps " +
                                      std::to_string(kept.log_size().value) + " entries, up to block " +
-                                     std::to_string(kept.height.value) + " of " + format_time(kept.time_ms));
+                                     std::to_string(kept.height.value) + " from " + format_time(kept.time_ms));
   if (size > plan.last.log_size()) return loses_blocks;
   if (plan.recent_leaves.empty())
-    return fail(Reason::BAD_REQUEST, bound.source,
-                "the proposal has no log hashes to compare it with. Make the proposal with this release");
+    return fail(
+        Reason::BAD_REQUEST, bound.source,
+        "the proposal has no log hashes to compare this evidence with. Make the proposal again with this release.");
   const auto root = prefix_root(plan, size, logs);
   if (!root)
     return fail(Reason::UNAVAILABLE, bound.source,
-                "it is older than the log hashes in the proposal, and no node or mirror supplies the hashes between "
-                "them. Connect to a surviving node, or give a new mirror of one with --mirror");
+                "this evidence is older than the log hashes in the proposal, and no node or mirror supplied the hashes "
+                "in between. Connect to a surviving node, or give a recent mirror of its log with --mirror.");
   if (*root != bound.checkpoint.root) return loses_blocks;
   return {};
 }

@@ -41,13 +41,13 @@ Result<Digest> range_root(std::uint64_t begin, std::uint64_t count, const NodeRe
 
 std::unexpected<Error> wrong_length(const std::vector<Digest>& proof, std::string_view what) {
   return fail(Reason::PROOF_TRUNCATED, "",
-              "the proof has " + std::to_string(proof.size()) + " digests, which is " + std::string(what));
+              "the proof has " + std::to_string(proof.size()) + " hashes, which is " + std::string(what));
 }
 
 std::unexpected<Error> wrong_root(Reason reason, std::string_view which, const Digest& computed, const Digest& given) {
   return fail(
       reason, "",
-      "the proof leads to the " + std::string(which) + " " + computed.hex() + ", but " + given.hex() + " was given");
+      "the proof leads to the " + std::string(which) + " " + computed.hex() + ", but " + given.hex() + " was expected");
 }
 
 }  // namespace
@@ -70,7 +70,7 @@ Digest empty_log_root() {
 
 CompactRange::CompactRange(LogSize size, std::vector<Digest> peaks) : size_(size), peaks_(std::move(peaks)) {
   KIMBERLITE_ASSERT(peaks_.size() == static_cast<std::size_t>(std::popcount(size_.value)),
-                    "one peak for each set bit of the size");
+                    "there is one peak for each set bit of the size");
 }
 
 void CompactRange::append(const Digest& leaf, const Completed& completed) {
@@ -109,7 +109,7 @@ Result<Digest> log_root(LogSize size, const NodeReader& read) {
 }
 
 Result<std::vector<Digest>> inclusion_proof(LogIndex index, LogSize size, const NodeReader& read) {
-  KIMBERLITE_ASSERT(index.value < size.value, "an inclusion proof is asked for a leaf inside the tree");
+  KIMBERLITE_ASSERT(index.value < size.value, "an inclusion proof is requested only for a leaf inside the tree");
   std::vector<Digest> proof;
   std::uint64_t begin = 0;
   std::uint64_t count = size.value;
@@ -126,7 +126,7 @@ Result<std::vector<Digest>> inclusion_proof(LogIndex index, LogSize size, const 
 }
 
 Result<std::vector<Digest>> consistency_proof(LogSize old_size, LogSize new_size, const NodeReader& read) {
-  KIMBERLITE_ASSERT(old_size.value <= new_size.value, "a consistency proof goes from a tree to a later one");
+  KIMBERLITE_ASSERT(old_size.value <= new_size.value, "the old size of a consistency proof is at most the new size");
   std::vector<Digest> proof;
   if (old_size.value == 0 || old_size.value == new_size.value) return proof;
   std::uint64_t begin = 0;
@@ -166,7 +166,7 @@ Result<void> verify_inclusion(const Digest& leaf, LogIndex index, LogSize size, 
   std::uint64_t last = size.value - 1;
   Digest computed = leaf;
   for (const Digest& sibling : proof) {
-    if (last == 0) return wrong_length(proof, "too many for this leaf and size");
+    if (last == 0) return wrong_length(proof, "too many for this leaf and log size");
     if ((node & 1) == 1 || node == last) {
       computed = node_hash(sibling, computed);
       while ((node & 1) == 0 && node != 0) {
@@ -179,7 +179,7 @@ Result<void> verify_inclusion(const Digest& leaf, LogIndex index, LogSize size, 
     node >>= 1;
     last >>= 1;
   }
-  if (last != 0) return wrong_length(proof, "too few for this leaf and size");
+  if (last != 0) return wrong_length(proof, "too few for this leaf and log size");
   if (computed != root) return wrong_root(Reason::PROOF_INVALID, "root", computed, root);
   return {};
 }
@@ -192,14 +192,14 @@ Result<void> verify_consistency(LogSize old_size, const Digest& old_root, LogSiz
         "a log of " + std::to_string(old_size.value) + " leaves cannot shrink to " + std::to_string(new_size.value));
   }
   if (old_size == new_size || old_size.value == 0) {
-    if (!proof.empty()) return wrong_length(proof, "too many: none is needed between these sizes");
+    if (!proof.empty()) return wrong_length(proof, "too many, because these log sizes need an empty proof");
     if (old_size == new_size && old_root != new_root) {
-      return fail(
-          Reason::LOG_INCONSISTENT, "",
-          "two roots for " + std::to_string(old_size.value) + " leaves: " + old_root.hex() + " and " + new_root.hex());
+      return fail(Reason::LOG_INCONSISTENT, "",
+                  "there are two different roots for a log of " + std::to_string(old_size.value) +
+                      " leaves: " + old_root.hex() + " and " + new_root.hex());
     }
     if (old_size.value == 0 && old_root != empty_log_root())
-      return wrong_root(Reason::PROOF_INVALID, "root of no leaves", empty_log_root(), old_root);
+      return wrong_root(Reason::PROOF_INVALID, "empty log's root", empty_log_root(), old_root);
     return {};
   }
   // if the old size is a power of two, the proof omits the old root
@@ -215,7 +215,7 @@ Result<void> verify_consistency(LogSize old_size, const Digest& old_root, LogSiz
   Digest new_computed = old_computed;
   for (std::size_t at = old_root_leads ? 0 : 1; at < proof.size(); ++at) {
     const Digest& sibling = proof[at];
-    if (last == 0) return wrong_length(proof, "too many for these sizes");
+    if (last == 0) return wrong_length(proof, "too many for these log sizes");
     if ((node & 1) == 1 || node == last) {
       old_computed = node_hash(sibling, old_computed);
       new_computed = node_hash(sibling, new_computed);
@@ -229,7 +229,7 @@ Result<void> verify_consistency(LogSize old_size, const Digest& old_root, LogSiz
     node >>= 1;
     last >>= 1;
   }
-  if (last != 0) return wrong_length(proof, "too few for these sizes");
+  if (last != 0) return wrong_length(proof, "too few for these log sizes");
   if (old_computed != old_root) return wrong_root(Reason::PROOF_INVALID, "old root", old_computed, old_root);
   if (new_computed != new_root) return wrong_root(Reason::PROOF_INVALID, "new root", new_computed, new_root);
   return {};

@@ -38,7 +38,7 @@ constexpr std::array kRanges{
 
 const FieldDescriptor& field_of(std::string_view name) {
   const FieldDescriptor* field = v1::Parameters::descriptor()->FindFieldByName(std::string(name));
-  KIMBERLITE_ASSERT(field != nullptr, "each range is of a parameter");
+  KIMBERLITE_ASSERT(field != nullptr, "each range names a field of Parameters");
   return *field;
 }
 
@@ -58,11 +58,12 @@ Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, st
   if (range == kRanges.end()) {
     std::vector<std::string> names;
     for (const ParameterRange& known : kRanges) names.emplace_back(known.name);
-    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter", "the parameters are " + absl::StrJoin(names, ", "));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
+                "there is no such parameter. Use one of: " + absl::StrJoin(names, ", ") + ".");
   }
   if (value < range->minimum || value > range->maximum)
     return fail(Reason::FIELD_OUT_OF_RANGE, "value",
-                "from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum));
+                "the value must be from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum));
   const FieldDescriptor& field = field_of(name);
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL)
     parameters.GetReflection()->SetBool(&parameters, &field, value != 0);

@@ -47,7 +47,7 @@ class NormalText {
     points_.resize(static_cast<std::size_t>(needed) + 1);  // one extra element for the terminator that reencode writes
     const utf8proc_ssize_t points = utf8proc_decompose(bytes, size, points_.data(), needed, kForm);
     size_ = utf8proc_reencode(points_.data(), points, kForm);
-    KIMBERLITE_ASSERT(size_ >= 0, "what was decomposed can be written");
+    KIMBERLITE_ASSERT(size_ >= 0, "decomposed text can be encoded as UTF-8");
   }
   NormalText(const NormalText&) = delete;
   NormalText& operator=(const NormalText&) = delete;
@@ -104,7 +104,7 @@ ProtectedKey protect_key(const SecretKey& key, std::string_view passphrase) {
                     EVP_CipherFinal_ex(cipher.get(), bytes + kTagAt, &rest) == 1 &&
                     EVP_CIPHER_CTX_ctrl(cipher.get(), EVP_CTRL_AEAD_GET_TAG, kTagBytes, bytes + kTagAt) == 1;
   sodium_memzero(seed.data(), seed.size());
-  KIMBERLITE_ASSERT(done && written == SecretKey::kSeedSize && rest == 0, "AES-GCM takes any 32 bytes");
+  KIMBERLITE_ASSERT(done && written == SecretKey::kSeedSize && rest == 0, "AES-GCM encrypts the 32-byte seed");
   return out;
 }
 

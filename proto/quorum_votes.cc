@@ -10,25 +10,26 @@ namespace kimberlite {
 
 Result<void> check_quorum(const Digest& chain_id, const v1::QuorumCertificate& certificate, std::string_view tag,
                           const ValidatorSet& voters, const std::vector<PublicKey>& keys) {
-  KIMBERLITE_ASSERT(keys.size() == voters.size(), "a key for each validator");
+  KIMBERLITE_ASSERT(keys.size() == voters.size(), "there is one key for each validator");
   if (certificate.validators_size() != certificate.signatures_size())
-    return fail(Reason::MALFORMED, ".signatures", "one signature a validator");
+    return fail(Reason::MALFORMED, ".signatures",
+                "the quorum certificate must have exactly one signature for each listed validator");
   if (static_cast<std::size_t>(certificate.validators_size()) < voters.quorum_size())
     return fail(Reason::NOT_ENOUGH_SIGNATURES, "",
-                std::to_string(certificate.validators_size()) + " of " + std::to_string(voters.size()) +
-                    " validators, at least " + std::to_string(voters.quorum_size()) + " are needed");
+                "only " + std::to_string(certificate.validators_size()) + " of " + std::to_string(voters.size()) +
+                    " validators signed, but at least " + std::to_string(voters.quorum_size()) + " are required");
   const auto block = Digest::from_bytes(certificate.block());
-  if (!block) return fail(Reason::MALFORMED, ".block", "a block digest has 32 bytes");
+  if (!block) return fail(Reason::MALFORMED, ".block", "the block digest must have 32 bytes");
   const std::string payload = vote_payload(chain_id, Epoch{certificate.epoch()}, View{certificate.view()}, *block);
   for (int i = 0; i < certificate.validators_size(); ++i) {
     const auto signer = certificate.validators(i);
     if (signer >= voters.size() || (i > 0 && signer <= certificate.validators(i - 1)))
       return fail(Reason::FIELD_OUT_OF_RANGE, ".validators",
-                  "ascending indices below " + std::to_string(voters.size()));
+                  "the validator indices must be ascending and below " + std::to_string(voters.size()));
     const auto signature = Signature::from_bytes(certificate.signatures(i));
     if (!signature || !verify_tagged(keys[signer], tag, payload, *signature))
       return fail(Reason::BAD_SIGNATURE, ".signatures[" + std::to_string(i) + "]",
-                  "not the signature of " + voters[signer].participant);
+                  "the signature of " + voters[signer].participant + " is not valid");
   }
   return {};
 }

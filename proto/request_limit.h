@@ -11,6 +11,6 @@ namespace kimberlite {
 /// The maximum size of a gRPC request, in bytes.
 inline constexpr std::size_t kRequestBytesMax = 128 * 1024;
 static_assert(kRequestBytesMax > 2 * kEnvelopeBytesMax,
-              "an envelope that is a little too large is told so by the node");
+              "a slightly oversized envelope must reach the node, so that it gets ENVELOPE_TOO_LARGE");
 
 }  // namespace kimberlite

@@ -108,8 +108,8 @@ Result<void> check_signature_library(VerifySignature verify) {
     if (verify(key_in(example), example.message, signature_in(example)) == example.valid) continue;
     return fail(Reason::BAD_CONFIGURATION, std::string("libsodium ") + sodium_version_string(),
                 wrong_verdict_on(example) +
-                    ", so this program would compute another log than the other nodes. Install the libsodium that this "
-                    "release was tested with, 1.0.18");
+                    ", so this program would disagree with the network about which signatures are valid. Install "
+                    "libsodium 1.0.18, which this release was tested with.");
   }
   return {};
 }

@@ -78,7 +78,7 @@ Result<NoteSignature> parse_signature_line(std::string_view line, std::size_t nu
     return malformed_note(where + " has no key name followed by a space");
   const std::optional<std::string> bytes = from_base64(line.substr(space + 1));
   if (!bytes || bytes->size() <= kKeyHashBytes)
-    return malformed_note(where + " does not end in the base64 of a key hash and a signature");
+    return malformed_note(where + " does not end with a key hash and a signature in base64");
   return NoteSignature{std::string(line.substr(0, space)), from_big_endian<std::uint32_t>(*bytes),
                        bytes->substr(kKeyHashBytes)};
 }
@@ -100,7 +100,7 @@ std::string NoteVerifier::to_string() const {
 Result<NoteVerifier> NoteVerifier::from_string(std::string_view text) {
   const std::size_t first = text.find('+');
   const std::size_t second = first == std::string_view::npos ? first : text.find('+', first + 1);
-  if (second == std::string_view::npos) return malformed_note("a verifier key is name+hash+key");
+  if (second == std::string_view::npos) return malformed_note("a verifier key must have the form NAME+HASH+KEY");
   const std::string_view name = text.substr(0, first);
   const std::optional<std::string> hash = from_hex(text.substr(first + 1, second - first - 1));
   const std::optional<std::string> key = from_base64(text.substr(second + 1));
@@ -109,33 +109,34 @@ Result<NoteVerifier> NoteVerifier::from_string(std::string_view text) {
   const bool sized = key && key->size() == 1 + PublicKey::kSize;
   const NoteAlgorithm algorithm{sized ? static_cast<std::uint8_t>(key->front()) : std::uint8_t{}};
   if (algorithm != NoteAlgorithm::kEd25519 && algorithm != NoteAlgorithm::kCosignature)
-    return malformed_note("the verifier key is neither an Ed25519 key nor that of an Ed25519 cosigner");
+    return malformed_note("the verifier key is neither an Ed25519 key nor an Ed25519 cosigner key");
   NoteVerifier verifier{std::string(name), *PublicKey::from_bytes(std::string_view(*key).substr(1)), algorithm};
   if (verifier.key_hash() != from_big_endian<std::uint32_t>(*hash)) {
-    return malformed_note("the verifier key hashes to " + to_hex(big_endian(verifier.key_hash())) + ", but says " +
-                          to_hex(*hash));
+    return malformed_note("the verifier key hashes to " + to_hex(big_endian(verifier.key_hash())) +
+                          ", but its hash field is " + to_hex(*hash));
   }
   return verifier;
 }
 
 Result<SignedNote> parse_note(std::string_view bytes) {
   if (bytes.size() > kNoteBytesMax) {
-    return malformed_note(std::to_string(bytes.size()) + " bytes, at most " + std::to_string(kNoteBytesMax) +
-                          " are allowed");
+    return malformed_note("the signed note has " + std::to_string(bytes.size()) + " bytes, but at most " +
+                          std::to_string(kNoteBytesMax) + " are allowed");
   }
-  if (!is_utf8(bytes)) return malformed_note("the note is not UTF-8");
-  if (has_control_character(bytes)) return malformed_note("the note has a control character other than newline");
+  if (!is_utf8(bytes)) return malformed_note("the signed note is not UTF-8");
+  if (has_control_character(bytes)) return malformed_note("the signed note has a control character other than newline");
   const std::size_t blank = bytes.rfind("\n\n");
-  if (blank == std::string_view::npos) return malformed_note("no blank line parts text and signatures");
+  if (blank == std::string_view::npos)
+    return malformed_note("the signed note has no blank line between its text and its signatures");
   SignedNote note;
   note.text = bytes.substr(0, blank + 1);
   std::string_view lines = bytes.substr(blank + 2);
-  if (lines.empty()) return malformed_note("the note has no signature");
+  if (lines.empty()) return malformed_note("the signed note has no signature");
   while (!lines.empty()) {
     const std::size_t end = lines.find('\n');
     if (end == std::string_view::npos) return malformed_note("the last signature line does not end in a newline");
     if (note.signatures.size() == kNoteSignaturesMax)
-      return malformed_note("more than " + std::to_string(kNoteSignaturesMax) + " signatures");
+      return malformed_note("the signed note has more than " + std::to_string(kNoteSignaturesMax) + " signatures");
     TRY_ASSIGN(NoteSignature signature, parse_signature_line(lines.substr(0, end), note.signatures.size() + 1));
     note.signatures.push_back(std::move(signature));
     lines.remove_prefix(end + 1);
@@ -174,7 +175,7 @@ bool verify_cosignature(std::string_view text, const PublicKey& key, const Cosig
 }
 
 NoteSignature cosignature_line(const NoteVerifier& verifier, const Cosignature& cosignature) {
-  KIMBERLITE_ASSERT(verifier.algorithm == NoteAlgorithm::kCosignature, "the key is a cosigner's");
+  KIMBERLITE_ASSERT(verifier.algorithm == NoteAlgorithm::kCosignature, "the verifier is a cosigner key");
   return {verifier.name, verifier.key_hash(),
           big_endian(cosignature.time_s) + std::string(cosignature.signature.view())};
 }
@@ -197,7 +198,7 @@ Result<std::vector<std::size_t>> verify_note(const SignedNote& note, const std::
     if (known && !valid) {
       return fail(Reason::PROOF_INVALID, "",
                   "the signature by " + line.name + " with key hash " + to_hex(big_endian(line.key_hash)) +
-                      " does not fit the text");
+                      " is not valid for the signed text");
     }
   }
   std::vector<std::size_t> signers;

@@ -26,15 +26,16 @@ std::unexpected<Error> invalid(std::string message) {
 // Returns the hash at which the lookup of `path` ends: that of a leaf, or zero for an empty subtree.
 Result<Digest> terminal_hash(const Digest& path, std::optional<std::string_view> value, const StateMapProof& proof) {
   if (value) {
-    if (proof.other_leaf) return invalid("a proof of presence cannot end in another key's leaf");
+    if (proof.other_leaf) return invalid("the proof claims that the key exists, but ends at the leaf of another key");
     return map_leaf_hash(path, map_value_digest(*value));
   }
   if (!proof.other_leaf) return Digest{};
-  if (proof.other_leaf->path == path) return invalid("the leaf that should prove absence is the key's own");
+  if (proof.other_leaf->path == path)
+    return invalid("the proof claims that the key is absent, but ends at that key's own leaf");
   for (unsigned depth = 0; depth < proof.siblings.size(); ++depth) {
     if (map_path_bit(proof.other_leaf->path, depth) != map_path_bit(path, depth)) {
-      return invalid("the leaf that should prove absence lies elsewhere: its path " + proof.other_leaf->path.hex() +
-                     " leaves the key's path " + path.hex() + " at bit " + std::to_string(depth));
+      return invalid("the proof of absence ends at an unrelated leaf, whose path " + proof.other_leaf->path.hex() +
+                     " diverges from the key's path " + path.hex() + " at bit " + std::to_string(depth));
     }
   }
   return map_leaf_hash(proof.other_leaf->path, proof.other_leaf->value_digest);
@@ -67,20 +68,21 @@ bool map_path_bit(const Digest& path, unsigned depth) {
 Result<void> verify_state_map(const Digest& root, std::string_view key, std::optional<std::string_view> value,
                               const StateMapProof& proof) {
   if (proof.siblings.size() > kPathBits) {
-    return fail(Reason::PROOF_TRUNCATED, "",
-                "the proof has " + std::to_string(proof.siblings.size()) + " siblings, but a path has 256 bits");
+    return fail(
+        Reason::PROOF_TRUNCATED, "",
+        "the proof has " + std::to_string(proof.siblings.size()) + " sibling hashes, but at most 256 are possible");
   }
   const Digest path = map_path(key);
   TRY_ASSIGN(const Digest end, terminal_hash(path, value, proof));
   if (!proof.siblings.empty() && proof.siblings.back().is_zero())
-    return invalid("the deepest sibling is empty, so the proof goes deeper than the map");
+    return invalid("the last sibling hash is empty, so the proof is deeper than the state map");
   Digest computed = end;
   for (auto depth = static_cast<unsigned>(proof.siblings.size()); depth-- > 0;) {
     const Digest& sibling = proof.siblings[depth];
     computed = map_path_bit(path, depth) ? map_node_hash(sibling, computed) : map_node_hash(computed, sibling);
   }
   if (computed != root)
-    return invalid("the proof leads to the state root " + computed.hex() + ", but " + root.hex() + " was given");
+    return invalid("the proof leads to the state root " + computed.hex() + ", but " + root.hex() + " was expected");
   return {};
 }
 

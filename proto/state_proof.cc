@@ -55,13 +55,15 @@ Result<void> read_file(std::string_view file, v1::StateProof& proof) {
   Result<void> parsed = parse_strict(file, proof, kProofLimits);
   if (!parsed && ends_inside_a_field(file)) {
     return fail(Reason::PROOF_TRUNCATED, "",
-                "the file of " + std::to_string(file.size()) + " bytes ends inside a field");
+                "the proof file ends in the middle of a field, after " + std::to_string(file.size()) + " bytes");
   }
   if (!parsed) return parsed;
   if (proof.checkpoint().empty())
-    return fail(Reason::PROOF_TRUNCATED, "checkpoint", "the file ends before its checkpoint");
+    return fail(Reason::PROOF_TRUNCATED, "checkpoint", "the proof file has no checkpoint");
   if (proof.format() != kFormat)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "format", "this release reads proof files of format 1");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "format",
+                "this release supports only format 1 of proof files. Use a release that supports this file's format, "
+                "or fetch the proof again.");
   return check_forms(proof);
 }
 
@@ -72,7 +74,7 @@ Result<std::vector<Digest>> read_digests(std::string_view field,
     const std::optional<Digest> digest = Digest::from_bytes(bytes);
     if (!digest) {
       return fail(Reason::PROOF_TRUNCATED, std::string(field) + "[" + std::to_string(digests.size()) + "]",
-                  std::to_string(bytes.size()) + " bytes instead of 32");
+                  "the hash has " + std::to_string(bytes.size()) + " bytes instead of 32");
     }
     digests.push_back(*digest);
   }
@@ -85,14 +87,14 @@ Result<EpochSets> check_epochs(const v1::StateProof& proof, const GenesisDocumen
                                                proof.epochs().data(), static_cast<std::size_t>(proof.epochs_size())));
   if (!known) {
     Error error = std::move(known.error());
-    error.message.append(". Likely cause: how an epoch ended was altered, or a link is missing");
+    error.message.append(". Likely cause: an epoch link (the proof of a validator change) was altered or is missing");
     return std::unexpected(std::move(error));
   }
   if (!known->closing_sizes.empty() && known->closing_sizes.back().value >= proof.log_size()) {
     return step_error("epochs",
-                      "the last link ends with " + std::to_string(known->closing_sizes.back().value) +
-                          " leaves, the checkpoint is of " + std::to_string(proof.log_size()),
-                      "the links go beyond the checkpoint");
+                      "the last epoch link ends at " + std::to_string(known->closing_sizes.back().value) +
+                          " leaves, but the checkpoint covers " + std::to_string(proof.log_size()),
+                      "the proof includes epoch links that are newer than its checkpoint");
   }
   return known;
 }
@@ -103,21 +105,21 @@ Result<VerifiedCheckpoint> check_checkpoint(const v1::StateProof& proof, const G
       verify_checkpoint(proof.checkpoint(), genesis.genesis->network_name(), validators, validators.weak_quorum_size());
   if (!verified) {
     return step_error("checkpoint", std::move(verified.error()),
-                      "the checkpoint was altered, or is of another network or epoch than the record");
+                      "the checkpoint was altered, or belongs to a different network or epoch than the block record");
   }
   // A signed note may normally carry signatures by unknown keys. A proof file must not, so that any damage is detected.
   const Result<SignedNote> note = parse_note(proof.checkpoint());
   if (note && note->signatures.size() != verified->signers.size()) {
     return step_error("checkpoint",
-                      std::to_string(note->signatures.size()) + " signature lines, but " +
+                      "the checkpoint has " + std::to_string(note->signatures.size()) + " signature lines, but only " +
                           std::to_string(verified->signers.size()) + " validators of the epoch signed",
-                      "a signature line was altered, repeated, or is of a key that is no validator's");
+                      "a signature line was altered or repeated, or its key does not belong to a validator");
   }
   if (verified->checkpoint.size.value != proof.log_size()) {
     return step_error("checkpoint",
-                      "the checkpoint is of " + std::to_string(verified->checkpoint.size.value) +
-                          " leaves, the proof of " + std::to_string(proof.log_size()),
-                      "the proof and the checkpoint were put together from two answers");
+                      "the checkpoint covers " + std::to_string(verified->checkpoint.size.value) +
+                          " leaves, but the proof is for " + std::to_string(proof.log_size()),
+                      "the proof and the checkpoint come from two different responses");
   }
   return verified;
 }
@@ -137,35 +139,37 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
 Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& genesis) {
   const Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
   if (!header || header->chain_id == genesis.chain_id) return {};
-  return step_error(
-      "record",
-      Error{
-          Reason::WRONG_NETWORK, "chain_id",
-          "the record is of network " + header->chain_id.hex() + ", the genesis document of " + genesis.chain_id.hex()},
-      "the proof belongs to another network, or the genesis document was saved anew: every byte of it counts");
+  return step_error("record",
+                    Error{Reason::WRONG_NETWORK, "chain_id",
+                          "the proof is for network " + header->chain_id.hex() +
+                              ", but the genesis document is for network " + genesis.chain_id.hex()},
+                    "the proof belongs to another network, or the genesis document was edited or reformatted, which "
+                    "changes the chain id");
 }
 
 Result<BlockHeader> check_record(const v1::StateProof& proof, const EpochSets& known) {
   Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
-  if (!header) return step_error("record", std::move(header.error()), "the leaf that was proven is not a block record");
+  if (!header)
+    return step_error("record", std::move(header.error()),
+                      "the proof points to a log entry that is not a block record");
   if (header->record_index().value != proof.record_index()) {
     return step_error("record",
-                      "the record says that it stands at " + std::to_string(header->record_index().value) +
-                          ", the proof that it stands at " + std::to_string(proof.record_index()),
-                      "the record was taken from another place in the log");
+                      "the block record gives its log index as " + std::to_string(header->record_index().value) +
+                          ", but the proof gives " + std::to_string(proof.record_index()),
+                      "the block record was taken from another position in the log");
   }
   const ValidatorSet* voters = known.for_epoch(header->epoch);
   if (voters == nullptr) {
     return step_error("record",
-                      "the record is of epoch " + std::to_string(header->epoch.value) + ", the links lead to epoch " +
-                          std::to_string(known.sets.size()),
-                      "links of epochs are missing");
+                      "the block record is from epoch " + std::to_string(header->epoch.value) +
+                          ", but the epoch links reach only epoch " + std::to_string(known.sets.size()),
+                      "epoch links are missing from the proof");
   }
   if (header->validators != voters->digest()) {
-    return step_error(
-        "record",
-        "the record is of validators " + header->validators.hex() + ", its epoch has " + voters->digest().hex(),
-        "the record was altered, or signed by another set than its epoch's");
+    return step_error("record",
+                      "the block record names the validator set " + header->validators.hex() +
+                          ", but its epoch has the set " + voters->digest().hex(),
+                      "the block record was altered, or was signed by validators of another epoch");
   }
   return header;
 }
@@ -180,8 +184,8 @@ Result<void> check_map(const v1::StateProof& proof, const Digest& state_root) {
     const std::optional<Digest> value = Digest::from_bytes(other_value);
     if (!path || !value) {
       return fail(Reason::PROOF_TRUNCATED, "map.other_leaf_path",
-                  "path and value digest of the other leaf have " + std::to_string(other_path.size()) + " and " +
-                      std::to_string(other_value.size()) + " bytes instead of 32 each");
+                  "the path and the value digest of the other leaf have " + std::to_string(other_path.size()) +
+                      " and " + std::to_string(other_value.size()) + " bytes instead of 32 each");
     }
     map.other_leaf = StateMapProof::OtherLeaf{*path, *value};
   }

@@ -78,12 +78,13 @@ class StrictChecker {
 
   Fault check_message(const Message& message, int depth) const {
     if (depth > kNestingMax)
-      return at_field(Reason::MALFORMED, "", "messages are nested deeper than " + std::to_string(kNestingMax));
+      return at_field(Reason::MALFORMED, "",
+                      "messages are nested more than " + std::to_string(kNestingMax) + " levels deep");
     const Reflection& reflection = *message.GetReflection();
     const auto& unknown = reflection.GetUnknownFields(message);
     if (!unknown.empty()) {
       return at_field(Reason::UNKNOWN_FIELD, std::to_string(unknown.field(0).number()),
-                      message.GetDescriptor()->name() + " has no field of this number");
+                      message.GetDescriptor()->name() + " has no field with this number");
     }
     const Plan& plan = plan_of(message.GetDescriptor());
     for (const FieldDescriptor* field : plan.fields)
@@ -115,9 +116,9 @@ class StrictChecker {
     }
     const int size = reflection.FieldSize(message, &field);
     if (static_cast<std::size_t>(size) > limits_.repeated_max) {
-      return at_field(
-          Reason::FIELD_OUT_OF_RANGE, field.name(),
-          std::to_string(size) + " entries, at most " + std::to_string(limits_.repeated_max) + " are allowed");
+      return at_field(Reason::FIELD_OUT_OF_RANGE, field.name(),
+                      "the list has " + std::to_string(size) + " entries, but at most " +
+                          std::to_string(limits_.repeated_max) + " are allowed");
     }
     if (field.cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE && field.type() != FieldDescriptor::TYPE_STRING &&
         field.cpp_type() != FieldDescriptor::CPPTYPE_ENUM) {
@@ -145,11 +146,11 @@ class StrictChecker {
     const std::string& text = index == kSingular
                                   ? reflection.GetStringReference(message, &field, &scratch)
                                   : reflection.GetRepeatedStringReference(message, &field, index, &scratch);
-    if (!is_utf8(text)) return at_field(Reason::NOT_UTF8, "", "the text is not UTF-8");
+    if (!is_utf8(text)) return at_field(Reason::NOT_UTF8, "", "the text is not valid UTF-8");
     if (text.size() > limits_.text_bytes_max) {
-      return at_field(
-          Reason::TEXT_TOO_LONG, "",
-          std::to_string(text.size()) + " bytes, at most " + std::to_string(limits_.text_bytes_max) + " are allowed");
+      return at_field(Reason::TEXT_TOO_LONG, "",
+                      "the text has " + std::to_string(text.size()) + " bytes, but at most " +
+                          std::to_string(limits_.text_bytes_max) + " are allowed");
     }
     return {};
   }
@@ -169,7 +170,8 @@ bool is_canonical(std::string_view bytes, const Message& message) {
 
 Result<void> parse_strict(std::string_view bytes, Message& message, const StrictLimits& limits) {
   quiet_protobuf();
-  if (bytes.size() > INT_MAX) return fail(Reason::MALFORMED, "", "longer than any message can be");
+  if (bytes.size() > INT_MAX)
+    return fail(Reason::MALFORMED, "", "the data exceeds the maximum size of a protobuf message");
   const bool parsed = message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
   Fault found = StrictChecker(limits).check_message(message, 1);
   if (!parsed) {
@@ -177,13 +179,15 @@ Result<void> parse_strict(std::string_view bytes, Message& message, const Strict
     // StrictChecker can still give the precise error.
     if (found && found->reason == Reason::NOT_UTF8) return std::unexpected(std::move(*found));
     return fail(Reason::MALFORMED, "",
-                "these " + std::to_string(bytes.size()) + " bytes are not a " + message.GetDescriptor()->name());
+                "these " + std::to_string(bytes.size()) + " bytes are not a valid " + message.GetDescriptor()->name() +
+                    " message");
   }
   if (found) return std::unexpected(std::move(*found));
   if (!is_canonical(bytes, message)) {
     return fail(Reason::MALFORMED, "",
-                "not the canonical encoding of this " + message.GetDescriptor()->name() +
-                    ": fields in number order, defaults omitted, shortest varints");
+                "the " + message.GetDescriptor()->name() +
+                    " message is not canonically encoded. Write the fields in number order, omit default values, and "
+                    "use the shortest varints.");
   }
   return {};
 }
@@ -194,7 +198,7 @@ std::string serialize_canonical(const Message& message) {
   google::protobuf::io::CodedOutputStream output(&stream);
   output.SetSerializationDeterministic(true);
   message.SerializeWithCachedSizes(&output);
-  KIMBERLITE_ASSERT(!output.HadError(), "a message in memory serialises");
+  KIMBERLITE_ASSERT(!output.HadError(), "a message in memory can be serialized");
   return bytes;
 }
 

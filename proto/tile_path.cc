@@ -114,7 +114,7 @@ std::uint64_t tile_count(LogSize size, unsigned level) {
 }
 
 TileId tile_at(LogSize size, unsigned level, std::uint64_t index) {
-  KIMBERLITE_ASSERT(index < tile_count(size, level), "the tile lies within the log");
+  KIMBERLITE_ASSERT(index < tile_count(size, level), "the tile is within the log");
   return {
       .entries = false,
       .level = level,

@@ -29,7 +29,7 @@ ValidatorSet::ValidatorSet(std::vector<Validator> validators) : validators_(std:
   std::ranges::sort(validators_, {}, &Validator::participant);
   KIMBERLITE_ASSERT(std::ranges::adjacent_find(validators_, {}, &Validator::participant) == validators_.end(),
                     "each participant has one validator");
-  KIMBERLITE_ASSERT(keys_distinct(validators_), "each validator has a key of its own");
+  KIMBERLITE_ASSERT(keys_distinct(validators_), "no two validators share a key");
 }
 
 std::optional<std::size_t> ValidatorSet::index_of(const PublicKey& key) const {

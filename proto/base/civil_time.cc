@@ -75,7 +75,7 @@ Result<std::int32_t> parse_date(std::string_view text) {
   if (year < 0 || month < 0 || day < 0) return bad_dates(text, kForm);
   const std::chrono::year_month_day date{std::chrono::year{year}, std::chrono::month{static_cast<unsigned>(month)},
                                          std::chrono::day{static_cast<unsigned>(day)}};
-  if (!date.ok()) return bad_dates(text, "day of the calendar");
+  if (!date.ok()) return bad_dates(text, "valid calendar date");
   return static_cast<std::int32_t>(std::chrono::sys_days{date}.time_since_epoch().count());
 }
 

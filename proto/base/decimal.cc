@@ -46,12 +46,13 @@ Result<std::int64_t> parse_hundredths(std::string_view text) {
   const std::string_view whole = text.substr(0, point);
   const std::string_view decimals = point == std::string_view::npos ? std::string_view{} : text.substr(point + 1);
   if (!all_digits(whole) || !all_digits(decimals))
-    return bad_amount(text, "has something other than digits and a point");
-  if (whole.empty()) return bad_amount(text, "has no digit before the point");
-  if (point != std::string_view::npos && decimals.empty()) return bad_amount(text, "has no digit after the point");
-  if (decimals.size() > kDecimalsMax) return bad_amount(text, "has more than two decimals");
+    return bad_amount(text, "may contain only digits and a decimal point");
+  if (whole.empty()) return bad_amount(text, "has no digit before the decimal point");
+  if (point != std::string_view::npos && decimals.empty())
+    return bad_amount(text, "has no digit after the decimal point");
+  if (decimals.size() > kDecimalsMax) return bad_amount(text, "has more than two decimal places");
   if (whole.size() > 1 && whole.front() == '0') return bad_amount(text, "has a leading zero");
-  if (whole.size() > kWholeDigitsMax) return bad_amount(text, "has more than 16 digits before the point");
+  if (whole.size() > kWholeDigitsMax) return bad_amount(text, "has more than 16 digits before the decimal point");
   std::int64_t value = 0;
   for (const char digit : whole) value = value * 10 + (digit - '0');
   for (std::size_t place = 0; place < kDecimalsMax; ++place)

@@ -23,12 +23,12 @@ std::string gzip(std::string_view bytes) {
   z_stream stream{};
   KIMBERLITE_ASSERT(deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindowBits, kMemoryLevel,
                                  Z_DEFAULT_STRATEGY) == Z_OK,
-                    "there is memory to compress");
+                    "zlib has enough memory to compress");
   set_zlib_input(stream, bytes);
   std::string packed(deflateBound(&stream, bytes.size()), '\0');
   stream.next_out = reinterpret_cast<Bytef*>(packed.data());
   stream.avail_out = static_cast<uInt>(packed.size());
-  KIMBERLITE_ASSERT(deflate(&stream, Z_FINISH) == Z_STREAM_END, "the bound holds");
+  KIMBERLITE_ASSERT(deflate(&stream, Z_FINISH) == Z_STREAM_END, "the compressed data fits within deflateBound");
   packed.resize(stream.total_out);
   deflateEnd(&stream);
   return packed;
@@ -36,7 +36,7 @@ std::string gzip(std::string_view bytes) {
 
 Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max) {
   z_stream stream{};
-  KIMBERLITE_ASSERT(inflateInit2(&stream, kGzipWindowBits) == Z_OK, "there is memory to open what was compressed");
+  KIMBERLITE_ASSERT(inflateInit2(&stream, kGzipWindowBits) == Z_OK, "zlib has enough memory to decompress");
   set_zlib_input(stream, bytes);
   std::string opened;
   std::string piece(kPieceBytes, '\0');
@@ -51,8 +51,9 @@ Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max) {
   }
   inflateEnd(&stream);
   if (opened.size() > bytes_max)
-    return fail(Reason::MALFORMED, "gzip", "it opens to more than " + std::to_string(bytes_max) + " bytes");
-  if (state != Z_STREAM_END) return fail(Reason::MALFORMED, "gzip", "it is damaged or was cut short");
+    return fail(Reason::MALFORMED, "gzip",
+                "the decompressed data is larger than the limit of " + std::to_string(bytes_max) + " bytes");
+  if (state != Z_STREAM_END) return fail(Reason::MALFORMED, "gzip", "the compressed data is damaged or truncated");
   return opened;
 }
 

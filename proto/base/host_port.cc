@@ -33,13 +33,14 @@ std::string HostPort::to_string() const {
 
 Result<HostPort> parse_host_port(std::string_view text, std::string_view field) {
   const auto refuse = [&](std::string_view why) {
-    return fail(Reason::BAD_CONFIGURATION, std::string(field),
-                quoted_excerpt(text).append(" ").append(why).append(
-                    ": write host:port, such as node.example:7000, 192.0.2.1:7000 or [2001:db8::1]:7000"));
+    return fail(
+        Reason::BAD_CONFIGURATION, std::string(field),
+        quoted_excerpt(text).append(" ").append(why).append(
+            ". Write the address as HOST:PORT, such as node.example:7000, 192.0.2.1:7000 or [2001:db8::1]:7000."));
   };
   std::string_view typed = text.substr(std::min(text.find_first_not_of(kBlanks), text.size()));
   typed = typed.substr(0, typed.find_last_not_of(kBlanks) + 1);
-  if (typed.contains("://")) return refuse("is the address of a page");
+  if (typed.contains("://")) return refuse("is a URL, not a host and port");
   const std::size_t colon = typed.rfind(':');
   if (colon == std::string_view::npos || typed.ends_with(']')) return refuse("has no port");
   std::string_view host = typed.substr(0, colon);
@@ -48,12 +49,12 @@ Result<HostPort> parse_host_port(std::string_view text, std::string_view field) 
   if (in_brackets)
     host = host.substr(1, host.size() - 2);
   else if (host.contains(':') && !is_ipv6(host))
-    return refuse("has no port behind an address");
-  if (!may_be_host(host)) return refuse("names no host");
+    return refuse("is not a valid host followed by a port");
+  if (!may_be_host(host)) return refuse("has no valid host");
   HostPort address{std::string(host), 0};
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), address.port);
   if (error != std::errc() || end != digits.data() + digits.size())
-    return refuse("has no port from 1 to 65535 behind the colon");
+    return refuse("does not end with a port number from 1 to 65535");
   return address;
 }
 

@@ -70,11 +70,11 @@ Result<json::object> parse_object(std::string_view text, const std::string& fiel
   json::error_code error;
   auto value = json::parse(json::string_view(text.data(), text.size()), error);
   if (error) return fail(Reason::BAD_REQUEST, field, error.message());
-  if (!value.is_object()) return fail(Reason::BAD_REQUEST, field, "this is not a JSON object");
+  if (!value.is_object()) return fail(Reason::BAD_REQUEST, field, "expected a JSON object");
   json::basic_parser<DuplicateKeyDetector> names{json::parse_options()};
   names.write_some(false, text.data(), text.size(), error);
   if (const auto& duplicate = names.handler().duplicate())
-    return fail(Reason::BAD_REQUEST, field, "\"" + *duplicate + "\" stands twice");
+    return fail(Reason::BAD_REQUEST, field, "the JSON key \"" + *duplicate + "\" appears twice");
   return std::move(value.get_object());
 }
 

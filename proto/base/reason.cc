@@ -21,7 +21,7 @@ constexpr auto kReasonTexts = std::to_array<ReasonText>({
 
 const ReasonText& text_of(Reason reason) {
   const auto index = static_cast<std::size_t>(reason);
-  KIMBERLITE_ASSERT(index < kReasonTexts.size(), "a reason of the list in proto/base/reason.h");
+  KIMBERLITE_ASSERT(index < kReasonTexts.size(), "the reason code is listed in proto/base/reason.h");
   return kReasonTexts[index];
 }
 

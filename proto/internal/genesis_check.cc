@@ -75,7 +75,7 @@ class Checker {
   [[nodiscard]] bool is_participant(const std::string& code) const { return participants_.contains(code); }
 
   void require_participant(const std::string& code, const std::string& path) {
-    require(is_participant(code), path, "'" + code + "' is not on the roll");
+    require(is_participant(code), path, "'" + code + "' is not in the list of participants");
   }
 
   void require_unique(std::set<std::string>& seen, const std::string& value, const std::string& path) {
@@ -83,36 +83,37 @@ class Checker {
   }
 
   void check_text(const std::string& text, const std::string& path) {
-    require(text.size() <= kTextBytesMax, path, "longer than 512 bytes");
+    require(text.size() <= kTextBytesMax, path, "must be at most 512 bytes long");
   }
 
   void check_key(const std::string& key, const std::string& path) {
-    if (key.size() != PublicKey::kSize) return fault(path, std::to_string(key.size()) + " bytes instead of 32");
+    if (key.size() != PublicKey::kSize) return fault(path, "must have 32 bytes, but has " + std::to_string(key.size()));
     const auto [first, is_new] = key_paths_.emplace(key, path);
-    require(is_new, path, "the key " + to_hex(key) + " is also " + first->second);
+    require(is_new, path, "the key " + to_hex(key) + " is also used in " + first->second);
   }
 
   void check_period(std::int64_t from_ms, std::int64_t to_ms, const std::string& path) {
-    require(from_ms >= 0, path + ".from_ms", "negative");
-    require(to_ms == 0 || to_ms > from_ms, path + ".to_ms", "not later than from_ms, nor 0 for open");
+    require(from_ms >= 0, path + ".from_ms", "must not be negative");
+    require(to_ms == 0 || to_ms > from_ms, path + ".to_ms", "must be later than from_ms, or 0 for no end");
   }
 
   void check_network() {
-    require(genesis_.format() == kFormat, "format", "this release reads format 1");
-    require(is_network_name(genesis_.network_name()), "network_name",
-            "1 to 128 bytes without white space, control characters or +, not beginning with kimberlite/v1/");
-    require(genesis_.genesis_time_ms() > 0, "genesis_time_ms", "not set");
+    require(genesis_.format() == kFormat, "format", "must be 1, the only format that this release supports");
+    require(
+        is_network_name(genesis_.network_name()), "network_name",
+        "must be 1 to 128 bytes without white space, control characters or +, and must not begin with kimberlite/v1/");
+    require(genesis_.genesis_time_ms() > 0, "genesis_time_ms", "must be set");
     require(genesis_.clock() == v1::CLOCK_WALL || genesis_.clock() == v1::CLOCK_REPLAY, "clock",
-            "CLOCK_WALL or CLOCK_REPLAY");
+            "must be CLOCK_WALL or CLOCK_REPLAY");
     require(genesis_.log_readers() == v1::LOG_READERS_MEMBERS || genesis_.log_readers() == v1::LOG_READERS_PUBLIC,
-            "log_readers", "LOG_READERS_MEMBERS or LOG_READERS_PUBLIC");
+            "log_readers", "must be LOG_READERS_MEMBERS or LOG_READERS_PUBLIC");
     require(genesis_.heartbeat_ms() >= kHeartbeatMinMs && genesis_.heartbeat_ms() <= kHeartbeatMaxMs, "heartbeat_ms",
-            "from 100 to 86400000");
+            "must be from 100 to 86400000");
     require(genesis_.view_timeout_ms() >= kViewTimeoutMinMs && genesis_.view_timeout_ms() <= kViewTimeoutMaxMs,
-            "view_timeout_ms", "from 10 to 600000");
+            "view_timeout_ms", "must be from 10 to 600000");
     if (genesis_.clock() == v1::CLOCK_REPLAY) check_key(genesis_.clock_key(), "clock_key");
     if (genesis_.clock() == v1::CLOCK_WALL)
-      require(genesis_.clock_key().empty(), "clock_key", "a network on the wall clock has none");
+      require(genesis_.clock_key().empty(), "clock_key", "must be omitted when the clock is CLOCK_WALL");
     if (!genesis_.sanctions_key().empty()) check_key(genesis_.sanctions_key(), "sanctions_key");
   }
 
@@ -133,41 +134,41 @@ class Checker {
     for (const ParameterRange& range : parameter_ranges()) {
       const std::int64_t value = parameter(genesis_.parameters(), range.name);
       require(value >= range.minimum && value <= range.maximum, "parameters." + std::string(range.name),
-              "from " + std::to_string(range.minimum) + " to " + std::to_string(range.maximum));
+              "must be from " + std::to_string(range.minimum) + " to " + std::to_string(range.maximum));
     }
   }
 
   void check_participant(const std::string& path, const v1::GenesisParticipant& participant) {
-    require(is_participant_code(participant.code()), path + ".code", "two capital letters");
+    require(is_participant_code(participant.code()), path + ".code", "must be two capital letters");
     require_unique(parties_seen_, participant.code(), path + ".code");
-    require(!participant.name().empty(), path + ".name", "not set");
+    require(!participant.name().empty(), path + ".name", "must be set");
     check_text(participant.name(), path + ".name");
     check_text(participant.role(), path + ".role");
-    require(participant.admitted_ms() >= 0, path + ".admitted_ms", "negative");
+    require(participant.admitted_ms() >= 0, path + ".admitted_ms", "must not be negative");
     check_key(participant.root_key(), path + ".root_key");
     for (int i = 0; i < participant.bodies_size(); ++i) {
       const std::string body = path + "." + at("bodies", i);
       check_holder(body, participant.bodies(i));
       require(participant.bodies(i).exporting() || participant.bodies(i).importing(), body,
-              "neither exporting nor importing");
+              "the office must be exporting, importing or both");
     }
     for (int i = 0; i < participant.traders_size(); ++i)
       check_holder(path + "." + at("traders", i), participant.traders(i));
     if (!participant.node_key().empty()) check_key(participant.node_key(), path + ".node_key");
     if (!participant.next_root_digest().empty()) check_key(participant.next_root_digest(), path + ".next_root_digest");
     if (!participant.node_address().empty()) {
-      require(!participant.node_key().empty(), path + ".node_address", "an address without a node key");
-      require(is_host_port(participant.node_address()), path + ".node_address", "host:port");
+      require(!participant.node_key().empty(), path + ".node_address", "must be omitted when there is no node_key");
+      require(is_host_port(participant.node_address()), path + ".node_address", "must have the form HOST:PORT");
     }
     check_policies(path, participant);
   }
 
   void check_holder(const std::string& path, const v1::GenesisKey& key) {
-    require(is_holder_code(key.holder()), path + ".holder", "1 to 32 capital letters, digits and hyphens");
+    require(is_holder_code(key.holder()), path + ".holder", "must be 1 to 32 capital letters, digits and hyphens");
     check_key(key.public_key(), path + ".public_key");
     check_period(key.from_ms(), key.to_ms(), path);
     require(key.private_digest().empty() || key.private_digest().size() == Digest::kSize, path + ".private_digest",
-            "empty or 32 bytes");
+            "must be empty or have 32 bytes");
   }
 
   void check_policies(const std::string& path, const v1::GenesisParticipant& participant) {
@@ -175,17 +176,17 @@ class Checker {
       const std::string policy_path = path + "." + at("receipt_policies", i);
       const v1::DatedReceiptPolicy& policy = participant.receipt_policies(i);
       require(policy.policy() != v1::RECEIPT_POLICY_UNSPECIFIED && v1::ReceiptPolicy_IsValid(policy.policy()),
-              policy_path + ".policy", "not set");
-      require(policy.from_ms() >= 0, policy_path + ".from_ms", "negative");
+              policy_path + ".policy", "must be set");
+      require(policy.from_ms() >= 0, policy_path + ".from_ms", "must not be negative");
       require(i == 0 || participant.receipt_policies(i - 1).from_ms() < policy.from_ms(), policy_path + ".from_ms",
-              "not later than the policy before");
+              "must be later than from_ms of the previous policy");
     }
   }
 
   void check_observer(const std::string& path, const v1::GenesisObserver& observer) {
-    require(is_party_code(observer.code()), path + ".code", "two to eight capital letters");
+    require(is_party_code(observer.code()), path + ".code", "must be two to eight capital letters");
     require_unique(parties_seen_, observer.code(), path + ".code");
-    require(!observer.name().empty(), path + ".name", "not set");
+    require(!observer.name().empty(), path + ".name", "must be set");
     check_text(observer.name(), path + ".name");
     check_text(observer.kind(), path + ".kind");
     check_key(observer.public_key(), path + ".public_key");
@@ -203,39 +204,39 @@ class Checker {
       std::vector<int>& earlier = by_code[code];
       for (const int other : earlier) {
         require(!overlap(entries[other].from_ms(), entries[other].to_ms(), entries[i].from_ms(), entries[i].to_ms()),
-                path, "'" + code + "' is also held in " + at(list, other) + " at that time");
+                path, "'" + code + "' is also assigned in " + at(list, other) + " for an overlapping period");
       }
       earlier.push_back(i);
     }
   }
 
   void check_measure(const std::string& path, const v1::GenesisMeasure& measure) {
-    require(is_record_id(measure.id()), path + ".id", "1 to 32 letters, digits and hyphens");
+    require(is_record_id(measure.id()), path + ".id", "must be 1 to 32 letters, digits and hyphens");
     require_unique(measures_seen_, measure.id(), path + ".id");
     require(measure.kind() != v1::MEASURE_KIND_UNSPECIFIED && v1::MeasureKind_IsValid(measure.kind()), path + ".kind",
-            "not set");
+            "must be set");
     // Embargoes and removals may target any code: an embargo can cover a territory outside the scheme, and a removed
     // participant is no longer a member.
     const bool anywhere =
         measure.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN || measure.kind() == v1::MEASURE_KIND_REMOVAL;
     require(anywhere ? is_participant_code(measure.target())
                      : is_participant(measure.target()) || territories_.contains(measure.target()),
-            path + ".target", "'" + measure.target() + "' is neither on the roll nor a territory");
+            path + ".target", "'" + measure.target() + "' is neither a participant nor a territory");
     const std::string& by = measure.imposed_by();
     require(by == "UNSC" || by == "PLENARY" || by == "CHAIR" || is_participant(by), path + ".imposed_by",
-            "UNSC, PLENARY, CHAIR or a participant on the roll");
+            "must be UNSC, PLENARY, CHAIR or a participant's code");
     for (int i = 0; i < measure.approvers_size(); ++i) {
       const std::string& approver = measure.approvers(i);
       require(is_participant(approver) || observers_.contains(approver), path + "." + at("approvers", i),
               "'" + approver + "' is neither a participant nor an observer");
     }
-    require(measure.from_ms() >= 0, path + ".from_ms", "negative");
+    require(measure.from_ms() >= 0, path + ".from_ms", "must not be negative");
   }
 
   void check_digits(const std::string& path, std::uint32_t digits) {
     const bool is_known = has_feature(genesis_.rules(), RulesFeature::kPrefixDigits) && digits >= kNumberDigits &&
                           digits <= kNumberDigitsMax;
-    require(digits == 0 || is_known, path + ".digits", "7 or 8, from number 3 of the rules on");
+    require(digits == 0 || is_known, path + ".digits", "must be 7 or 8, and requires rules version 3 or later");
   }
 
   void check_lot(const std::string& path, const v1::GenesisLot& lot) {
@@ -243,12 +244,12 @@ class Checker {
         is_certificate_number(lot.lot()) &&
         (has_feature(genesis_.rules(), RulesFeature::kPrefixDigits) || lot.lot().size() == kUsualNumberBytes);
     require(is_holder_code(lot.lot()) && !is_number, path + ".lot",
-            "1 to 32 capital letters, digits and hyphens, not in the form of a certificate number");
+            "must be 1 to 32 capital letters, digits and hyphens, and must not look like a certificate number");
     require_unique(lots_seen_, lot.lot(), path + ".lot");
     require_participant(lot.holder(), path + ".holder");
     require(lot.origin().empty() || is_participant_code(lot.origin()), path + ".origin",
-            "empty for mixed, or two capital letters");
-    require(lot.weight_centicarats() > 0, path + ".weight_centicarats", "not positive");
+            "must be two capital letters, or empty for mixed origin");
+    require(lot.weight_centicarats() > 0, path + ".weight_centicarats", "must be greater than 0");
   }
 
   void check_chair() {
@@ -262,8 +263,8 @@ class Checker {
     for (const auto& participant : genesis_.participants()) nodes += participant.node_key().empty() ? 0 : 1;
     const std::size_t least = genesis_.development() ? 1 : kValidatorsMin;
     require(nodes >= least, "participants",
-            std::to_string(nodes) + " participants have a node key, at least " + std::to_string(least) + " are needed" +
-                (genesis_.development() ? "" : " unless development is true"));
+            std::to_string(nodes) + " participants have a node key, but at least " + std::to_string(least) +
+                " must have one" + (genesis_.development() ? "" : " unless development is true"));
   }
 
   const v1::Genesis& genesis_;

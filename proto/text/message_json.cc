@@ -119,7 +119,7 @@ Result<std::string> number_text(const boost::json::value& value, const std::stri
   if (floating == nullptr) return boost::json::serialize(value);
   if (!(*floating < kExactBelow && *floating > -kExactBelow))
     return fail(Reason::FIELD_OUT_OF_RANGE, path,
-                "the number is too large for JSON's own; write it as text, in quotes");
+                "the number is too large to be exact as a JSON number. Write it as a string, in quotes.");
   std::array<char, 32> digits{};
   const auto end =
       std::to_chars(digits.data(), digits.data() + digits.size(), *floating, std::chars_format::general, kExactDigits);
@@ -208,7 +208,7 @@ Result<void> set_text(const boost::json::value& value, const FieldDescriptor& fi
   TRY(text);
   if (field.type() == FieldDescriptor::TYPE_BYTES) {
     auto bytes = from_hex(*text);
-    if (!bytes) return fail(Reason::BAD_REQUEST, path, "expected hexadecimal digits");
+    if (!bytes) return fail(Reason::BAD_REQUEST, path, "expected an even number of hexadecimal digits");
     text = std::move(*bytes);
   } else if (is_list_of_codes(field)) {
     return add_texts(*text, field, message, path);
@@ -237,7 +237,7 @@ Result<void> set_enum(const boost::json::value& value, const FieldDescriptor& fi
   const EnumDescriptor& type = *field.enum_type();
   const google::protobuf::EnumValueDescriptor* number = enum_value_named(type, text);
   if (number == nullptr)
-    return fail(Reason::FIELD_OUT_OF_RANGE, path, "\"" + text + "\" is none of " + names_of_values(type));
+    return fail(Reason::FIELD_OUT_OF_RANGE, path, "\"" + text + "\" is not one of: " + names_of_values(type));
   message.GetReflection()->SetEnum(&message, &field, number);
   return {};
 }
@@ -317,7 +317,7 @@ std::string names_of_fields(const google::protobuf::Descriptor& type) {
 std::string describe_value(const FieldDescriptor& field) {
   switch (shape_of(field)) {
     case Shape::kHundredths:
-      return "amount with at most two decimals: \"8.00\"";
+      return "amount with at most two decimal places: \"8.00\"";
     case Shape::kDate:
       return "date: \"2007-01-31\"";
     case Shape::kTime:
@@ -332,7 +332,7 @@ std::string describe_value(const FieldDescriptor& field) {
     case FieldDescriptor::CPPTYPE_ENUM:
       return "one of " + names_of_values(*field.enum_type());
     case FieldDescriptor::CPPTYPE_MESSAGE:
-      return "object of " + names_of_fields(*field.message_type());
+      return "object with the fields " + names_of_fields(*field.message_type());
     case FieldDescriptor::CPPTYPE_BOOL:
       return "true or false";
     default:
@@ -394,11 +394,11 @@ std::string_view describe_default(const FieldDescriptor& field) {
     case v1::FieldOption::OFFICE_DAY:
       return "today";
     case v1::FieldOption::VALIDITY:
-      return "the network's validity after the issue";
+      return "the issue date plus the network's validity period";
     case v1::FieldOption::OWN_BODY:
-      return "the one whose key signs";
+      return "the office whose key signs";
     case v1::FieldOption::OWN_RELEASE:
-      return "this program's";
+      return "the release of this program";
     default:
       return "";
   }
@@ -415,7 +415,7 @@ std::vector<FieldHelp> fields_of(const google::protobuf::Descriptor& type) {
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);
     fields.push_back(
-        {json_name(field), (field.is_repeated() ? "list, each: " : "") + describe_value(field), help_of(field)});
+        {json_name(field), (field.is_repeated() ? "list; each entry: " : "") + describe_value(field), help_of(field)});
   }
   return fields;
 }
@@ -435,7 +435,7 @@ Result<boost::json::value> entry_from_text(const FieldDescriptor& field, std::st
   }
   if (std::ranges::count(text, ':') + 1 != type.field_count())
     return fail(Reason::BAD_REQUEST, json_name(field),
-                "\"" + std::string(text) + "\" is not " + absl::StrJoin(form, ":"));
+                "\"" + std::string(text) + "\" does not have the form " + absl::StrJoin(form, ":"));
   return object;
 }
 
@@ -477,7 +477,8 @@ Result<void> message_from_json(const boost::json::object& object, Message& messa
     here.append(path.empty() ? "" : ".").append(name);
     const FieldDescriptor* field = field_named(type, name);
     if (field == nullptr)
-      return fail(Reason::UNKNOWN_FIELD, here, "there is no such field; there are " + names_of_fields(type));
+      return fail(Reason::UNKNOWN_FIELD, here,
+                  "there is no such field. The available fields are: " + names_of_fields(type));
     if (value.is_null()) continue;
     Result<void> set;
     if (!field->is_repeated())

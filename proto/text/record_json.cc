@@ -12,11 +12,14 @@ using google::protobuf::Message;
 
 Result<std::unique_ptr<Message>> parse_state_value(std::string_view key, std::string_view value) {
   const RecordKind* kind = record_kind_of_key(key);
-  if (kind == nullptr) return fail(Reason::BAD_REQUEST, std::string(key), "this program knows no records of this kind");
+  if (kind == nullptr)
+    return fail(Reason::BAD_REQUEST, std::string(key),
+                "this release does not support records of this kind. Check the state key, or upgrade this program.");
   std::unique_ptr<Message> message(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
   if (!message->ParseFromArray(value.data(), static_cast<int>(value.size())))
-    return fail(Reason::MALFORMED, std::string(key), "the value is not the record that its key says");
+    return fail(Reason::MALFORMED, std::string(key),
+                "the value is not a valid record of the kind that its state key names");
   return message;
 }
 

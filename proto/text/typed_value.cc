@@ -120,20 +120,19 @@ char implied_decimal_separator(const Digits& digits) {
 
 std::unexpected<Error> ambiguous_amount_error(std::string_view text, const Digits& digits) {
   return fail(Reason::BAD_AMOUNT, "",
-              quoted_excerpt(text) + " may mean " + digits.joined() + " or " + digits.groups[0] + "." +
-                  digits.groups[1] + ": write it with two decimals, such as " + digits.joined() +
-                  ".00. Hundredths are the smallest");
+              quoted_excerpt(text) + " could mean " + digits.joined() + " or " + digits.groups[0] + "." +
+                  digits.groups[1] + ". Write it with exactly two decimal places, such as " + digits.joined() + ".00.");
 }
 
 std::unexpected<Error> invalid_amount_error(std::string_view text, AmountUnit unit) {
   const std::string typed = normalize_characters(text);
   const bool is_negative = typed.size() > 1 && typed[0] == '-';
-  const std::string kind = unit == AmountUnit::kCarats    ? " of carats"
-                           : unit == AmountUnit::kDollars ? " of dollars"
+  const std::string kind = unit == AmountUnit::kCarats    ? " in carats"
+                           : unit == AmountUnit::kDollars ? " in US dollars"
                                                           : "";
-  return fail(
-      Reason::BAD_AMOUNT, "",
-      quoted_excerpt(text) + (is_negative ? " is below zero" : " is no amount" + kind) + ": write it as 1234.50");
+  return fail(Reason::BAD_AMOUNT, "",
+              quoted_excerpt(text) + (is_negative ? " is negative" : " is not a valid amount" + kind) +
+                  ". Write an amount such as 1234.50.");
 }
 
 std::string normalize_hs_code(std::string_view text) {
@@ -194,8 +193,7 @@ Result<std::int64_t> parse_typed_amount(std::string_view text, Notation notation
   while (decimals.size() > kDecimals && decimals.back() == '0') decimals.pop_back();
   if (decimals.size() > kDecimals)
     return fail(Reason::BAD_AMOUNT, "",
-                quoted_excerpt(text) + " has " + std::to_string(decimals.size()) +
-                    " decimals: hundredths are the smallest, so write two");
+                quoted_excerpt(text) + " has " + std::to_string(decimals.size()) + " decimal places. Round it to two.");
   whole.erase(0, std::min(whole.find_first_not_of('0'), whole.size()));
   auto amount = parse_hundredths((whole.empty() ? "0" : whole) + "." + (decimals.empty() ? "0" : decimals));
   if (!amount) return invalid_amount_error(text, unit);
@@ -210,8 +208,8 @@ Result<std::string> normalize_count(std::string_view text, Notation notation) {
   const bool is_whole = !digits.groups.empty() && digits.groups.back().find_first_not_of('0') == std::string::npos;
   if (is_whole && is_ambiguous_amount(digits) && notation.decimal_separator == '\0')
     return fail(Reason::BAD_AMOUNT, "",
-                quoted_excerpt(text) + " may mean " + digits.groups[0] + " or " + digits.joined() +
-                    ": write it in digits alone");
+                quoted_excerpt(text) + " could mean " + digits.groups[0] + " or " + digits.joined() +
+                    ". Write it with digits only.");
   if (is_whole && separator != '\0') return before_decimals(digits).joined();
   return are_thousands(digits) ? digits.joined() : typed;
 }
@@ -220,11 +218,13 @@ Result<std::int32_t> parse_typed_date(std::string_view text, Notation notation) 
   const DayReadings date = day_readings(text);
   const char first = date.evident_order != '\0' ? date.evident_order : notation.date_order;
   if (first == '\0' && date.day_first != date.month_first)
-    return fail(
-        Reason::BAD_DATES, "",
-        quoted_excerpt(text) + " may mean " + date.day_first + " or " + date.month_first + ": write one of them");
+    return fail(Reason::BAD_DATES, "",
+                quoted_excerpt(text) + " could mean " + date.day_first + " or " + date.month_first +
+                    ". Write the date as YYYY-MM-DD.");
   auto day = parse_date(first == 'm' ? date.month_first : date.day_first);
-  if (!day) return fail(Reason::BAD_DATES, "", quoted_excerpt(text) + " is no day: write it as 2007-01-31");
+  if (!day)
+    return fail(Reason::BAD_DATES, "",
+                quoted_excerpt(text) + " is not a valid date. Write it as YYYY-MM-DD, such as 2007-01-31.");
   return day;
 }
 
@@ -258,8 +258,8 @@ Result<std::vector<std::string>> parse_typed_list(std::string_view text) {
   const Digits digits = digits_of(normalize_characters(text));
   if (digits.separators.starts_with(',') && are_thousands(digits))
     return fail(Reason::BAD_REQUEST, "",
-                quoted_excerpt(text) + " may be one number or " + std::to_string(digits.groups.size()) +
-                    ": write it without commas, or put semicolons between them");
+                quoted_excerpt(text) + " could be one number or a list of " + std::to_string(digits.groups.size()) +
+                    ". Write one number without commas, or separate several numbers with semicolons.");
   std::string typed(text);
   std::ranges::replace_if(typed, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ';');
   typed = normalize_characters(typed);
@@ -269,7 +269,9 @@ Result<std::vector<std::string>> parse_typed_list(std::string_view text) {
     const std::string entry(trimmed(std::string_view(typed).substr(begin, end - begin)));
     if (is_truncated_number(entry))
       return fail(Reason::BAD_REQUEST, "",
-                  quoted_excerpt(entry) + " is what a spreadsheet shows of a long number: format its column as text");
+                  quoted_excerpt(entry) +
+                      " looks like a long number that a spreadsheet has shortened. Format the column as text, and "
+                      "enter the number again.");
     if (!entry.empty()) entries.push_back(entry);
     begin = end + 1;
   }
