@@ -12,13 +12,15 @@ std::vector<std::string> certificate_notes(const v1::CertificateRecord& certific
   const bool under_way = state == v1::CERTIFICATE_STATE_SHIPPED || state == v1::CERTIFICATE_STATE_ARRIVED ||
                          state == v1::CERTIFICATE_STATE_HELD;
   const TimeMs due{certificate.shipped_ms() + confirmation_days * kDayMs};
-  if (under_way && now > due) notes.push_back("its receipt is overdue since " + format_date(day_of(due)));
+  if (under_way && now > due)
+    notes.push_back("the confirmation of receipt is overdue; it was due on " + format_date(day_of(due)));
   if (certificate.second_papers() > 0)
-    notes.push_back("A SECOND PAPER BEARS THIS NUMBER; see `kimberlite show incident/" + certificate.number() + "`");
+    notes.push_back("A DUPLICATE CERTIFICATE WITH THIS NUMBER WAS REPORTED; see `kimberlite show incident/" +
+                    certificate.number() + "`");
   for (const std::string& measure : certificate.measures())
-    notes.push_back("the measure " + measure + " came while the goods were under way");
+    notes.push_back("the measure " + measure + " was imposed while the goods were in transit");
   if (!certificate.late_cause().empty())
-    notes.push_back("written on paper and entered later: " + certificate.late_cause());
+    notes.push_back("the certificate was issued on paper and recorded later. Reason: " + certificate.late_cause());
   return notes;
 }
 

@@ -45,7 +45,9 @@ struct AuditOptions {
 /// Returns a tile source for the default node, or for the first other node that responds over HTTP.
 Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a folder with --tiles"};
+  Error problem{
+      Reason::BAD_REQUEST, "--http",
+      "no configured node has an HTTP address. Specify one with --http, or specify a copy of the log with --tiles."};
   for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
     auto source = open_tiles(node.http, context.timeout_ms(), node.access_key, node.tls);
@@ -63,7 +65,10 @@ Result<std::unique_ptr<TileSource>> open_source(const Context& context, const Au
     std::error_code status;
     if (std::filesystem::is_directory(options.tiles, status) &&
         !std::filesystem::exists(std::filesystem::path(options.tiles) / "checkpoint", status)) {
-      return fail(Reason::BAD_REQUEST, "--tiles", options.tiles + " has no checkpoint: it is no copy of a log");
+      return fail(Reason::BAD_REQUEST, "--tiles",
+                  options.tiles +
+                      " is not a copy of a log, because it has no checkpoint file. Specify a folder that `kimberlite "
+                      "mirror` created.");
     }
   }
   const std::string& place = options.tiles.empty() ? context.options.http : options.tiles;
@@ -82,7 +87,8 @@ Result<GenesisDocument> fingerprinted_genesis(const Context& context, const Audi
   auto genesis = parse_genesis(bytes);
   if (!genesis || genesis->chain_id.hex() == absl::AsciiStrToLower(options.fingerprint)) return genesis;
   return fail(Reason::WRONG_NETWORK, source->name(),
-              "its genesis document has the fingerprint " + genesis->chain_id.hex());
+              "the genesis document of this log has the fingerprint " + genesis->chain_id.hex() +
+                  ", which differs from --fingerprint. Check the fingerprint and the location of the log.");
 }
 
 /// Returns the genesis document to trust: the one chosen by --fingerprint or --genesis, or else the home folder's. As a
@@ -94,7 +100,8 @@ Result<GenesisDocument> open_genesis(const Context& context, const AuditOptions&
   const auto of_copy = std::filesystem::path(options.tiles) / "genesis.json";
   std::error_code status;
   if (!std::filesystem::exists(of_home, status) && !options.tiles.empty() && std::filesystem::exists(of_copy, status)) {
-    context.err << "warning: trusting the copy's own genesis.json; give --genesis FILE from a source that you trust\n";
+    context.err << "warning: using the genesis.json in the --tiles folder, which could be forged along with the log. "
+                   "Specify a genesis document that you trust with --genesis FILE.\n";
     return load_genesis(of_copy);
   }
   return load_genesis(of_home);
@@ -141,13 +148,16 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
 
 void print_findings(const Context& context, const AuditReport& report) {
   for (const auto& finding : report.findings) {
-    context.report(Error{finding.reason, finding.link + ", " + finding.place, "the link does not hold"},
-                   ExitCode::kVerificationFailed);
-    context.err << "  expected: " << printable(finding.expected) << "\n  found:    " << printable(finding.found)
-                << "\n  likely:   " << finding.cause << '\n';
+    // The general remedies are for the sender of an event. Only that of LOG_INCONSISTENT also helps an auditor.
+    const char* message = finding.reason == Reason::LOG_INCONSISTENT
+                              ? "this check failed"
+                              : "this check failed. Do not rely on this copy of the log.";
+    context.report(Error{finding.reason, finding.link + ", " + finding.place, message}, ExitCode::kVerificationFailed);
+    context.err << "  expected:     " << printable(finding.expected) << "\n  found:        " << printable(finding.found)
+                << "\n  likely cause: " << finding.cause << '\n';
   }
   if (report.finding_count > report.findings.size())
-    context.err << "and " << report.finding_count - report.findings.size() << " more findings\n";
+    context.err << "and " << report.finding_count - report.findings.size() << " more failed checks\n";
 }
 
 void print_text(const Context& context, const GenesisDocument& genesis, const AuditReport& report,
@@ -163,22 +173,23 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
     total += count;
   }
   fields.add("source", source);
-  fields.add("checkpoint", format_count(report.size.value) + " leaves, root " + report.log_root.hex());
+  fields.add("checkpoint", format_count(report.size.value) + " log entries, root hash " + report.log_root.hex());
   if (report.continued_from.value > 0)
-    fields.add("continued",
-               "after " + format_count(report.continued_from.value) + " leaves that an earlier audit verified");
-  fields.add("signed by", signers + " (" + std::to_string(report.signers_needed) + " needed)");
+    fields.add("resumed",
+               "after " + format_count(report.continued_from.value) + " log entries that an earlier audit verified");
+  fields.add("signed by", signers + " (" + std::to_string(report.signers_needed) + " required)");
   for (const Recovery& recovery : report.recoveries) fields.add("recovery", describe_recovery(recovery));
   fields.add("tiles", format_count(report.tiles) + " read and recomputed");
-  fields.add("envelopes", format_count(report.envelopes) + ": every signature and every rule");
+  fields.add("envelopes", format_count(report.envelopes) + " checked for valid signatures and against the rules");
   fields.add("blocks", report.blocks == 0 ? "none"
-                                          : format_count(report.blocks) + ": every record, to " +
+                                          : format_count(report.blocks) + " verified, up to " +
                                                 format_time(report.last_block_time_ms));
   fields.add("state root", report.state_root.hex());
-  fields.add("certificates", total == 0 ? "none" : format_count(total) + ": " + absl::StrJoin(certificates, ", "));
-  fields.add("rate", format_count(static_cast<std::uint64_t>(progress.rate())) + " leaves a second");
+  fields.add("certificates",
+             total == 0 ? "none" : format_count(total) + " (" + absl::StrJoin(certificates, ", ") + ")");
+  fields.add("speed", format_count(static_cast<std::uint64_t>(progress.rate())) + " log entries per second");
   fields.print(context.out);
-  context.out << "\nEverything holds, from genesis to the checkpoint.\n";
+  context.out << "\nAudit passed: the log is valid from the genesis document to the checkpoint.\n";
 }
 
 ExitCode audit(const Context& context, const AuditOptions& options) {
@@ -193,10 +204,10 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
     if (!made) return context.report(made.error(), ExitCode::kUsage);
     tables = *std::move(made);
   }
-  std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "leaves", 0, false);
+  std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "log entries", 0, false);
   const auto on_progress = [&](std::uint64_t done, std::uint64_t total) {
     if (total != progress->total())
-      progress = std::make_unique<Progress>(context.err, "leaves", total, Progress::stderr_is_terminal());
+      progress = std::make_unique<Progress>(context.err, "log entries", total, Progress::stderr_is_terminal());
     progress->update(done);
   };
   const auto report = audit_log(**source, *genesis, on_progress, tables.get(), options.keep);
@@ -205,8 +216,8 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   if (!report) return context.report(report.error());
   if (!written) return context.report(written.error());
   if (!report->resume_file_error.empty())
-    context.err << "warning: " << printable(options.keep) << " is of no use: " << printable(report->resume_file_error)
-                << ". All was audited, from genesis on.\n";
+    context.err << "warning: the whole log was audited, because the audit could not resume from "
+                << printable(options.keep) << ": " << printable(report->resume_file_error) << '\n';
   if (context.options.json) print_json(context, *genesis, *report, (*source)->name(), progress->seconds());
   if (report->finding_count > 0) {
     print_findings(context, *report);
@@ -214,7 +225,7 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   }
   if (!context.options.json) {
     print_text(context, *genesis, *report, (*source)->name(), *progress);
-    if (tables) context.out << "What it says is in " << options.sqlite << ", for any SQLite tool.\n";
+    if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
   }
   return ExitCode::kOk;
 }
@@ -240,10 +251,11 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
                                 {"removed", report->removed}}
                 << '\n';
   } else {
-    context.out << options.out << " mirrors " << format_count(report->size.value)
-                << " leaves: " << format_count(report->fetched) << " tiles fetched, " << format_count(report->kept)
-                << " kept, " << format_count(report->removed) << " outgrown removed\nNext: kimberlite audit --tiles "
-                << options.out << '\n';
+    context.out << "Mirrored " << format_count(report->size.value) << " log entries in " << options.out << ": "
+                << format_count(report->fetched) << " tiles downloaded, " << format_count(report->kept)
+                << " already present, " << format_count(report->removed)
+                << " obsolete tiles removed.\nNext: verify the copy with `kimberlite audit --tiles " << options.out
+                << "`.\n";
   }
   return ExitCode::kOk;
 }
@@ -297,14 +309,17 @@ void print_log_policy(const Context& context, const ValidatorSet& signers, const
 }
 
 void add_source_options(CLI::App& command, AuditOptions& options) {
-  command.add_option("--tiles", options.tiles, "folder, or http://HOST:PORT (default: the node's HTTP side)")
+  command
+      .add_option("--tiles", options.tiles,
+                  "Location of the log: a mirror folder or http://HOST:PORT (default: a configured node)")
       ->type_name("URL|DIR");
-  auto* genesis =
-      command.add_option("--genesis", options.genesis, "genesis document to trust (default: that of the home)")
-          ->type_name("FILE");
+  auto* genesis = command
+                      .add_option("--genesis", options.genesis,
+                                  "Genesis document to trust (default: genesis.json in the home folder)")
+                      ->type_name("FILE");
   command
       .add_option("--fingerprint", options.fingerprint,
-                  "take the genesis document from the log's own place, if this is its chain id")
+                  "Fetch the genesis document with the log, and trust it only if it has this fingerprint (chain id)")
       ->type_name("HEX")
       ->excludes(genesis);
 }
@@ -313,36 +328,34 @@ void add_source_options(CLI::App& command, AuditOptions& options) {
 
 void add_audit_commands(CLI::App& app, Context& context) {
   auto* audit_command =
-      app.add_subcommand("audit", "Verify a whole log from genesis on, trusting only the genesis document")
-          ->group("Verification");
+      app.add_subcommand("audit", "Verify the whole log, trusting only the genesis document")->group("Verification");
   const auto audit_options = std::make_shared<AuditOptions>();
   add_source_options(*audit_command, *audit_options);
   audit_command
-      ->add_option("--sqlite", audit_options->sqlite, "write the verified ledger as tables to this new file (SQLite)")
+      ->add_option("--sqlite", audit_options->sqlite, "Write the verified ledger to a new SQLite database file")
       ->type_name("FILE")
       ->excludes(audit_command
-                     ->add_option("--keep", audit_options->keep,
-                                  "go on from where the last audit with this file ended, and leave it so that "
-                                  "the next one can do the same")
+                     ->add_option(
+                         "--keep", audit_options->keep,
+                         "Save the audit's progress in this file, so that the next audit verifies only new log entries")
                      ->type_name("FILE"));
   audit_command->add_flag("--libsodium-only", audit_options->libsodium_only,
-                          "verify every signature with libsodium, without the fast path (slower)");
+                          "Verify every signature with libsodium instead of the faster built-in verifier");
   audit_command->footer(
-      "Checks the checkpoint's signatures, every leaf, every hash tile, every envelope's signature, every rule by "
-      "replay, and every block record with its state root. What does not hold is named with both values and the likely "
-      "cause. With --keep, the log must continue the one that was audited before. The file holds all records of the "
-      "ledger. If it is damaged, the whole log is audited.");
+      "The audit verifies the signatures on the checkpoint, the hashes of all log entries and tiles, and the signature "
+      "of every envelope. It replays every event to check the rules and each block's state root. For each failed "
+      "check, it prints the expected value, the value found and the likely cause.\nWith --keep, the log must extend "
+      "the log that was audited before. The --keep file contains all records of the ledger. If the file is damaged, "
+      "the whole log is audited again.");
   audit_command->callback([&context, audit_options] {
     context.action = [&context, audit_options] { return audit(context, *audit_options); };
   });
   auto* mirror_command =
-      app.add_subcommand("mirror", "Copy a log into a folder (C2SP tlog-tiles), to audit or to serve")
+      app.add_subcommand("mirror", "Copy the log to a folder that you can audit or publish (C2SP tlog-tiles format)")
           ->group("Verification");
   const auto mirror_options = std::make_shared<AuditOptions>();
   add_source_options(*mirror_command, *mirror_options);
-  mirror_command->add_option("--out", mirror_options->out, "folder to make or bring up to date")
-      ->required()
-      ->type_name("DIR");
+  mirror_command->add_option("--out", mirror_options->out, "Folder to create or update")->required()->type_name("DIR");
   mirror_command->callback([&context, mirror_options] {
     context.action = [&context, mirror_options] { return mirror(context, *mirror_options); };
   });
@@ -354,11 +367,13 @@ void add_audit_commands(CLI::App& app, Context& context) {
       context.action = [&context, options, print] { return show_signers(context, *options, print); };
     });
   };
-  add_signers_command("log-keys", "Print today's verifier keys of the log (C2SP signed notes), for other log clients",
-                      print_log_keys);
-  add_signers_command("log-policy",
-                      "Print a policy (C2SP tlog-policy) for other log clients: enough validators cosigned",
-                      print_log_policy);
+  add_signers_command(
+      "log-keys", "Print the log's current verifier keys for other transparency log clients (C2SP signed-note format)",
+      print_log_keys);
+  add_signers_command(
+      "log-policy",
+      "Print a policy that tells other transparency log clients which signatures to require (C2SP tlog-policy format)",
+      print_log_policy);
 }
 
 }  // namespace kimberlite::cli

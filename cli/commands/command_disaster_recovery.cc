@@ -43,7 +43,9 @@ Result<v1::RescueProposal> read_proposal(const std::string& file) {
   TRY_ASSIGN(const auto bytes, read_file(file, kProposalBytesMax));
   v1::RescueProposal proposal;
   if (const auto parsed = parse_strict(bytes, proposal, kRecoveryFileLimits); !parsed)
-    return fail(Reason::BAD_REQUEST, file, "this is not a recovery proposal: " + parsed.error().message);
+    return fail(Reason::BAD_REQUEST, file,
+                "this file is not a recovery proposal (" + parsed.error().message +
+                    "). Specify the file that `kimberlited recovery propose` wrote.");
   return proposal;
 }
 
@@ -54,18 +56,25 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
   const auto& voters = plan.voters().all();
   const auto voter = std::ranges::find(voters, party, &Validator::participant);
   if (voter == voters.end())
-    return fail(Reason::BAD_REQUEST, "--as", party + " has no node in this epoch, so its signature would not count");
+    return fail(Reason::BAD_REQUEST, "--as",
+                party +
+                    " has no validator in the epoch that is being recovered, so its signature would not count. Sign as "
+                    "a participant that has one.");
   if (plan.is_drill() && !options.dry_run)
-    return fail(Reason::BAD_REQUEST, "--as", "this proposal is from a drill, and cannot be signed. Add --dry-run");
+    return fail(
+        Reason::BAD_REQUEST, "--as",
+        "this proposal is from a drill and cannot be signed. Add --dry-run to check your root key without signing.");
   const auto index = static_cast<std::uint32_t>(voter - voters.begin());
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   TRY_ASSIGN(const auto root, wallet.root(party));
   if (proposal.rescue().roots(static_cast<int>(index)).public_key() != root.key->public_key().view())
-    return fail(Reason::UNKNOWN_KEY, "--as", "the ledger knows another root key of " + party);
+    return fail(Reason::UNKNOWN_KEY, "--as",
+                "the root key in the home folder is not the root key that the ledger records for " + party +
+                    ". Use the home folder that contains the current root key.");
   if (options.dry_run) return {};
   if (!options.yes && !context.options.json && on_terminal() &&
       !prompt_yes_no(context, "A signature cannot be withdrawn. Sign this recovery for " + party + "?"))
-    return fail(Reason::BAD_REQUEST, "", "the signature was not confirmed, and nothing was signed");
+    return fail(Reason::BAD_REQUEST, "", "you did not confirm, so nothing was signed. To sign, run the command again.");
   TRY(record_signature(context.options.home, plan, party, options.superseded));
   const std::string payload = vote_payload(plan.last.chain_id, plan.last.epoch, plan.last.view, plan.block);
   auto& signatures = *proposal.mutable_signatures();
@@ -81,10 +90,11 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
 std::string closing_line(const RecoveryArguments& options, const RecoveryPlan& plan) {
   const std::string file = printable(options.file);
   if (options.party.empty())
-    return "Next: `kimberlite network rescue " + file +
-           (plan.is_drill() ? " --as CODE --dry-run` checks your root key." : " --as CODE` signs it.");
-  if (options.dry_run) return "The root key of " + options.party + " could sign this. Nothing was signed.";
-  return "signed for " + options.party + ". Next: send " + file + " back to the operator who proposed it.";
+    return "Next: run `kimberlite network recovery " + file +
+           (plan.is_drill() ? " --as CODE --dry-run` to check your root key." : " --as CODE` to sign the proposal.");
+  if (options.dry_run)
+    return "Dry run: the root key of " + options.party + " can sign this proposal. Nothing was signed.";
+  return "Signed for " + options.party + ". Next: send " + file + " back to the operator who proposed it.";
 }
 
 ExitCode review_and_sign_recovery(const Context& context, const RecoveryArguments& options) {
@@ -121,28 +131,33 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("network")->add_subcommand(
       "rescue", "Check and sign a proposal to recover a network that has permanently lost its quorum");
   const auto options = std::make_shared<RecoveryArguments>();
-  command->add_option("FILE", options->file, "the proposal, as `kimberlited rescue propose` writes it")->required();
-  auto* party = command->add_option("--as", options->party, "participant whose root key, in the home, signs it")
+  command->add_option("FILE", options->file, "Proposal file written by `kimberlited recovery propose`")->required();
+  auto* party = command
+                    ->add_option("--as", options->party,
+                                 "Sign the proposal with this participant's root key from the home folder")
                     ->type_name("CODE");
   const auto add_bound = [command](const char* name, std::vector<std::string>& paths, const char* type,
                                    const char* help) {
     command->add_option(name, paths, help)->type_name(type)->allow_extra_args(false);
   };
-  add_bound("--proof", options->bounds.proofs, "FILE", "a proof whose log the recovery must keep; can be repeated");
+  add_bound("--proof", options->bounds.proofs, "FILE",
+            "Refuse the proposal if it would discard log entries that this proof covers (repeatable)");
   add_bound("--checkpoint", options->bounds.checkpoints, "FILE",
-            "a signed checkpoint whose log the recovery must keep");
-  add_bound("--mirror", options->bounds.mirrors, "DIR", "a mirror whose log the recovery must keep");
+            "Refuse the proposal if it would discard log entries that this signed checkpoint covers (repeatable)");
+  add_bound("--mirror", options->bounds.mirrors, "DIR",
+            "Refuse the proposal if it would discard log entries that are in this mirror (repeatable)");
   command
       ->add_option("--supersede", options->superseded,
-                   "sign although this home signed that proposal for the same epoch")
+                   "Sign even though you already signed the proposal with this fingerprint for the same epoch")
       ->type_name("FINGERPRINT")
       ->needs(party);
-  command->add_flag("--dry-run", options->dry_run, "make every check and open the root key, but sign nothing")
+  command->add_flag("--dry-run", options->dry_run, "Run all checks and unlock the root key, but do not sign")
       ->needs(party);
-  command->add_flag("-y,--yes", options->yes, "do not ask for confirmation on a terminal");
+  command->add_flag("-y,--yes", options->yes, "Do not prompt for confirmation");
   command->footer(
-      "The proposal is also checked against the proofs, checkpoints and mirrors in the home. It is refused if it would "
-      "discard an entry that one of them shows. A home signs only one proposal for each epoch.");
+      "The proposal is also checked against the proofs, checkpoints and mirrors in the home folder, and is refused if "
+      "it would discard a log entry that they cover. From one home folder, you can sign only one proposal per epoch "
+      "unless you use --supersede.");
   command->callback([&context, options] {
     context.action = [&context, options] { return review_and_sign_recovery(context, *options); };
   });

@@ -61,7 +61,7 @@ std::string report_kind(const Row& duty) {
 }
 
 void print_overdue(const Context& context, const std::vector<Row>& all, const std::string& day) {
-  Table table({"participant", "what", "about", "due", ">days late", "next", "remarks"});
+  Table table({"participant", "duty", "about", "due", ">days late", "next step", "remarks"});
   for (const Row& one : all)
     if (context.options.json)
       context.out << json::object{{"participant", one.at("participant")},
@@ -77,8 +77,8 @@ void print_overdue(const Context& context, const std::vector<Row>& all, const st
                  one.at("next"), one.at("remarks")});
   if (context.options.json) return;
   if (!all.empty()) table.print(context.out);
-  context.out << (all.empty() ? "" : "\n") << format_count(all.size())
-              << (all.size() == 1 ? " thing is" : " things are") << " overdue on " << day << '\n';
+  context.out << (all.empty() ? "" : "\n") << format_count(all.size()) << (all.size() == 1 ? " duty is" : " duties are")
+              << " overdue as of " << day << '\n';
 }
 
 ExitCode show_overdue(const Context& context, const std::string& wanted, const std::string& file) {
@@ -97,13 +97,16 @@ ExitCode show_overdue(const Context& context, const std::string& wanted, const s
 }  // namespace
 
 void add_due_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("due", "What is late, of all that participants have to do")->group("Questions");
+  auto* command = app.add_subcommand("due", "List overdue duties, such as late reports and unconfirmed receipts")
+                      ->group("Questions");
   const auto wanted = std::make_shared<std::string>();
   const auto file = std::make_shared<std::string>();
-  command->add_option("PARTICIPANT", *wanted, "only this one's (default: all)")->transform([](const std::string& code) {
-    return absl::AsciiStrToUpper(code);
-  });
-  command->add_option("--tables", *file, "a file that `kimberlite audit --sqlite` wrote (default: ask a node)")
+  command
+      ->add_option("PARTICIPANT", *wanted, "Code of the participant whose duties to list (default: all participants)")
+      ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
+  command
+      ->add_option("--tables", *file,
+                   "Read from a database written by `kimberlite audit --sqlite` instead of querying a node")
       ->check(CLI::ExistingFile);
   command->callback([&context, wanted, file] {
     context.action = [&context, wanted, file] { return show_overdue(context, *wanted, *file); };

@@ -62,7 +62,8 @@ std::string describe(const v1::Vote& vote) {
 }
 
 std::string describe(const v1::CheckpointSignature& checkpoint) {
-  return "log of " + std::to_string(checkpoint.size()) + ", root " + to_hex(checkpoint.root()).substr(0, kDigestShown);
+  return "log size " + std::to_string(checkpoint.size()) + ", root " +
+         to_hex(checkpoint.root()).substr(0, kDigestShown);
 }
 
 /// Display texts for a pair of conflicting signatures.
@@ -107,12 +108,15 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
   if (!chain) {
     ++all.unreachable;
     context.err << address.name
-                << (chain.error().reason == Reason::WRONG_NETWORK ? " is not of this network: " : " does not answer: ")
+                << (chain.error().reason == Reason::WRONG_NETWORK ? " belongs to a different network: "
+                                                                  : " did not respond: ")
                 << printable(chain.error().message) << '\n';
     return;
   }
   if (auto walked = verify_epoch_chain(genesis, serialize_canonical(*chain)); !walked)
-    context.err << address.name << " does not prove its epochs: " << printable(walked.error().to_string()) << '\n';
+    context.err << address.name
+                << " returned an invalid history of validator changes: " << printable(walked.error().to_string())
+                << '\n';
   else if (walked->sets.size() > all.epochs.sets.size())
     all.epochs = *std::move(walked);
   for (const auto& conflict : *conflicts)
@@ -146,7 +150,7 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
     const auto& refusal = verdict.refusal;
     if (refusal && refusal->reason != reason_name(Reason::KNOWN_EVIDENCE))
       return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), "--report", refusal->message);
-    evidence.ledger = refusal ? refusal->message : "since block " + std::to_string(verdict.height);
+    evidence.ledger = refusal ? refusal->message : "recorded in block " + std::to_string(verdict.height);
   }
   return {};
 }
@@ -155,10 +159,11 @@ void print_table(const Context& context, const CollectedEvidence& all, std::size
   const std::size_t responding = nodes - all.unreachable;
   if (responding == 0) return;
   if (all.pairs.empty()) {
-    context.out << "No validator was seen to contradict itself, by " << responding << " of " << nodes << " nodes.\n";
+    context.out << "No validator is known to have signed conflicting messages (" << responding << " of " << nodes
+                << " nodes responded).\n";
     return;
   }
-  Table table({"participant", ">epoch", ">view", "first", "second", "proven", "kept by"});
+  Table table({"participant", ">epoch", ">view", "first message", "second message", "proven", "stored by"});
   for (const auto& [bytes, evidence] : all.pairs) {
     const PairDescription description = describe_pair(evidence.pair);
     table.add({evidence.pair.participant(), description.epoch, description.view, description.first, description.second,
@@ -166,14 +171,15 @@ void print_table(const Context& context, const CollectedEvidence& all, std::size
   }
   table.print(context.out);
   if (all.unproven < all.pairs.size()) {
-    context.out
-        << "\nProven: two signatures by one key that no honest node makes. Its owner runs it twice, or cheats.\n";
+    context.out << "\nA proven pair shows that one node key signed two conflicting messages, which a correct node "
+                   "never does.\nEither two nodes use the same key, or the node is malicious.\n";
   }
   for (const auto& [bytes, evidence] : all.pairs)
     if (!evidence.ledger.empty())
-      context.out << "\nOn the ledger as evidence/" << to_hex(evidence.pair.node_key()) << ": " << evidence.ledger
-                  << '\n';
-  if (all.unproven > 0) context.out << "\nWhat is not proven accuses nobody but the nodes that keep it.\n";
+      context.out << "\nLedger record evidence/" << to_hex(evidence.pair.node_key()) << ": " << evidence.ledger << '\n';
+  if (all.unproven > 0)
+    context.out << "\nAn unproven pair is not evidence against the participant named. Suspect the nodes that store it "
+                   "instead.\n";
 }
 
 void print_json(const Context& context, const CollectedEvidence& all) {
@@ -231,16 +237,22 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
 }  // namespace
 
 void add_evidence_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("evidence", "List contradicting votes and conflicting recoveries, with proof")
-                      ->group("Verification");
+  auto* command =
+      app.add_subcommand("evidence",
+                         "List and verify evidence of conflicting votes, checkpoints and disaster recoveries")
+          ->group("Verification");
   command->footer(
-      "Each pair is proven from the genesis document: whose key it was, and both signatures. "
-      "Exit code 4 if one is not, 5 if some nodes answer and others do not, 3 if none does.");
+      "For each pair of conflicting messages, the command verifies both signatures and the owner of the key, trusting "
+      "only the genesis document.\nThe exit code is 4 if any evidence fails verification, 5 if only some nodes "
+      "respond, and 3 if no node responds.");
   const auto arguments = std::make_shared<EvidenceArguments>();
-  auto* report =
-      command->add_option("--report", arguments->reporter, "put what is proven on the ledger, as this participant")
-          ->type_name("CODE");
-  command->add_option("--body", arguments->office, "body that signs the report (default: the participant's first)")
+  auto* report = command
+                     ->add_option("--report", arguments->reporter,
+                                  "Record the verified evidence on the ledger, signing as this participant")
+                     ->type_name("CODE");
+  command
+      ->add_option("--body", arguments->office,
+                   "Office that signs the report (default: the participant's first office)")
       ->type_name("NAME")
       ->needs(report);
   command->callback(

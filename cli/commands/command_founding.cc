@@ -57,7 +57,8 @@ Result<std::string> parse_public_key_option(const std::string& option, const std
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
   if (!key)
     return fail(Reason::BAD_REQUEST, option,
-                "\"" + digits + "\" is no public key: it has 64 hex digits, as `kimberlite keys show` tells them");
+                "\"" + digits +
+                    "\" is not a public key. Specify the 64 hexadecimal digits that `kimberlite keys show` prints.");
   return std::string(key->view());
 }
 
@@ -79,7 +80,8 @@ Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Ge
   const std::size_t second = typed.find(':', first + 1);
   const auto weight = parse_hundredths(second == std::string::npos ? "" : std::string_view(typed).substr(second + 1));
   if (!weight)
-    return fail(Reason::BAD_REQUEST, "--lot", "\"" + typed + "\" is not LOT:ORIGIN:CARATS, such as OPEN-BW:BW:1000.00");
+    return fail(Reason::BAD_REQUEST, "--lot",
+                "\"" + typed + "\" is not a valid lot. Use the format LOT:ORIGIN:CARATS, such as OPEN-BW:BW:1000.00.");
   v1::GenesisLot& lot = *part.add_lots();
   lot.set_lot(typed.substr(0, first));
   lot.set_holder(holder);
@@ -113,7 +115,7 @@ Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::Genes
 Result<void> write_offer(const Context& context, const OfferArguments& arguments, const std::string& file) {
   std::error_code status;
   if (std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file, "this file exists, and is not overwritten; name another one with --out");
+    return fail(Reason::BAD_REQUEST, file, "this file already exists. Choose another file name with --out.");
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   v1::Genesis part;
   v1::GenesisParticipant& participant = *part.add_participants();
@@ -140,11 +142,11 @@ ExitCode make_offer(const Context& context, OfferArguments arguments) {
     context.out << json::object{{"file", file}} << '\n';
     return ExitCode::kOk;
   }
-  context.out
-      << "wrote " << file << ": public keys, addresses and stock, signed by the root key of " << arguments.code
-      << "\nThe secret keys lie in " << context.options.home << "/keys/" << arguments.code
-      << " and stay with you.\nNext: send the file to whoever gathers the offers. Keep it, to check the document "
-         "that comes back.\n";
+  context.out << "Wrote " << file
+              << ". It contains your public keys, node address and opening stock, signed with the root key of "
+              << arguments.code << ".\nYour secret keys are in " << context.options.home << "/keys/" << arguments.code
+              << ". Do not share them.\nNext: send the offer to the person who collects the offers. Keep a copy, so "
+                 "that you can check the genesis document\nwith `kimberlite network check`.\n";
   return ExitCode::kOk;
 }
 
@@ -185,8 +187,9 @@ ExitCode gather_offers(const Context& context, const GatherArguments& arguments)
     return ExitCode::kOk;
   }
   print_genesis(*document, context.out);
-  context.out << "Next: send " << arguments.out << " to all participants. Each checks it against its own offer and "
-              << "the agreed template (kimberlite network check).\n";
+  context.out << "Next: send " << arguments.out
+              << " to all participants. Each participant must check it against its own offer and\nthe agreed template "
+                 "with `kimberlite network check`.\n";
   return ExitCode::kOk;
 }
 
@@ -217,13 +220,14 @@ void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesi
   if (fields.empty()) return;
   comparison.fields.insert(comparison.fields.end(), fields.begin(), fields.end());
   if (!is_founder) {
-    comparison.problems.push_back(code + " is not among its founders. If " + code +
-                                  " joins a running network, that is expected: add --joining. If it should be a "
-                                  "founder, ask for a document that includes its offer");
+    comparison.problems.push_back(code + " is not a founder in this document. If " + code +
+                                  " is joining a running network, add --joining. If it should be a founder, ask for a "
+                                  "document that includes its offer");
     return;
   }
   comparison.contradicts = true;
-  comparison.problems.push_back("it differs from " + file + " in " + absl::StrJoin(fields, ", "));
+  comparison.problems.push_back("The document differs from the offer " + file +
+                                " in these fields: " + absl::StrJoin(fields, ", "));
   if (arguments.template_file.empty() && (fields.back() == "prefixes" || fields.back() == "lots"))
     comparison.problems.emplace_back("If the agreed template assigns prefixes or lots, add --template");
 }
@@ -238,14 +242,15 @@ Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments
     auto found = differences_from_template(document, network_template, offers);
     if (!found)
       return fail(found.error().reason, arguments.template_file,
-                  "this template and the document's participants make no valid document: " + found.error().message);
+                  "this template cannot be combined with the participants in the genesis document (" +
+                      found.error().message + "). Check that you specified the agreed template.");
     comparison.from_template = *std::move(found);
   }
   for (const FieldDifference& difference : comparison.from_template) comparison.fields.push_back(difference.path);
   if (!comparison.fields.empty()) {
     comparison.contradicts = true;
-    comparison.problems.push_back("it differs from " + arguments.template_file + " in " +
-                                  absl::StrJoin(comparison.fields, ", "));
+    comparison.problems.push_back("The document differs from the template " + arguments.template_file +
+                                  " in these fields: " + absl::StrJoin(comparison.fields, ", "));
     if (std::ranges::any_of(comparison.fields, [](const std::string& path) { return path.starts_with("prefixes"); }))
       comparison.problems.emplace_back("If another participant offered its own prefix, add its offer with --offer");
   }
@@ -262,9 +267,9 @@ void print_comparison(const GenesisCheckArguments& arguments, const GenesisCompa
     out << "The document matches the template.\n";
   }
   if (arguments.offers.empty() || !comparison.problems.empty()) return;
-  out << (arguments.joining ? "A participant that joins later is admitted by a motion, and is not in this document. "
-                              "Compare the fingerprint with a member's.\n"
-                            : "Your offer stands in it as you signed it.\n");
+  out << (arguments.joining ? "A participant that joins later is admitted by a motion, so it is not in this "
+                              "document.\nConfirm the fingerprint with an existing participant.\n"
+                            : "The document contains your offer exactly as you signed it.\n");
 }
 
 ExitCode check_document(const Context& context, const GenesisCheckArguments& arguments) {
@@ -286,60 +291,67 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
     print_comparison(arguments, *comparison, context.out);
   }
   if (comparison->problems.empty()) return ExitCode::kOk;
-  const std::string problems = absl::StrJoin(comparison->problems, ". ");
+  const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
   if (!comparison->contradicts)
     return context.report(Error{Reason::NOT_FOUND, arguments.file, problems}, ExitCode::kVerificationFailed);
-  return context.report(Error{Reason::PROOF_INVALID, arguments.file, problems + ". Do not start a node with it"});
+  return context.report(
+      Error{Reason::PROOF_INVALID, arguments.file, problems + " Do not start a node with this document."});
 }
 
 void add_genesis_check(CLI::App& network, Context& context) {
   auto* check = network.add_subcommand(
       "check", "Print every field of a genesis document, and compare it with your offer and the agreed template");
   const auto arguments = std::make_shared<GenesisCheckArguments>();
-  check->add_option("FILE", arguments->file, "the genesis document")->required();
-  check->add_option("--offer", arguments->offers, "your offer, which the document must contain; repeat for others")
+  check->add_option("FILE", arguments->file, "Genesis document to check")->required();
+  check->add_option("--offer", arguments->offers, "Offer that the document must contain, usually your own (repeatable)")
       ->expected(1)
       ->allow_extra_args(false)
       ->take_all()
       ->type_name("FILE");
-  check->add_option("--template", arguments->template_file, "your own copy of the template that the founders agreed on")
+  check->add_option("--template", arguments->template_file, "Your own copy of the template that the founders agreed on")
       ->type_name("FILE");
-  check->add_flag("--joining", arguments->joining, "you join a running network, so the document lacks your offer");
+  check->add_flag("--joining", arguments->joining,
+                  "Do not require your offer to be in the document, because you are joining a running network");
   check->callback([&context, arguments] {
     context.action = [&context, arguments] { return check_document(context, *arguments); };
   });
 }
 
 void add_offer(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand(
-      "offer", "Write the letter by which a participant founds or joins a network: its public keys, signed");
+  auto* command = app.add_subcommand("offer", "Write a signed offer with your public keys, to found or join a network");
   const auto arguments = std::make_shared<OfferArguments>();
-  command->add_option("CODE", arguments->code, "the participant, such as BW")->required();
-  command->add_option("--name", arguments->name, "its name, such as Botswana")->required();
-  command->add_option("--role", arguments->role, "its part in the trade")
+  command->add_option("CODE", arguments->code, "Participant code, such as BW")->required();
+  command->add_option("--name", arguments->name, "Participant name, such as Botswana")->required();
+  command->add_option("--role", arguments->role, "The participant's role in the diamond trade")
       ->required()
       ->check(CLI::IsMember({"producer", "trader", "both"}));
-  command->add_option("--member-states", arguments->member_states, "for how many states it stands")
+  command->add_option("--member-states", arguments->member_states, "Number of states that the participant represents")
       ->check(CLI::Range(1, 100))
       ->capture_default_str();
   command
       ->add_option("--address", arguments->address,
-                   "where other nodes reach its own; without it the participant runs no voting node")
+                   "Address at which other nodes connect to your node; omit it if you will not run a validator")
       ->type_name("HOST:PORT");
-  command->add_option("--node-key", arguments->node_key, "public key of the node, if it was made on the node's machine")
+  command
+      ->add_option("--node-key", arguments->node_key,
+                   "Public key of your node, if you generated the key on the node's machine")
       ->type_name("KEY");
   command
       ->add_option("--body", arguments->offices,
-                   "an office that exports and imports, with its public key if it has one; repeat (default: "
+                   "Office that handles exports and imports, optionally with its public key (repeatable; default: "
                    "CODE-AUTHORITY)")
       ->type_name("NAME[:KEY]");
-  command->add_option("--trader", arguments->traders, "a trader, with its public key if it has one; repeat")
+  command->add_option("--trader", arguments->traders, "Trader to register, optionally with its public key (repeatable)")
       ->type_name("NAME[:KEY]");
-  command->add_option("--lot", arguments->lots, "stones that it has in stock; repeat")->type_name("LOT:ORIGIN:CARATS");
-  command->add_option("--prefix", arguments->prefix, "with which its certificates' numbers begin (default: its code)")
+  command->add_option("--lot", arguments->lots, "Lot of rough diamonds in the participant's opening stock (repeatable)")
+      ->type_name("LOT:ORIGIN:CARATS");
+  command
+      ->add_option("--prefix", arguments->prefix,
+                   "Prefix of the participant's certificate numbers (default: the participant code)")
       ->type_name("LETTERS");
-  command->add_option("--out", arguments->out, "the file to write (default: CODE.offer)")->type_name("FILE");
-  command->footer("Keys that are missing in HOME/keys/CODE are made there, also on a machine without a network.");
+  command->add_option("--out", arguments->out, "Offer file to write (default: CODE.offer)")->type_name("FILE");
+  command->footer(
+      "The command generates any missing keys in keys/CODE in the home folder. It needs no network connection.");
   command->callback(
       [&context, arguments] { context.action = [&context, arguments] { return make_offer(context, *arguments); }; });
 }
@@ -350,13 +362,15 @@ void add_founding_commands(CLI::App& app, Context& context) {
   add_offer(app, context);
   auto* network = app.get_subcommand("network");
   auto* gather = network->add_subcommand(
-      "gather", "Make the genesis document of participants' offers; the same offers give the same document");
+      "gather", "Build the genesis document from the founders' offers; the same input always gives the same document");
   const auto arguments = std::make_shared<GatherArguments>();
-  gather->add_option("OFFER", arguments->offers, "the offers, as `kimberlite offer` writes them")->required();
-  gather->add_option("--template", arguments->template_file, "TOML file with all but the participants")
+  gather->add_option("OFFER", arguments->offers, "Offer files written by `kimberlite offer`")->required();
+  gather
+      ->add_option("--template", arguments->template_file,
+                   "TOML file with all network settings except the participants")
       ->required()
       ->type_name("FILE");
-  gather->add_option("--out", arguments->out, "the file to write")->required()->type_name("FILE");
+  gather->add_option("--out", arguments->out, "Genesis document to write")->required()->type_name("FILE");
   gather->callback(
       [&context, arguments] { context.action = [&context, arguments] { return gather_offers(context, *arguments); }; });
   add_genesis_check(*network, context);

@@ -57,7 +57,9 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
   };
   const auto first = dots == std::string::npos ? std::nullopt : number(text.substr(0, dots), 1);
   const auto last = dots == std::string::npos ? std::nullopt : number(text.substr(dots + 2), UINT64_MAX);
-  if (!first || !last || *first > *last) return fail(Reason::BAD_REQUEST, "--lines", "\"" + text + "\" is not A..B");
+  if (!first || !last || *first > *last)
+    return fail(Reason::BAD_REQUEST, "--lines",
+                "\"" + text + "\" is not a valid range of lines. Use FIRST..LAST, FIRST.. or ..LAST, such as 10..20.");
   options.first_line = *first;
   options.last_line = *last;
   return {};
@@ -73,8 +75,8 @@ std::string quoted_list(const Names& names) {
 
 /// Prints how many events were already imported from earlier versions of the file.
 void print_carried_over(const Context& context, const CarriedOver& carried_over) {
-  context.err << "An earlier version of this file was imported, as " << quoted_list(carried_over.files) << ": "
-              << format_count(carried_over.events) << " of its events are on the ledger and are not sent again\n";
+  context.err << "An earlier version of this file was imported as " << quoted_list(carried_over.files)
+              << ". Skipping the events that are already on the ledger: " << format_count(carried_over.events) << ".\n";
 }
 
 std::uint64_t selected_lines(const ImportFile& file, const ImportOptions& options) {
@@ -99,7 +101,8 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
                                       : ImportJournal::open(path, file.digest, genesis.chain_id);
   if (!journal) return journal;
   if (const std::string known = ImportJournal::file_name_of(path); known != name)
-    context.err << "This file was imported before, as \"" << known << "\": what is on the ledger is not sent again\n";
+    context.err << "This file was imported before as \"" << known
+                << "\". Skipping the events that are already on the ledger.\n";
   TRY_ASSIGN(const auto before, carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id));
   if (before.events > 0) print_carried_over(context, before);
   return journal;
@@ -125,17 +128,18 @@ ExitCode save_failed(const Context& context, const ImportArguments& arguments, c
                      const std::vector<LineResult>& failed) {
   if (arguments.failed.empty()) {
     if (!failed.empty() && !context.options.json)
-      context.err << "To have these lines as a file, with their reasons, to correct and import: --failed FILE\n";
+      context.err
+          << "Add --failed FILE to save the failed lines and their errors in a file that you can correct and import.\n";
     return ExitCode::kOk;
   }
   if (failed.empty()) {
-    context.err << "No line failed: " << arguments.failed << " is not written\n";
+    context.err << "No lines failed, so " << arguments.failed << " was not written.\n";
     return ExitCode::kOk;
   }
   if (auto written = write_new_file(arguments.failed, failed_lines(prepared, failed)); !written)
     return context.report(written.error());
-  context.err << "The lines that failed, with their reasons, are in " << arguments.failed
-              << ": correct them there and import that file\n";
+  context.err << "Wrote the failed lines and their errors to " << arguments.failed
+              << ". Correct that file, then import it.\n";
   return ExitCode::kOk;
 }
 
@@ -153,7 +157,8 @@ ExitCode print_check_result(const Context& context, const ImportArguments& argum
 /// format. If the home folder has a genesis document, also checks that the signing key is available.
 ExitCode check_without_ledger(const Context& context, const ImportArguments& arguments, LoadedImport& prepared,
                               const Result<GenesisDocument>& genesis, const std::string& why) {
-  context.err << "Only the form of the lines is checked, not what the ledger says to them: " << why << '\n';
+  context.err << "Checking only the format of the lines, because they cannot be checked against the ledger: " << why
+              << '\n';
   Wallet wallet(keys_folder(context));
   std::optional<SignerChoice> choice;
   if (genesis) choice.emplace(wallet, *genesis);
@@ -198,7 +203,7 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
   const auto admitted = generate_admission_keys(file, arguments.options, wallet, !arguments.check_only);
   if (!admitted) return {{}, admitted.error()};
   if (*admitted > 0 && !arguments.check_only)
-    context.err << "Participants that the file admits, and whose keys are in the home now: " << *admitted << '\n';
+    context.err << "New participants in this file whose keys are now in the home folder: " << *admitted << '\n';
   Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
                     with_notices(arguments.options, context, config));
   Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::stderr_is_terminal());
@@ -222,7 +227,7 @@ ExitCode check_import(const Context& context, ImportArguments& arguments, Loaded
   if (!status) return check_without_ledger(context, arguments, prepared, genesis, status.error().to_string());
   if (status->rules() > ledger::newest_supported_rules_version())
     return check_without_ledger(context, arguments, prepared, genesis,
-                                "this program is older than the network's rules");
+                                "this program does not support the network's rules version. Upgrade kimberlite.");
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
   assign_ids(prepared.file, arguments.options.default_actor, status->rules());
@@ -289,14 +294,17 @@ Result<void> show_register(const Context& context, const ImportArguments& argume
   const std::string place = layouts.file().empty() ? arguments.file : layouts.file().string();
   if (reading.has_blocking_questions())
     return fail(Reason::BAD_REQUEST, place,
-                "nothing was sent: answer the questions above, and run the same command again");
+                "nothing was sent, because parts of the register are ambiguous. Answer the questions above, then run "
+                "the same command again.");
   if (arguments.check_only || layouts.all_columns_reviewed()) return {};
   if (on_terminal() && !context.options.json && arguments.file != kStandardInput)
-    return confirm_sending(context) ? Result<void>() : fail(Reason::BAD_REQUEST, place, "nothing was sent");
-  return fail(
-      Reason::BAD_REQUEST, place,
-      "nothing was sent yet: see above how the columns are read, correct it in this file if need be, and run the "
-      "same command again");
+    return confirm_sending(context)
+               ? Result<void>()
+               : fail(Reason::BAD_REQUEST, place,
+                      "you did not confirm, so nothing was sent. To import the file, run the command again.");
+  return fail(Reason::BAD_REQUEST, place,
+              "nothing was sent, because the register's column layout is new. Review the interpretation of the columns "
+              "above, correct it in this file if necessary, then run the same command again.");
 }
 
 ExitCode import_file(const Context& context, ImportArguments& arguments) {
@@ -304,8 +312,8 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
   if (auto lines = parse_line_range(arguments.lines, arguments.options); !lines) return context.report(lines.error());
   std::error_code status;
   if (!arguments.failed.empty() && std::filesystem::exists(arguments.failed, status)) {
-    return context.report(
-        Error{Reason::BAD_REQUEST, arguments.failed, "this file exists, and is not overwritten; name another one"});
+    return context.report(Error{Reason::BAD_REQUEST, arguments.failed,
+                                "this file already exists. Choose another file name for --failed."});
   }
   auto bytes = arguments.file == kStandardInput ? read_standard_input() : read_file(arguments.file);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
@@ -315,7 +323,7 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
   auto file = registers::read_import(*bytes, reading);
   if (!file) return context.report(file.error(), ExitCode::kUsage);
   for (const std::string& notice : file->notices) context.err << notice << '\n';
-  if (!file->unread.empty()) context.err << "Columns that are not read: " << quoted_list(file->unread) << '\n';
+  if (!file->unread.empty()) context.err << "Ignored columns: " << quoted_list(file->unread) << '\n';
   if (file->register_read) {
     if (auto understood = show_register(context, arguments, *file, layouts); !understood)
       return context.report(understood.error(), ExitCode::kUsage);
@@ -328,55 +336,60 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
 
 void add_import_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand(
-      "import", "Submit the events of a file, one a line, in order; run again, it submits only what is missing");
+      "import", "Submit the events in a spreadsheet, CSV or NDJSON file, skipping any that were already imported");
   const auto arguments = std::make_shared<ImportArguments>();
   command
       ->add_option("FILE", arguments->file,
-                   "a workbook (.xlsx, .ods), CSV, or NDJSON: see `kimberlite help import`; -: standard input")
+                   "Workbook (.xlsx, .ods), CSV or NDJSON file with one event per line, or - for standard input")
       ->required();
-  command->add_option("--format", arguments->format, "format of the file (default: by its name and contents)")
+  command
+      ->add_option("--format", arguments->format, "File format (default: detected from the file's name and contents)")
       ->check(CLI::IsMember({"ndjson", "csv"}));
   command
       ->add_option("--encoding", arguments->encoding,
-                   "in which the file is written, such as windows-1252 (default: UTF-8, or UTF-16 if it says so)")
+                   "Character encoding of the file, such as windows-1252 (default: UTF-8, or UTF-16 if detected)")
       ->type_name("NAME");
   command
       ->add_option("--event", arguments->event,
-                   "which event each row of a register is, such as cert.ship (default: as its columns suggest)")
+                   "Event to submit for each row of a register, such as cert.ship (default: inferred from the columns)")
       ->check([](const std::string& name) {
-        return event_kind_named(name) != nullptr ? ""
-                                                 : "there is no event \"" + name + "\"; see `kimberlite help events`";
+        return event_kind_named(name) != nullptr
+                   ? ""
+                   : "unknown event \"" + name + "\"; `kimberlite help events` lists all events";
       })
       ->type_name("EVENT");
   command
-      ->add_option("--sheet", arguments->sheet, "of a workbook: which sheet (default: the one that holds certificates)")
+      ->add_option("--sheet", arguments->sheet,
+                   "Sheet of the workbook to import (default: the sheet that contains certificates)")
       ->type_name("NAME");
-  command->add_option("--lines", arguments->lines, "only these lines of the file")->type_name("A..B");
+  command->add_option("--lines", arguments->lines, "Import only this range of lines, such as 10..20")
+      ->type_name("A..B");
   command->add_flag("--check", arguments->check_only,
-                    "say what the ledger would say to every line, with the lines before it; send nothing");
+                    "Check whether the ledger would accept each line, in order, without submitting anything");
   command->add_flag("--template", arguments->template_only,
-                    "write an empty register of certificates to FILE, to fill in with a spreadsheet");
+                    "Write an empty certificate register to FILE, for you to fill in with a spreadsheet program");
   command
       ->add_option("--failed", arguments->failed,
-                   "write the lines that fail to this file, with their reasons, to correct and import")
+                   "Save the failed lines and their errors in this file, so that you can correct and import them")
       ->type_name("FILE");
-  command->add_option("--as", arguments->options.default_actor, "party of lines that name no actor")->type_name("CODE");
-  command->add_option("--pace", arguments->options.pace, "at most so many lines a second")
+  command
+      ->add_option("--as", arguments->options.default_actor,
+                   "Party that signs the lines that have no value in the actor column")
+      ->type_name("CODE");
+  command->add_option("--pace", arguments->options.pace, "Maximum number of lines to submit per second")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
   command->footer(
-      "`kimberlite help import` explains the columns. A sheet without a column \"event\" is a register, a row for "
-      "each "
-      "certificate: the first time, the import proposes how to read its columns, and remembers it in HOME/imports/. On "
-      "a replay network each line's time t moves the clock first.\n"
-      "Where a participant confirms receipts after its importers, the importer's acknowledgement is submitted before "
-      "the line. What was signed and what became of it is kept in HOME/imports/.\n"
-      "A line may say what it expects: expect (accepted, refused) and reason. One that says nothing expects to be "
-      "accepted. Differences are listed, and the exit code is then 6. Left out, and no difference, is a line that "
-      "says what it expects and cannot be sent: of an unknown event, or without a key here (files may be for several "
-      "parties). Run again, lines that were to be accepted and were not are sent anew. So they are from a file that "
-      "was corrected meanwhile. A file is known by its contents, whatever its name: what stands on the ledger already "
-      "is not sent twice.");
+      "Run `kimberlite help import` for a description of the columns. A sheet without an \"event\" column is read as a "
+      "register, with one row per certificate. The first import of a register proposes how to interpret its columns, "
+      "and saves that layout in imports/ in the home folder.\nLines that fail are listed, and the exit code is 6. You "
+      "can safely run the import again, even after correcting or renaming the file: it retries the failed lines and "
+      "skips events that are already on the ledger. The signed events and their results are recorded in imports/.\nIf "
+      "a participant requires the importer's acknowledgement before it confirms a receipt, the acknowledgement is "
+      "submitted first. On a replay network, the clock is advanced to each line's time (column t) before the line is "
+      "submitted.\nFor testing, a line can state its expected result in the columns expect (accepted or refused) and "
+      "reason. Such a line fails if its result differs. It is skipped if its event is unknown or its signing key is "
+      "not in the home folder, so that several parties can share one file.");
   command->callback(
       [&context, arguments] { context.action = [&context, arguments] { return import_file(context, *arguments); }; });
 }

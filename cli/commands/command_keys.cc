@@ -27,14 +27,14 @@ namespace json = boost::json;
 
 /// Printed after a key is protected with a passphrase.
 constexpr std::string_view kLostPassphraseWarning =
-    "Nobody can open it without its passphrase: whoever forgets that has lost the key.\n";
+    "Keep the passphrase safe. If you forget it, the key cannot be recovered.\n";
 
 /// Fails if `file` is a node key. A node starts unattended, so its key cannot have a passphrase.
 Result<void> check_not_node_key(const std::string& file) {
   if (std::filesystem::path(file).filename() != "node.key") return {};
-  return fail(
-      Reason::BAD_REQUEST, file,
-      "a node starts without people, so its key has no passphrase; OPERATE.md says how systemd keeps it encrypted");
+  return fail(Reason::BAD_REQUEST, file,
+              "a node key cannot have a passphrase, because the node must start unattended. To encrypt the key with "
+              "systemd instead, see manual/operations/keys.md.");
 }
 
 ExitCode make_key(const Context& context, const std::string& file, bool with_passphrase) {
@@ -54,8 +54,9 @@ ExitCode make_key(const Context& context, const std::string& file, bool with_pas
                                 {"digest", sha256(key.public_key().view()).hex()}}
                 << '\n';
   } else {
-    context.out << "made " << file << " (mode 0600; keep a copy in a safe place, but none of a node.key)\npublic key "
-                << key.public_key().hex() << "\nits digest " << sha256(key.public_key().view()).hex() << '\n'
+    context.out << "Created " << file
+                << " (mode 0600). Keep a backup in a safe place, unless this is a node key.\npublic key "
+                << key.public_key().hex() << "\nkey digest " << sha256(key.public_key().view()).hex() << '\n'
                 << (passphrase ? kLostPassphraseWarning : "");
   }
   return ExitCode::kOk;
@@ -63,8 +64,9 @@ ExitCode make_key(const Context& context, const std::string& file, bool with_pas
 
 ExitCode make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
   if (std::filesystem::path(file).filename() == "node.key")
-    return context.report(
-        Error{Reason::BAD_REQUEST, file, "a node signs each vote by itself: its key lies on no token"});
+    return context.report(Error{Reason::BAD_REQUEST, file,
+                                "a node key cannot be stored on a hardware token, because the node signs its votes "
+                                "unattended. Create the key with `kimberlite keys new`."});
   const auto key = token_public_key(uri);
   if (!key) return context.report(key.error());
   if (const auto saved = save_token_key(file, uri, *key); !saved) return context.report(saved.error());
@@ -72,8 +74,8 @@ ExitCode make_token_key_file(const Context& context, const std::string& file, co
     context.out << json::object{{"file", file}, {"public_key", key->hex()}, {"digest", sha256(key->view()).hex()}}
                 << '\n';
   else
-    context.out << "made " << file << ", which names the key on the token\npublic key " << key->hex() << "\nits digest "
-                << sha256(key->view()).hex() << '\n';
+    context.out << "Created " << file << ", which refers to the key on the hardware token.\npublic key " << key->hex()
+                << "\nkey digest " << sha256(key->view()).hex() << '\n';
   return ExitCode::kOk;
 }
 
@@ -83,7 +85,9 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
   const auto key = load_key(file, context.err);
   if (!key) return context.report(key.error());
   if (!key->holds_secret())
-    return context.report(Error{Reason::BAD_REQUEST, file, "this key lies on a token, which has a PIN of its own"});
+    return context.report(Error{Reason::BAD_REQUEST, file,
+                                "this key is on a hardware token, which uses a PIN instead of a passphrase. Change the "
+                                "PIN with the token's own software."});
   std::optional<SecretText> passphrase;
   if (protect) {
     auto chosen = new_passphrase(file);
@@ -96,10 +100,10 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
     context.out << json::object{{"file", file}, {"public_key", key->public_key().hex()}, {"passphrase", protect}}
                 << '\n';
   } else if (protect) {
-    context.out << file << " opens with its new passphrase alone.\n"
-                << kLostPassphraseWarning << "Copies that were made before open as they did.\n";
+    context.out << "Set a new passphrase on " << file << ".\n"
+                << kLostPassphraseWarning << "Existing copies of the file are not protected by the new passphrase.\n";
   } else {
-    context.out << file << " has no passphrase any more: whoever gets the file has the key.\n";
+    context.out << "Removed the passphrase from " << file << ". Anyone who can read the file can use the key.\n";
   }
   return ExitCode::kOk;
 }
@@ -120,8 +124,10 @@ std::vector<std::string> home_key_files(const std::string& home) {
 ExitCode show_keys(const Context& context, std::vector<std::string> files) {
   if (files.empty()) files = home_key_files(context.options.home);
   if (files.empty())
-    return context.report(Error{Reason::BAD_REQUEST, context.options.home + "/keys", "the home holds no keys"});
-  Table table({"file", "public key", "its digest"});
+    return context.report(Error{Reason::BAD_REQUEST, context.options.home + "/keys",
+                                "the home folder contains no key files. Specify another folder with --home, or create "
+                                "a key with `kimberlite keys new`."});
+  Table table({"file", "public key", "key digest"});
   json::array list;
   for (const auto& file : files) {
     const auto key = public_key_for_display(file, context.err);
@@ -142,7 +148,7 @@ ExitCode who_am_i(const Context& context) {
   if (!config) return context.report(config.error());
   for (NodeAddress& node : config->nodes)
     node.access_key.reset();  // Looking up a known public key needs no access token.
-  Table table({"party", "holder", "kind", "may", "file"});
+  Table table({"party", "holder", "kind", "permissions", "file"});
   json::array list;
   for (const std::string& file : home_key_files(context.options.home)) {
     const auto key = public_key_for_display(file, context.err);
@@ -153,7 +159,7 @@ ExitCode who_am_i(const Context& context) {
     v1::KeyRecord record;
     // Skip keys that the ledger does not list, such as recovery keys and keys of other networks.
     if (!value->found() || !record.ParseFromString(value->value())) continue;
-    std::string may = record.revoked_ms() != 0 ? "nothing: revoked" : record.exporting() ? "export" : "";
+    std::string may = record.revoked_ms() != 0 ? "none (revoked)" : record.exporting() ? "export" : "";
     if (record.revoked_ms() == 0 && record.importing()) may += may.empty() ? "import" : ", import";
     const json::object shown = message_to_json(record);
     table.add({record.party(), record.holder(), text_at(shown, "kind"), may, file});
@@ -162,7 +168,7 @@ ExitCode who_am_i(const Context& context) {
   if (context.options.json)
     context.out << list << '\n';
   else if (table.empty())
-    context.out << "The ledger knows none of the keys in " << context.options.home << "/keys.\n";
+    context.out << "None of the keys in " << context.options.home << "/keys is registered on the ledger.\n";
   else
     table.print(context.out);
   return ExitCode::kOk;
@@ -171,18 +177,21 @@ ExitCode who_am_i(const Context& context) {
 }  // namespace
 
 void add_key_commands(CLI::App& app, Context& context) {
-  auto* keys = app.add_subcommand("keys", "Make and show key files")->require_subcommand(1);
-  auto* make = keys->add_subcommand("new", "Make a key file; an existing file is never overwritten");
+  auto* keys = app.add_subcommand("keys", "Create, protect and inspect key files")->require_subcommand(1);
+  auto* make = keys->add_subcommand("new", "Generate a key and save it in a new file");
   const auto file = std::make_shared<std::string>();
-  make->add_option("FILE", *file, "where to write the key, e.g. keys/BW/body-BW-AUTHORITY.key")->required();
+  make->add_option("FILE", *file,
+                   "Key file to create, such as keys/BW/body-BW-AUTHORITY.key; an existing file is never overwritten")
+      ->required();
   const auto with_passphrase = std::make_shared<bool>(false);
-  make->add_flag("--passphrase", *with_passphrase, "ask for a passphrase, without which the file is of no use");
+  make->add_flag("--passphrase", *with_passphrase, "Prompt for a passphrase and encrypt the key with it");
   make->callback([&context, file, with_passphrase] {
     context.action = [&context, file, with_passphrase] { return make_key(context, *file, *with_passphrase); };
   });
-  auto* token = keys->add_subcommand("token", "Make a key file for a key that lies on a smart card, a token or an HSM");
+  auto* token =
+      keys->add_subcommand("token", "Create a key file that refers to a key on a smart card, hardware token or HSM");
   const auto uri = std::make_shared<std::string>();
-  token->add_option("FILE", *file, "where to write it, e.g. keys/BW/root.key")->required();
+  token->add_option("FILE", *file, "Key file to create, such as keys/BW/root.key")->required();
   token->add_option("URI", *uri, "PKCS#11 URI of an Ed25519 key, such as \"pkcs11:token=Ministry;object=root\"")
       ->required();
   token->callback([&context, file, uri] {
@@ -190,20 +199,20 @@ void add_key_commands(CLI::App& app, Context& context) {
   });
   for (const bool protect : {true, false}) {
     auto* command =
-        keys->add_subcommand(protect ? "protect" : "unprotect", protect ? "Give a key file a passphrase, or another one"
-                                                                        : "Take the passphrase of a key file away");
+        keys->add_subcommand(protect ? "protect" : "unprotect", protect ? "Set or change the passphrase of a key file"
+                                                                        : "Remove the passphrase from a key file");
     const auto which = std::make_shared<std::string>();
-    command->add_option("FILE", *which, "the key file, which stays in its place")->required();
+    command->add_option("FILE", *which, "Key file to modify in place")->required();
     command->callback([&context, which, protect] {
       context.action = [&context, which, protect] { return change_passphrase(context, *which, protect); };
     });
   }
-  app.add_subcommand("whoami", "Whose keys the home holds, and what the ledger lets them do")
+  app.add_subcommand("whoami", "Show the owner and permissions of each key in the home folder")
       ->group("Questions")
       ->callback([&context] { context.action = [&context] { return who_am_i(context); }; });
-  auto* show = keys->add_subcommand("show", "Show the public keys of key files; secrets are never shown");
+  auto* show = keys->add_subcommand("show", "Show the public keys of key files, never the secret keys");
   const auto files = std::make_shared<std::vector<std::string>>();
-  show->add_option("FILE", *files, "key files (default: all of the home)");
+  show->add_option("FILE", *files, "Key files to show (default: all key files in the home folder)");
   show->callback([&context, files] { context.action = [&context, files] { return show_keys(context, *files); }; });
 }
 

@@ -43,7 +43,8 @@ Result<NetworkTemplate> wanted_network(const NewOptions& options) {
     const auto day = parse_typed_date(options.begin);
     if (!day) return fail(day.error().reason, "--begin", day.error().message);
     if (options.clock != "replay")
-      return fail(Reason::BAD_REQUEST, "--begin", "the wall clock shows today; give --clock replay as well");
+      return fail(Reason::BAD_REQUEST, "--begin",
+                  "only a replay network can have a start date. Add --clock replay, or remove --begin.");
     return simple_network(options.nodes, options.clock, TimeMs{*day * kDayMs});
   }
   TRY_ASSIGN(auto text, read_file(options.template_file));
@@ -68,20 +69,23 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
   FieldList fields;
   fields.add("network", genesis.network_name());
   fields.add("chain id", network.genesis.chain_id.hex());
-  fields.add("clock", genesis.clock() == v1::CLOCK_REPLAY ? "replay: moved by keys/CLOCK/clock.key" : "wall");
-  fields.add("roll", counted(genesis.participants_size(), "participant") + ", " +
-                         counted(genesis.observers_size(), "observer"));
-  fields.add("keys", format_count(network.keys) + " under " + options.out + "/keys");
+  fields.add("clock", genesis.clock() == v1::CLOCK_REPLAY
+                          ? "replay (simulated time, advanced with keys/CLOCK/clock.key)"
+                          : "wall (real time)");
+  fields.add("members", counted(genesis.participants_size(), "participant") + ", " +
+                            counted(genesis.observers_size(), "observer"));
+  fields.add("keys", format_count(network.keys) + " in " + options.out + "/keys");
   fields.print(context.out);
   context.out << '\n';
-  Table table({"node", "gRPC", "HTTP", "start with"});
+  Table table({"node", "gRPC", "HTTP", "start command"});
   for (const auto& node : network.client.nodes) {
     table.add({node.name, node.grpc, node.http,
                "kimberlited run --config " + options.out + "/nodes/" + node.name + "/kimberlited.toml"});
   }
   table.print(context.out);
-  context.out << "\nAll parties' keys lie in one folder: for tests and demonstrations only.\n"
-              << "Next: start the nodes, then `kimberlite --home " << options.out << " status`.\n";
+  context.out
+      << "\nThis folder contains the secret keys of all parties. Use this network only for tests and demonstrations.\n"
+      << "Next: start the nodes, then run `kimberlite --home " << options.out << " status`.\n";
 }
 
 ExitCode make_network(const Context& context, const NewOptions& options) {
@@ -94,8 +98,9 @@ ExitCode make_network(const Context& context, const NewOptions& options) {
   if (!network) return context.report(network.error(), ExitCode::kUsage);
   constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses
   if (*port + kPorts > kOutgoingPortsFrom)
-    context.err << "warning: connections that go out may take ports from " << kOutgoingPortsFrom
-                << " on before a node listens there; a lower --base-port is safe\n";
+    context.err << "warning: the system uses ports from " << kOutgoingPortsFrom
+                << " upwards for outgoing connections, so a node may find its port in use. Choose a lower --base-port "
+                   "to avoid this.\n";
   print_network(context, *network, options);
   return ExitCode::kOk;
 }
@@ -103,29 +108,34 @@ ExitCode make_network(const Context& context, const NewOptions& options) {
 }  // namespace
 
 void add_network_commands(CLI::App& app, Context& context) {
-  auto* network = app.add_subcommand("network", "Make networks")->require_subcommand(1);
+  auto* network =
+      app.add_subcommand("network", "Create a network, check its genesis document, or sign a disaster recovery")
+          ->require_subcommand(1);
   auto* make = network->add_subcommand(
-      "new", "Make a network on this machine: genesis document, keys, configuration of each node and of the client");
+      "new", "Create the genesis document, keys and configuration for a test network on this machine");
   const auto options = std::make_shared<NewOptions>();
   auto* from_template =
       make->add_option("--template", options->template_file, "TOML file that describes the network")->type_name("FILE");
-  make->add_option("--nodes", options->nodes, "number of participants, each with a voting node")
+  make->add_option("--nodes", options->nodes, "Number of participants, each with one validator node")
       ->check(CLI::Range(std::size_t{1}, kSimpleNodesMax))
       ->capture_default_str()
       ->excludes(from_template);
-  make->add_option("--clock", options->clock, "whose time the rules see: block time, or that of the clock key")
+  make->add_option(
+          "--clock", options->clock,
+          "Source of the ledger's time: wall (real time) or replay (simulated time, advanced with the clock key)")
       ->check(CLI::IsMember({"wall", "replay"}))
       ->capture_default_str()
       ->excludes(from_template);
-  make->add_option("--begin", options->begin, "day on which a replay network's clock starts, e.g. 2007-01-01")
+  make->add_option("--begin", options->begin, "Start date of a replay network's clock, such as 2007-01-01")
       ->type_name("DATE")
       ->excludes(from_template);
-  make->add_option("--name", options->name, "name of the network, origin of its checkpoints");
-  make->add_option("--out", options->out, "folder to make; must not exist or be empty")->required()->type_name("DIR");
-  make->add_option(
-          "--base-port", options->base_port,
-          "node i: peers at base+i, gRPC at base+100+i, HTTP at base+200+i (default: the first that is free from "
-          "7100 on)")
+  make->add_option("--name", options->name, "Name of the network, which also identifies the log in its checkpoints");
+  make->add_option("--out", options->out, "Folder for the network's files; it must be new or empty")
+      ->required()
+      ->type_name("DIR");
+  make->add_option("--base-port", options->base_port,
+                   "First port number. Node i uses BASE+i for peers, BASE+100+i for gRPC and BASE+200+i for HTTP "
+                   "(default: the first free range from 7100)")
       ->check(CLI::Range(1, 65535));
   make->callback(
       [&context, options] { context.action = [&context, options] { return make_network(context, *options); }; });

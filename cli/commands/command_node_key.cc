@@ -56,8 +56,8 @@ Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::pa
   TRY_ASSIGN(const auto stored, read_stored_key(file, context.err));
   if (!stored.needs_unlocking()) return std::get<SecretKey>(stored.key).public_key();
   return fail(Reason::BAD_REQUEST, file.string(),
-              "this key has a passphrase or is on a token, so it is not a node key. Name the file that key_file names "
-              "in the node's configuration");
+              "this key has a passphrase or is on a hardware token, so it is not a node key. Specify the file that is "
+              "set as key_file in the node's configuration.");
 }
 
 /// Fails unless the key file, whose key is in `old`, holds the participant's current node key. Set `resumed` if an
@@ -78,10 +78,11 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
   std::string held = "a key that is not on the ledger";
   if (registered && kind != nullptr)
     held = (record.revoked_ms() != 0 ? "a revoked " : "the ") + value_name(*kind) + " key of " + record.party();
-  return fail(Reason::BAD_REQUEST, file,
-              "this file holds " + held + ", not the current node key of " + old.participant +
-                  ". Nothing was changed. Name the file that key_file names in the node's configuration. If the node "
-                  "key is lost, use `kimberlite node register` and `kimberlite node ready`");
+  return fail(
+      Reason::BAD_REQUEST, file,
+      "this file contains " + held + ", not the current node key of " + old.participant +
+          ". Nothing was changed. Specify the file that is set as key_file in the node's configuration. If the node "
+          "key is lost, use `kimberlite node register` and `kimberlite node ready`.");
 }
 
 /// Prints a warning if the key change would halt the network until this node restarts. In that case a user at a
@@ -94,7 +95,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
   if (!warning) return {};
   context.err << "warning: " << *warning << '\n';
   if (yes || context.options.json || !on_terminal() || confirm_sending(context)) return {};
-  return fail(Reason::BAD_REQUEST, "node replace", "nothing was sent. Run it again when more validators are online");
+  return fail(Reason::BAD_REQUEST, "node replace",
+              "you did not confirm, so nothing was sent. Run the command again when more validators are online.");
 }
 
 /// Submits the event named `action` for the key in `file`. `already_sent` is the refusal reason which shows that an
@@ -138,8 +140,8 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
     std::this_thread::sleep_for(kFinalityPollInterval);
   }
   return fail(Reason::UNAVAILABLE, "node replace",
-              "these do not know of the change yet:" + late +
-                  ". The node goes on with its old key; run the same command again");
+              "these validators have not finalized the key change yet:" + late +
+                  ". The node still uses its old key. Leave it running, and run the same command again.");
 }
 
 /// Gives `file` the same owner and permissions as the file `model`. Returns false on failure.
@@ -156,7 +158,8 @@ Result<std::string> install_new_key(const Context& context, const std::filesyste
   TRY_ASSIGN(const auto key, load_key(file, context.err));
   if (key.public_key() != old_key)
     return fail(Reason::BAD_REQUEST, file.string(),
-                "the file changed while the command ran, and was not overwritten. The new key is in " + next.string());
+                "the file changed while the command was running, so it was not overwritten. The new key is in " +
+                    next.string() + ". Restore the old key to the file, then run the command again.");
   std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
   // An interrupted run may have written the backup already.
   if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, key));
@@ -165,8 +168,8 @@ Result<std::string> install_new_key(const Context& context, const std::filesyste
   if (owned) std::filesystem::rename(next, file, error);
   if (owned && !error) return backup;
   return fail(Reason::STORE_IO, file.string(),
-              "the new key in " + next.string() +
-                  " cannot take its place: run the command as the owner of the file, or as root");
+              "cannot replace this file with the new key in " + next.string() +
+                  ". Run the command again as the owner of the file, or as root.");
 }
 
 /// Registers the key in the file `next` on the ledger, and makes it the participant's validator key.
@@ -183,7 +186,8 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   std::error_code status;
   const std::filesystem::path file = std::filesystem::canonical(arguments.file, status);
   if (status)
-    return fail(Reason::NOT_FOUND, arguments.file, "there is no such key file: name the one that the node reads");
+    return fail(Reason::NOT_FOUND, arguments.file,
+                "the key file does not exist. Specify the file that is set as key_file in the node's configuration.");
   TRY_ASSIGN(const auto old_key, plain_key_in(context, file));
   const std::string next = file.string() + ".next";
   const bool has_next = std::filesystem::exists(next, status);
@@ -197,7 +201,9 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   const bool resumed = is_validator(set, fresh);
   TRY(check_is_node_key(state, set, {arguments.party, old_key}, resumed, arguments.file));
   if (new_key == old_key || (!resumed && set.validators.index_of(new_key)))
-    return fail(Reason::BAD_REQUEST, next, "this file holds a key that is already in use, not a new one. Move it away");
+    return fail(Reason::BAD_REQUEST, next,
+                "this file should contain the new key, but its key is already in use. Move the file elsewhere, then "
+                "run the command again.");
   if (!resumed) {
     const ValidatorChange change{set.validators, with_replaced_key(set.validators, fresh)};
     TRY(confirm_if_network_stops(context, config, change, arguments.yes));
@@ -212,24 +218,26 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
 
 void add_node_key_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("node")->add_subcommand(
-      "replace", "Give a node another key: make it, register it, and put it in the place of the old one");
+      "replace", "Rotate a node's key: generate a new key, register it and replace the key file");
   const auto arguments = std::make_shared<NodeReplaceArguments>();
-  command->add_option("FILE", arguments->file, "the key file that the node reads, such as /etc/kimberlite/node.key")
-      ->required();
-  command->add_option("--as", arguments->party, "the participant, whose root key is in the home")
+  command->add_option("FILE", arguments->file, "The node's key file, such as /etc/kimberlite/node.key")->required();
+  command
+      ->add_option("--as", arguments->party, "Participant that runs the node; its root key must be in the home folder")
       ->type_name("CODE")
       ->required();
-  command->add_flag("--yes,-y", arguments->yes, "do not ask for confirmation if the change stops the network");
+  command->add_flag("--yes,-y", arguments->yes,
+                    "Do not prompt for confirmation, even if the change halts the network until the node restarts");
   command->footer(
-      "FILE must hold the participant's current node key, and a copy of that key is kept beside it. Restart the node "
+      "FILE must contain the participant's current node key. A backup of the old key is saved in the same folder. "
+      "Restart the node "
       "afterwards. If the command is interrupted, run it again.");
   command->callback([&context, arguments] {
     context.action = [&context, arguments] {
       const auto backup = replace_node_key(context, *arguments);
       if (!backup) return context.report(backup.error());
-      context.out << "the new key is in " << arguments->file << ", and a copy of the old one in " << *backup
-                  << "\nNext: restart the node (systemctl restart kimberlited). Once it votes with the new key, delete "
-                  << "the copy (shred -u).\n";
+      context.out << "The new key is in " << arguments->file << ". A backup of the old key is in " << *backup
+                  << ".\nNext: restart the node with `systemctl restart kimberlited`. When the node votes with the new "
+                     "key, delete the\nbackup with `shred -u`.\n";
       return ExitCode::kOk;
     };
   });

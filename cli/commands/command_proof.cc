@@ -82,35 +82,35 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
 void print_proven(const Context& context, const ProvenState& proven, const GenesisDocument& genesis) {
   const json::object all = proven_to_json(proven, genesis);
   const std::string needed = std::to_string(proven.validators.weak_quorum_size());
-  Table links({"link", "holds", "what it says"});
+  Table links({"check", "passed", "details"});
   links.add({"map", "yes",
-             proven.key + (proven.value ? " has the value below" : " is absent") + " in the state of block " +
-                 std::to_string(proven.height.value)});
+             proven.key + (proven.value ? " has the value below" : " does not exist") +
+                 " in the ledger state at block " + std::to_string(proven.height.value)});
   links.add({"record", "yes",
-             "block " + std::to_string(proven.height.value) + " of " + format_time(proven.block_time_ms) +
-                 " commits to that state"});
-  links.add(
-      {"inclusion", "yes",
-       "the record is one of the " + format_count(proven.checkpoint.checkpoint.size.value) + " leaves of the log"});
+             "the record of block " + std::to_string(proven.height.value) + " (" + format_time(proven.block_time_ms) +
+                 ") contains the hash of that state"});
+  links.add({"inclusion", "yes",
+             "that block record is one of the " + format_count(proven.checkpoint.checkpoint.size.value) +
+                 " entries in the log"});
   links.add({"checkpoint", "yes",
-             "signed by " + json_text(all.at("signers")) + " (" + needed + " needed of " +
-                 std::to_string(proven.validators.size()) + ")"});
+             "the log is signed by " + json_text(all.at("signers")) + " (" + needed + " of " +
+                 std::to_string(proven.validators.size()) + " validators required)"});
   if (const std::uint64_t changes = proven.epoch.value - 1 - proven.recoveries.size(); changes > 0)
     links.add({"epochs", "yes",
-               std::to_string(changes) +
-                   " changes of the validators since genesis were finalized by the validators before them"});
+               "each change of validators since genesis (" + std::to_string(changes) +
+                   " in total) was finalized by the previous validators"});
   for (const Recovery& recovery : proven.recoveries) links.add({"recovery", "yes", describe_recovery(recovery)});
   links.print(context.out);
   context.out << "\nnetwork " << genesis.genesis->network_name() << ", chain id " << genesis.chain_id.hex() << '\n';
   if (genesis.genesis->clock() == v1::CLOCK_REPLAY)
-    context.out << "This is a replay network: a past time is lived through, not today.\n";
+    context.out << "This is a replay network. Its clock shows simulated time, not the current time.\n";
   context.out << '\n';
   if (const auto assessment = assess_proven_certificate(proven, genesis)) {
     print_verdict(context.out, *assessment);
     context.out << '\n';
   }
   if (!proven.value) {
-    context.out << "The ledger held nothing under " << printable(proven.key) << " at that block.\n";
+    context.out << "The ledger had no record " << printable(proven.key) << " at block " << proven.height.value << ".\n";
     return;
   }
   if (const auto* record = all.if_contains("record")) record_fields(record->get_object()).print(context.out);
@@ -156,15 +156,16 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   const auto proof = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.prove(*key); });
   if (!proof) return context.report(proof.error());
   if (proof->key() != *key) {
-    return context.report(
-        Error{Reason::PROOF_INVALID, "key", "asked for " + *key + ", the node answered with " + proof->key()});
+    return context.report(Error{Reason::PROOF_INVALID, "key",
+                                "the node returned a proof for " + proof->key() + " instead of " + *key +
+                                    ". Do not trust this node. Choose another one with --node."});
   }
   const std::string bytes = serialize_canonical(*proof);
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
   if (const ExitCode checked = check_proof(context, bytes, file, *genesis); checked != ExitCode::kOk) return checked;
   if (auto written = replace_file(file, bytes); !written) return context.report(written.error());
-  context.err << "wrote " << file << " (" << format_count(bytes.size())
-              << " bytes); it needs no node: kimberlite verify " << file << '\n';
+  context.err << "Wrote " << file << " (" << format_count(bytes.size())
+              << " bytes). To check it offline, run `kimberlite verify " << file << "`.\n";
   return ExitCode::kOk;
 }
 
@@ -182,22 +183,25 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
 
 void add_proof_commands(CLI::App& app, Context& context) {
   auto* prove_command =
-      app.add_subcommand("prove", "Write a proof file of a certificate or any state key, or of its absence")
+      app.add_subcommand("prove", "Write a proof that a certificate or other record is, or is not, on the ledger")
           ->group("Verification");
   const auto prove_options = std::make_shared<ProveOptions>();
-  prove_command->add_option("NUMBER", prove_options->key, "certificate number, or a state key such as participant/BW")
+  prove_command
+      ->add_option("NUMBER", prove_options->key,
+                   "Certificate number, or the key of another record, such as participant/BW")
       ->required();
-  prove_command->add_option("--out", prove_options->out, "file to write (default: NUMBER.kimberlite-proof)")
+  prove_command->add_option("--out", prove_options->out, "Proof file to write (default: NUMBER.kimberlite-proof)")
       ->type_name("FILE");
   prove_command->callback([&context, prove_options] {
     context.action = [&context, prove_options] { return prove(context, *prove_options); };
   });
-  auto* verify_command =
-      app.add_subcommand("verify", "Check a proof file offline; needs the genesis document and nothing else")
-          ->group("Verification");
+  auto* verify_command = app.add_subcommand("verify", "Verify a proof file offline, using only the genesis document")
+                             ->group("Verification");
   const auto verify_options = std::make_shared<VerifyOptions>();
-  verify_command->add_option("FILE", verify_options->file, "proof file")->required();
-  verify_command->add_option("--genesis", verify_options->genesis, "genesis document (default: that of the home)")
+  verify_command->add_option("FILE", verify_options->file, "Proof file written by `kimberlite prove`")->required();
+  verify_command
+      ->add_option("--genesis", verify_options->genesis,
+                   "Genesis document to trust (default: genesis.json in the home folder)")
       ->type_name("FILE");
   verify_command->callback([&context, verify_options] {
     context.action = [&context, verify_options] { return verify(context, *verify_options); };

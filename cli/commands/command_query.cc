@@ -51,7 +51,7 @@ struct ListOptions {
 
 const RecordList& list_named(std::string_view plural) {
   const auto found = std::ranges::find(record_lists(), plural, &RecordList::plural);
-  KIMBERLITE_ASSERT(found != record_lists().end(), "the parser takes no other kind");
+  KIMBERLITE_ASSERT(found != record_lists().end(), "the argument parser accepts only known record kinds");
   return *found;
 }
 
@@ -60,7 +60,7 @@ void print_record(const Context& context, const json::object& record) {
   const auto* history = record.if_contains("history");
   if (history == nullptr || !history->is_array()) return;
   context.out << '\n';
-  Table table({"at", "event", "by", "signed by", "cause"});
+  Table table({"time", "event", "party", "signed by", "cause"});
   for (const auto& line : history->get_array()) {
     const auto at = [&](std::string_view key) {
       const auto* value = line.get_object().if_contains(key);
@@ -101,19 +101,21 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
   return assessment ? std::optional(*assessment) : std::nullopt;
 }
 
-/// Returns the advice to append to the error for an unknown certificate number, including whether an incident was
-/// reported for it.
+/// Returns the sentences to append to the error for a missing record. For a certificate, they include whether an
+/// incident was reported for its number.
 std::string unknown_certificate_advice(const Context& context, const ClientConfig& config, const std::string& key) {
-  if (!key.starts_with(kCertificateKey)) return {};
-  const std::string incident = "incident/" + key.substr(kCertificateKey.size());
+  if (!key.starts_with(kCertificateKey)) return "Check the key, or find the record with `kimberlite list`.";
+  const std::string number = key.substr(kCertificateKey.size());
+  const std::string incident = "incident/" + number;
   const auto value =
       call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(incident); });
-  if (!value) return {};
-  return value->found()
-             ? ": nobody issued this certificate, and it was REPORTED AS AN INCIDENT; see `kimberlite show " +
-                   incident + "`"
-             : ": " + unknown_number_message(key.substr(kCertificateKey.size())) +
-                   ". If a paper bears this number, report it with `kimberlite incident`";
+  if (!value) return "Check the certificate number.";
+  if (value->found())
+    return "This certificate was never issued, and it was REPORTED AS AN INCIDENT. See `kimberlite show " + incident +
+           "`.";
+  const std::string suggestion = parse_typed_number(number).suggestion;
+  return (suggestion.empty() ? "Check the certificate number." : "Did you mean " + suggestion + "?") +
+         " If a printed certificate has this number, report it with `kimberlite incident`.";
 }
 
 ExitCode show(const Context& context, const std::string& typed) {
@@ -128,11 +130,12 @@ ExitCode show(const Context& context, const std::string& typed) {
     assessment = fetch_certificate_verdict(context, *config, key->substr(kCertificateKey.size()));
   if (!value->found()) {
     if (assessment && assessment->verdict == v1::PAPER_VERDICT_CANNOT_TELL)
-      return context.report(
-          Error{Reason::UNAVAILABLE, *key,
-                guidance::fill_placeholders(assessment->text, *assessment) + " It may have been issued since"});
+      return context.report(Error{Reason::UNAVAILABLE, *key,
+                                  guidance::fill_placeholders(assessment->text, *assessment) +
+                                      " The certificate may have been issued since then. Try again later, or choose "
+                                      "another node with --node."});
     return context.report(Error{Reason::NOT_FOUND, *key,
-                                "the ledger holds nothing under this key at height " + std::to_string(value->height()) +
+                                "the ledger has no such record as of block " + std::to_string(value->height()) + ". " +
                                     unknown_certificate_advice(context, *config, *key)});
   }
   const auto message = parse_state_value(*key, value->value());
@@ -190,7 +193,8 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
   TRY_ASSIGN(const auto value,
              call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
   return value.found() ? Result<void>()
-                       : fail(Reason::NOT_FOUND, code, "no participant has this code; `kimberlite list participants`");
+                       : fail(Reason::NOT_FOUND, code,
+                              "no participant has this code. Run `kimberlite list participants` to see all codes.");
 }
 
 /// Calls `each` for the certificates that match the filters. Finds them with a table query and fetches them one by one,
@@ -226,7 +230,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
   if (options.kind != kCertificates &&
       !(options.state.empty() && options.exporter.empty() && options.importer.empty())) {
     return context.report(
-        Error{Reason::BAD_REQUEST, options.kind, "--state, --exporter and --importer choose among certificates only"});
+        Error{Reason::BAD_REQUEST, options.kind,
+              "--state, --exporter and --importer apply only to certificates. Remove these options."});
   }
   for (const std::string* code : {&options.exporter, &options.importer})
     if (auto known = check_participant(context, *config, *code); !known) return context.report(known.error());
@@ -261,7 +266,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
     if (wanted.kind->key_suffix.empty()) shown = entries;  // This kind has only one record, so count its rows instead.
     context.out << '\n'
                 << format_count(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
-                << (cut ? "; there may be more\n" : "\n");
+                << (cut ? " (--limit reached; there may be more)\n" : "\n");
   }
   return ExitCode::kOk;
 }
@@ -283,7 +288,10 @@ Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::i
 
 ExitCode show_envelope_outcome(const Context& context, const std::string& id_text) {
   const auto id = Digest::from_hex(id_text);
-  if (!id) return context.report(Error{Reason::BAD_REQUEST, "ID", "an envelope id has 64 hexadecimal digits"});
+  if (!id)
+    return context.report(Error{Reason::BAD_REQUEST, "ID",
+                                "this is not an envelope id. Specify the 64 hexadecimal digits that were printed when "
+                                "the event was submitted."});
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const auto response = find_envelope(*config, context.timeout_ms(), *id);
@@ -305,7 +313,7 @@ ExitCode show_envelope_outcome(const Context& context, const std::string& id_tex
     fields.add("outcome", outcome);
     if (response->outcome() == v1::OUTCOME_FINAL) {
       fields.add("block", std::to_string(response->height()));
-      fields.add("leaf", std::to_string(response->log_index()));
+      fields.add("log entry", std::to_string(response->log_index()));
     }
     fields.add("reason", refusal.reason());
     fields.add("field", refusal.field());
@@ -328,37 +336,43 @@ ExitCode show_envelope_outcome(const Context& context, const std::string& id_tex
 
 void add_query_commands(CLI::App& app, Context& context) {
   auto* show_command =
-      app.add_subcommand("show", "Show a certificate with its history, or any record of the state")->group("Questions");
+      app.add_subcommand("show", "Show a certificate and its history, or any other ledger record")->group("Questions");
   const auto key = std::make_shared<std::string>();
   show_command
-      ->add_option("NUMBER", *key,
-                   "number of a certificate or technical certificate, or a state key, e.g. participant/BW")
+      ->add_option(
+          "NUMBER", *key,
+          "Number of a certificate or technical certificate, or the key of another record, such as participant/BW")
       ->required();
   show_command->callback([&context, key] { context.action = [&context, key] { return show(context, *key); }; });
 
-  auto* list_command = app.add_subcommand("list", "List records; with --json one object a line")->group("Questions");
+  auto* list_command = app.add_subcommand("list", "List certificates or other ledger records")->group("Questions");
   const auto options = std::make_shared<ListOptions>();
   const auto capitals = [](const std::string& code) { return absl::AsciiStrToUpper(code); };
   std::vector<std::string> names;
   for (const RecordList& known : record_lists()) names.emplace_back(known.plural);
-  list_command->add_option("KIND", options->kind, "what to list")->check(CLI::IsMember(names))->capture_default_str();
-  list_command->add_option("--state", options->state, "certificates in this state")
+  list_command
+      ->add_option("KIND", options->kind, "Kind of record to list; with --json, each record is printed on its own line")
+      ->check(CLI::IsMember(names))
+      ->capture_default_str();
+  list_command->add_option("--state", options->state, "List only certificates in this state")
       ->transform(CLI::IsMember(certificate_states(), CLI::ignore_case));
-  list_command->add_option("--exporter", options->exporter, "certificates of this exporter")
+  list_command->add_option("--exporter", options->exporter, "List only certificates from this exporting participant")
       ->transform(capitals)
       ->type_name("CODE");
-  list_command->add_option("--importer", options->importer, "certificates to this importer")
+  list_command->add_option("--importer", options->importer, "List only certificates to this importing participant")
       ->transform(capitals)
       ->type_name("CODE");
-  list_command->add_option("--limit", options->limit, "at most so many (default: all)")
+  list_command->add_option("--limit", options->limit, "Maximum number of records to list (default: all)")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
   list_command->callback(
       [&context, options] { context.action = [&context, options] { return list(context, *options); }; });
 
-  auto* tx = app.add_subcommand("tx", "Tell what became of an envelope")->group("Questions");
+  auto* tx = app.add_subcommand(
+                    "tx", "Show whether a submitted envelope (transaction) was accepted, refused or is still pending")
+                 ->group("Questions");
   const auto id = std::make_shared<std::string>();
-  tx->add_option("ID", *id, "envelope id, 64 hexadecimal digits")->required();
+  tx->add_option("ID", *id, "Envelope id (64 hexadecimal digits)")->required();
   tx->callback([&context, id] { context.action = [&context, id] { return show_envelope_outcome(context, *id); }; });
 }
 

@@ -82,19 +82,21 @@ void print_sandbox(const Context& context, const ClientConfig& config, const std
                 << std::flush;
     return;
   }
-  Table table({"node", "gRPC", "HTTP, also for a browser"});
+  Table table({"node", "gRPC", "web console and HTTP API"});
   for (const NodeAddress& node : config.nodes) table.add({node.name, node.grpc, "http://" + node.http});
   table.print(context.out);
   context.out << '\n';
   FieldList fields;
-  fields.add("folder", folder.string());
-  fields.add("a key to sign with", key);
-  fields.add("for commands", "export KIMBERLITE_HOME=" + folder.string());
-  fields.add("a first event", example);
-  fields.add("to stop", "Ctrl-C; the same command goes on with this ledger");
-  fields.add("to begin anew", "remove the folder");
+  fields.add("home folder", folder.string());
+  fields.add("signing key", key);
+  fields.add("in another terminal", "export KIMBERLITE_HOME=" + folder.string());
+  fields.add("issue a certificate", example);
+  fields.add("to stop", "press Ctrl-C; run the same command again to continue with this ledger");
+  fields.add("to start over", "stop the sandbox and delete its home folder");
   fields.print(context.out);
-  context.out << "\nEverybody's keys lie in this folder: use none of them elsewhere.\n" << std::flush;
+  context.out
+      << "\nThe sandbox is running. Its folder contains the secret keys of all parties, so use them only for testing.\n"
+      << std::flush;
 }
 
 ExitCode run_sandbox(const Context& context, const std::string& out, const std::string& example) {
@@ -118,10 +120,9 @@ ExitCode run_sandbox(const Context& context, const std::string& out, const std::
 }  // namespace
 
 void add_sandbox_command(CLI::App& app, Context& context) {
-  auto* command =
-      app.add_subcommand("sandbox", "Run a ledger to try things on: four nodes and everybody's keys, on this machine");
+  auto* command = app.add_subcommand("sandbox", "Run a four-node test network on this machine");
   const auto out = std::make_shared<std::string>("kimberlite-sandbox");
-  command->add_option("--out", *out, "its folder; one that is there goes on as it is")
+  command->add_option("--out", *out, "Folder for the sandbox's keys and data; an existing sandbox in it is resumed")
       ->type_name("DIR")
       ->capture_default_str();
   command->callback([&app, &context, out] {

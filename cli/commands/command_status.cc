@@ -111,7 +111,7 @@ void print_reported_participants(std::ostream& out, const std::vector<NodeStatus
     if (response.status)
       for (const auto& name : (*response.status.*named)()) reported_by[name] += " " + response.status->participant();
   for (const auto& [name, nodes] : reported_by)
-    out << printable(name) << " " << sentence << " (seen by" << printable(nodes) << ").\n";
+    out << printable(name) << " " << sentence << " (reported by" << printable(nodes) << ").\n";
 }
 
 /// Prints whether a newer rules version can be activated, or which validators must upgrade first.
@@ -120,37 +120,39 @@ void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
   std::string behind;
   for (const auto& validator : status.validator_rules())
     if (validator.rules() < status.rules_known()) behind += " " + validator.participant();
-  out << "Rules " << status.rules_known() << " are known to " << printable(status.participant()) << "; they ";
+  out << "Rules version " << status.rules_known() << " is available. ";
   if (behind.empty())
-    out << "can begin: `kimberlite rules begin " << status.rules_known() << "`, signed by the Chair.\n";
+    out << "The Chair can activate it with `kimberlite rules begin " << status.rules_known() << "`.\n";
   else
-    out << "wait for these nodes to be upgraded:" << printable(behind) << ".\n";
+    out << "Before it can be activated, these nodes must be upgraded:" << printable(behind) << ".\n";
 }
 
 /// Prints all validators as one node sees them. The validators cannot be queried directly, because most nodes accept
 /// status requests only from their own office.
 void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
   if (status.validators().empty()) return;  // Older releases do not send this list.
-  Table table({"validator", ">height", "software", ">rules", "condition"});
+  Table table({"validator", ">height", "software", ">supported rules", "status"});
   for (const auto& one : status.validators()) {
     const bool is_behind = one.final_height() < status.final_height();
-    const std::string condition = one.away() ? "cannot vote: " + one.why() : is_behind ? "votes, is behind" : "votes";
+    const std::string condition = one.away()  ? "cannot vote: " + one.why()
+                                  : is_behind ? "voting, but behind"
+                                              : "voting";
     const bool has_reported = !one.software().empty();
     table.add({one.participant(), has_reported ? format_count(one.final_height()) : "", one.software(),
                has_reported ? std::to_string(one.rules()) : "", condition});
   }
-  out << "\nAs " << printable(status.participant()) << " knows them:\n";
+  out << "\nValidators, as reported by node " << printable(status.participant()) << ":\n";
   table.print(out);
 }
 
 void print_status_table(const Context& context, const std::vector<NodeStatusResponse>& responses) {
-  Table table({"node", ">height", ">leaves", "state root", ">view", ">checkpoint", ">peers", ">pool", "ledger time",
-               "condition"});
+  Table table({"node", ">height", ">log entries", "state root", ">view", ">checkpoint (signers)", ">peers", ">pool",
+               "ledger time", "status"});
   for (const auto& response : responses) {
     if (!response.status) {
       const Error& why = response.status.error();
       table.add({response.address.name, "", "", "", "", "", "", "", "",
-                 (why.reason == Reason::WRONG_NETWORK ? "" : "does not answer: ") + why.message});
+                 (why.reason == Reason::WRONG_NETWORK ? "" : "not responding: ") + why.message});
       continue;
     }
     const auto& status = *response.status;
@@ -169,11 +171,9 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
   if (first != responses.end()) {
     context.out << "\nnetwork " << printable(first->status->network_name()) << ", chain id "
                 << to_hex(first->status->chain_id())
-                << (first->status->clock() == v1::CLOCK_REPLAY
-                        ? ", REPLAY clock: a past time is lived through, not today"
-                        : "")
-                << ", epoch " << first->status->epoch() << ", rules "
-                << std::max(first->status->rules(), kFirstRulesVersion) << '\n';
+                << (first->status->clock() == v1::CLOCK_REPLAY ? ", REPLAY clock (simulated time)" : "") << ", epoch "
+                << first->status->epoch() << ", rules version " << std::max(first->status->rules(), kFirstRulesVersion)
+                << '\n';
     const auto newest = std::ranges::max_element(responses, {}, [](const NodeStatusResponse& response) {
       return response.status ? response.status->rules_known() : 0;
     });
@@ -184,21 +184,23 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
   for (const auto& response : responses)
     if (response.status)
       for (const auto& warning : response.status->warnings())
-        context.out << "WARNING of " << printable(response.status->participant()) << ": " << printable(warning) << '\n';
+        context.out << "WARNING from " << printable(response.status->participant()) << ": " << printable(warning)
+                    << '\n';
   for (const auto& response : responses)
     if (response.write_quota)
-      context.out << printable(response.status->participant()) << " may write "
-                  << format_count(static_cast<std::uint64_t>(response.write_quota->bytes)) << " bytes now, and "
-                  << format_count(static_cast<std::uint64_t>(response.write_quota->daily_bytes)) << " more each day.\n";
+      context.out << "Write quota of " << printable(response.status->participant()) << ": "
+                  << format_count(static_cast<std::uint64_t>(response.write_quota->bytes))
+                  << " bytes available, refilled by "
+                  << format_count(static_cast<std::uint64_t>(response.write_quota->daily_bytes)) << " bytes per day.\n";
   print_reported_participants(context.out, responses, &v1::GetStatusResponse::away,
-                              "cannot vote now: its node is not reached, or has no vote");
+                              "cannot vote, because its node is unreachable or is not voting");
   print_reported_participants(
       context.out, responses, &v1::GetStatusResponse::skipped_leaders,
-      "gets no time in its next turn as leader: it was silent, or proposed nothing when there was work");
+      "will be skipped in its next turn as leader, because it did not respond or did not propose pending events");
   const bool evidence = std::any_of(responses.begin(), responses.end(), [](const auto& response) {
     return response.status && response.status->evidence() > 0;
   });
-  if (evidence) context.out << "A validator contradicted itself: see `kimberlite evidence`.\n";
+  if (evidence) context.out << "A validator signed conflicting messages. Run `kimberlite evidence` for details.\n";
 }
 
 /// Returns the write quota of the node's participant, or nullopt if there is none or the node does not respond.
@@ -241,9 +243,11 @@ ExitCode show_status(const Context& context) {
 }  // namespace
 
 void add_status_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("status", "How the nodes stand, and why one does not advance")->group("Questions");
+  auto* command = app.add_subcommand("status", "Show the status of each node, and any problem that stops its progress")
+                      ->group("Questions");
   command->footer(
-      "Exit code 5 if some nodes answer and others do not, 3 if none does, 8 if all do and nothing can become final.");
+      "The exit code is 3 if no node responds, 5 if only some nodes respond, and 8 if all nodes respond but the "
+      "network cannot finalize blocks.");
   command->callback([&context] { context.action = [&context] { return show_status(context); }; });
 }
 

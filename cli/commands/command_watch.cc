@@ -46,7 +46,7 @@ std::jthread start_staleness_monitor(const Context& context, const ClientConfig&
       if (stale_reason != last_reported) {
         const std::lock_guard writing(output_mutex);
         warn_if_stale(context, stale_reason);
-        if (stale_reason.empty()) context.err << "NOTE: the node knows what is final again\n";
+        if (stale_reason.empty()) context.err << "NOTE: the node is up to date again\n";
         context.err << std::flush;
       }
       last_reported = stale_reason;
@@ -57,7 +57,7 @@ std::jthread start_staleness_monitor(const Context& context, const ClientConfig&
 void print_leaf(std::ostream& out, const json::object& leaf) {
   out << leaf.at("index");
   if (leaf.contains("block")) {
-    out << "  block " << leaf.at("block") << "  " << printable(leaf.at("time").get_string()) << "  by "
+    out << "  block " << leaf.at("block") << "  " << printable(leaf.at("time").get_string()) << "  proposed by "
         << printable(leaf.at("proposer").get_string()) << "  " << leaf.at("envelopes") << " envelopes\n"
         << std::flush;
     return;
@@ -89,7 +89,7 @@ ExitCode watch(const Context& context, const WatchOptions& options) {
   };
   const auto interrupted = [&](const Error& why, std::uint64_t next) {
     const std::lock_guard writing(output_mutex);
-    context.err << "interrupted: " << printable(why.to_string()) << " Going on from leaf " << next << '\n';
+    context.err << "interrupted: " << printable(why.to_string()) << " Resuming from log entry " << next << '\n';
   };
   const std::jthread monitor = start_staleness_monitor(context, *config, output_mutex);
   const auto followed = follow_log(*config, context.timeout_ms(), options.from, {each, interrupted});
@@ -99,21 +99,23 @@ ExitCode watch(const Context& context, const WatchOptions& options) {
 }  // namespace
 
 void add_watch_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("watch", "Follow the log: each leaf as it becomes final")->group("Questions");
+  auto* command = app.add_subcommand("watch", "Print new log entries as they become final")->group("Questions");
   const auto options = std::make_shared<WatchOptions>();
-  command->add_option("--from", options->from, "first leaf (default: the next new one)")
+  command->add_option("--from", options->from, "Index of the first log entry to print (default: the next new entry)")
       ->check([](const std::string& text) { return check_whole_number(text, 0); })
       ->type_name("INDEX");
-  command->add_option("--count", options->count, "stop after so many leaves, or alerts (default: never)")
+  command
+      ->add_option("--count", options->count, "Exit after printing this many log entries or alerts (default: no limit)")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
   command
       ->add_flag("--alerts", options->alerts,
-                 "what looks odd in the trade, as it happens, and what your root keys sign; `odd` has all there is")
+                 "Print only new trade anomalies and new uses of your root keys; for earlier anomalies, run "
+                 "`kimberlite anomalies`")
       ->excludes("--from");
   command->footer(
-      "Where a node goes away it goes on at the next that answers. The leaf after the last one seen is --from "
-      "INDEX+1.");
+      "If the node goes offline, the command continues with the next node that responds. To resume later, set --from "
+      "to the last printed index plus 1.");
   command->callback([&context, options] { context.action = [&context, options] { return watch(context, *options); }; });
 }
 

@@ -27,14 +27,15 @@ Result<void> check_holder(const v1::EvidencePair& pair, const EpochSets& epochs)
     if (!key || std::ranges::none_of(epochs.sets, [&](const ValidatorSet& set) {
           return is_validator_key(set, *key, pair.participant());
         }))
-      return invalid("node_key", "the key is not " + pair.participant() + "'s in any epoch that a node proves");
+      return invalid("node_key",
+                     "the key is not the validator key of " + pair.participant() + " in any verified epoch");
     return {};
   }
   const std::string epoch = std::to_string(pair.first().epoch());
   const ValidatorSet* set = epochs.for_epoch(Epoch{pair.first().epoch()});
-  if (set == nullptr) return invalid("epoch", "no node proves who votes in epoch " + epoch);
+  if (set == nullptr) return invalid("epoch", "no node provided a proof of the validators of epoch " + epoch);
   if (!key || !is_validator_key(*set, *key, pair.participant()))
-    return invalid("node_key", "the key is not " + pair.participant() + "'s in epoch " + epoch);
+    return invalid("node_key", "the key is not the validator key of " + pair.participant() + " in epoch " + epoch);
   return {};
 }
 
