@@ -18,7 +18,7 @@ std::vector<std::string> certificate_notes(const v1::CertificateRecord& certific
     notes.push_back("A DUPLICATE CERTIFICATE WITH THIS NUMBER WAS REPORTED; see `kimberlite show incident/" +
                     certificate.number() + "`");
   for (const std::string& measure : certificate.measures())
-    notes.push_back("the measure " + measure + " was imposed while the goods were in transit");
+    notes.push_back("the measure " + measure + " applied to the exporter or origin when the goods arrived");
   if (!certificate.late_cause().empty())
     notes.push_back("the certificate was issued on paper and recorded later. Reason: " + certificate.late_cause());
   return notes;

@@ -76,7 +76,8 @@ std::string quoted_list(const Names& names) {
 /// Prints how many events were already imported from earlier versions of the file.
 void print_carried_over(const Context& context, const CarriedOver& carried_over) {
   context.err << "An earlier version of this file was imported as " << quoted_list(carried_over.files)
-              << ". Skipping the events that are already on the ledger: " << format_count(carried_over.events) << ".\n";
+              << ". Events skipped because they are already on the ledger: " << format_count(carried_over.events)
+              << ".\n";
 }
 
 std::uint64_t selected_lines(const ImportFile& file, const ImportOptions& options) {

@@ -229,8 +229,7 @@ void add_node_key_command(CLI::App& app, Context& context) {
                     "Do not prompt for confirmation, even if the change halts the network until the node restarts");
   command->footer(
       "FILE must contain the participant's current node key. A backup of the old key is saved in the same folder. "
-      "Restart the node "
-      "afterwards. If the command is interrupted, run it again.");
+      "Restart the node afterwards. If the command is interrupted, run it again.");
   command->callback([&context, arguments] {
     context.action = [&context, arguments] {
       const auto backup = replace_node_key(context, *arguments);

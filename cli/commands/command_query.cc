@@ -368,8 +368,7 @@ void add_query_commands(CLI::App& app, Context& context) {
   list_command->callback(
       [&context, options] { context.action = [&context, options] { return list(context, *options); }; });
 
-  auto* tx = app.add_subcommand(
-                    "tx", "Show whether a submitted envelope (transaction) was accepted, refused or is still pending")
+  auto* tx = app.add_subcommand("tx", "Show whether a submitted envelope (transaction) is accepted, refused or pending")
                  ->group("Questions");
   const auto id = std::make_shared<std::string>();
   tx->add_option("ID", *id, "Envelope id (64 hexadecimal digits)")->required();
