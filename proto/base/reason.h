@@ -7,8 +7,8 @@
 
 namespace kimberlite {
 
-/// Calls X(name, remedy) for each reason. `name` is the code that programs see, and `remedy` is one sentence of advice
-/// for the user.
+/// Calls X(name, remedy) for each reason. `name` is the code that programs see, and `remedy` is advice for the user.
+/// It must fit every error with that code whose message has no fix of its own.
 #define KIMBERLITE_REASONS(X)                                                                                          \
   /* protocol */                                                                                                       \
   X(MALFORMED, "The data is damaged or in the wrong format. Correct it, or get a new copy from its source.")           \
@@ -95,8 +95,7 @@ namespace kimberlite {
   X(NO_ADOPTED_MOTION, "Give the id of an adopted motion that authorizes this action and has not been used yet.")      \
   X(PARTICIPANT_EXISTS,                                                                                                \
     "Check the code. Each participant and observer needs its own code, and cannot be admitted while it is a member.")  \
-  X(NO_VOTING_NODE,                                                                                                    \
-    "Check the participant's code. A participant must register a node before that node can vote or be retired.")       \
+  X(NO_VOTING_NODE, "There is no node to retire. Check that you are signing for the correct participant.")             \
   X(TOO_MANY_CHANGES, "The network limits how often validators can change. Try again later.")                          \
   X(TOO_FEW_VALIDATORS, "Have another participant add a validator first.")                                             \
   X(TOO_MANY_VALIDATORS, "Have another participant retire its node first.")                                            \
@@ -189,7 +188,7 @@ enum class Reason {
 
 /// Returns the stable name of a reason, such as "DUPLICATE_NUMBER".
 std::string_view reason_name(Reason reason);
-/// Returns one sentence of advice on how to fix the error.
+/// Returns general advice on how to fix the error.
 std::string_view reason_remedy(Reason reason);
 /// Returns the reason with this name, or nullopt.
 std::optional<Reason> reason_from_name(std::string_view name);
