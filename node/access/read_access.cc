@@ -36,7 +36,9 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& 
   const auto observer = state.find<v1::ObserverRecord>(key.party());
   const bool left = (participant && participant->withdrawn_ms() != 0) || (observer && observer->left_ms() != 0);
   if (left && !has_reapplied(state, key))
-    return refuse(key.party() + " left the scheme: read with the key of somebody who is in it");
+    return refuse(key.party() +
+                  " has left the Kimberley Process, so its keys no longer give read access. Use the key of a current "
+                  "participant, observer or trader.");
   switch (key.kind()) {
     case v1::KEY_KIND_ROOT:
     case v1::KEY_KIND_BODY:
@@ -48,7 +50,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& 
     case v1::KEY_KIND_OBSERVER:
       return Reader{AccessScope::kWithoutDollars, key.party()};
     default:
-      return refuse("this key of " + key.party() + " reads nothing: show that of a participant, observer or trader");
+      return refuse("this key of " + key.party() +
+                    " does not give read access. Use a root, office, node, observer or trader key.");
   }
 }
 
@@ -86,13 +89,14 @@ Result<AccessToken> ReadAccess::verify_token(const std::string& text) const {
 Result<Reader> ReadAccess::token_holder(const std::string& text, const AccessContext& context) const {
   TRY_ASSIGN(const auto token, verify_token(text));
   if (token.node != rules_.node)
-    return refuse("it is for the node of " + token.node + ", this is that of " + rules_.node);
+    return refuse("the access token is for the node of " + token.node + ", but this node belongs to " + rules_.node);
   if (token.until <= context.now)
-    return refuse("it ended at " + format_time(token.until) + ", this node's clock stands at " +
+    return refuse("the access token expired at " + format_time(token.until) + ", and this node's clock shows " +
                   format_time(context.now));
   if (token.until.value > context.now.value + kAccessTokenLifetimeMs + kClockSkewMs)
-    return refuse("it holds until " + format_time(token.until) +
-                  ", and at most 15 minutes are allowed: look at this machine's clock");
+    return refuse(
+        "the access token is valid until " + format_time(token.until) +
+        ", but its lifetime may be at most 15 minutes. Check the clock of the machine that signed the token.");
   auto reader = holder_of_key(token.key, token.party, context.state, context.block_time);
   if (!reader) return reader;
   reader->expires_at = token.until;

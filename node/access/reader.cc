@@ -92,20 +92,22 @@ Result<void> may_observe(const Reader& reader, std::string_view key, const Recor
   if (kind == nullptr || kind->type != v1::ReviewRecord::descriptor() || !value) return {};
   v1::ReviewRecord review;
   if (!review.ParseFromString(*value) || !is_unpublished_for(review, reader)) return {};
-  return access_denied(reader, key, "a participant or a member of the team until the report is published");
+  return access_denied(reader, key,
+                       "a participant or (as the report is not yet published) of an observer on the review team");
 }
 
 }  // namespace
 
 std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose) {
-  std::string message = "the log is for its members: read it with the key of " + std::string(whose) +
-                        " (--read-as CODE), or from an address that the node's operator names (access.readers)";
+  std::string message =
+      "this network is members-only. To read this data, use the key of " + std::string(whose) +
+      " (--read-as CODE), or connect from an address that the node's operator has listed in access.readers.";
   if (reader.scope == AccessScope::kOwnApplication)
-    message +=
-        ". " + reader.participant + " is not admitted yet, so its key reads only its application and its reviews";
+    message += " " + reader.participant +
+               " has not been admitted yet, so its key can read only its own application and reviews.";
   if (!reader.unrecognized_host.empty())
-    message += ". This node does not know the name " + quoted_excerpt(reader.unrecognized_host) +
-               " for itself: ask it by its address, or have its operator set listen.public_address";
+    message += " This node does not recognize " + quoted_excerpt(reader.unrecognized_host) +
+               " as its own host name. Connect by IP address, or ask the node's operator to set listen.public_address.";
   return fail(Reason::NOT_A_PARTICIPANT, std::string(what), std::move(message));
 }
 
@@ -124,7 +126,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
     return access_denied(reader, key, "a participant");
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value) || names_trader(certificate, reader)) return {};
-  return access_denied(reader, key, "a participant, or of a trader that the certificate names");
+  return access_denied(reader, key, "a participant or of a trader named on the certificate");
 }
 
 Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
@@ -146,7 +148,7 @@ Result<void> may_dry_run(const Reader& reader, std::string_view key) {
   if (reader.scope == AccessScope::kEverything) return {};
   if (!reader.key) return may_read_log(reader);
   if (reader.key->hex() == key) return {};
-  return access_denied(reader, "key", "whoever would sign this");
+  return access_denied(reader, "key", "the event's signer");
 }
 
 Result<void> may_list_records(const Reader& reader, std::string_view prefix) {

@@ -42,7 +42,7 @@ ledger::Refusal redacted_refusal(const StateReader& state, TimeMs block_time, co
   if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kWithoutDollars) return refusal;
   const bool about_event = refusal.field.starts_with("events[");
   if (about_event && !may_read_subject(reader, state, content.events(static_cast<int>(refusal.event_index))))
-    refusal.message = "why is told to those who may read what this is about";
+    refusal.message = "the details are hidden because the signing key may not read the record that this event concerns";
   return refusal;
 }
 

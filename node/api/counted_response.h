@@ -40,10 +40,10 @@ class CountedResponse final : public grpc::ServerUnaryReactor {
     response.Swap(&empty);
     if (kCopies * bytes > kGrpcResponseBytesMax) {
       return refuse({Reason::BAD_REQUEST, "answer",
-                     "it would have " + std::to_string(bytes) + " bytes, a node sends at most " +
-                         std::to_string(kGrpcResponseBytesMax / kCopies) + ": ask for less at once"});
+                     "the response would be " + std::to_string(bytes) + " bytes long, but the limit is " +
+                         std::to_string(kGrpcResponseBytesMax / kCopies) + " bytes. Request less data at a time."});
     }
-    refuse({Reason::OVERLOADED, "answer", "as many bytes of answers are under way as the node allows"});
+    refuse({Reason::OVERLOADED, "answer", "the node has reached its memory limit for unsent responses"});
   }
   void refuse(const Error& error) { Finish(to_status(error, context_)); }
   void OnDone() override;

@@ -12,9 +12,9 @@ void add_epoch_links(const storage::Snapshot& state, LogSize below,
     const auto bytes = state.epoch_link(epoch);
     if (!bytes) return;
     v1::EpochLink link;
-    KIMBERLITE_ASSERT(link.ParseFromString(*bytes), "a stored link of an epoch parses");
+    KIMBERLITE_ASSERT(link.ParseFromString(*bytes), "a stored epoch link can be parsed");
     const auto header = decode_block_leaf(link.record_leaf());
-    KIMBERLITE_ASSERT(header, "a stored link of an epoch holds a record");
+    KIMBERLITE_ASSERT(header, "a stored epoch link contains a block record");
     if (header->log_size() >= below) return;
     *out.Add() = std::move(link);
   }

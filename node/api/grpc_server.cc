@@ -64,7 +64,9 @@ class RunningServer final : public GrpcServer {
     builder.RegisterService(&ledger_);
     builder.RegisterService(&node_);
     server_ = builder.BuildAndStart();
-    if (!server_) return fail(Reason::BAD_CONFIGURATION, "listen.grpc", "gRPC cannot start; the log has its reason");
+    if (!server_)
+      return fail(Reason::BAD_CONFIGURATION, "listen.grpc",
+                  "the gRPC server failed to start. Look for `grpc` events in the node's log for the cause.");
     report_health();
     listener_->start(std::chrono::milliseconds(kGrpcKeepaliveTimeoutMs), [this](int descriptor) {
       grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters connection;

@@ -131,7 +131,8 @@ Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::S
                                    const runtime::Checkpoints::Note& note, const std::string& key) {
   v1::StateProof out;
   const auto record = at.record_leaf(at.tip().height);
-  if (!record) return fail(Reason::STORE_CORRUPT, "record", "the newest record is missing");
+  if (!record)
+    return fail(Reason::STORE_CORRUPT, "record", "the record of the newest block is missing from the node's store");
   out.set_format(1);
   out.set_key(key);
   if (auto value = at.get(key)) out.set_value(*std::move(value));

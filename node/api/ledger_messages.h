@@ -14,7 +14,8 @@ namespace kimberlite::api {
 
 // Maximum length of a state key in a request. All real keys are shorter.
 inline constexpr std::size_t kKeyBytesMax = 256;
-inline constexpr const char* kKeyLengthMessage = "a key has 1 to 256 bytes, such as certificate/BW-0002601";
+inline constexpr const char* kKeyLengthMessage =
+    "expected a record key of 1 to 256 bytes, such as certificate/BW-0002601";
 
 /// Returns an error if the submission failed because the node was overloaded or unavailable. Returns nullopt for every
 /// other outcome, even if the ledger's rules rejected the envelope.

@@ -34,7 +34,7 @@ Reactor* refuse_stream(grpc::CallbackServerContext& context, const Error& error)
 }
 
 Error too_many_streams_error(std::string call) {
-  return {Reason::OVERLOADED, std::move(call), "as many streams are open as the node allows"};
+  return {Reason::OVERLOADED, std::move(call), "too many streams are open on this node"};
 }
 
 /// Returns the caller's address, its access token, and whether a proxy forwarded the call.
@@ -84,7 +84,7 @@ grpc::ServerUnaryReactor* LedgerService::GetEnvelope(grpc::CallbackServerContext
                                                      const v1::GetEnvelopeRequest* request,
                                                      v1::GetEnvelopeResponse* response) {
   const auto id = Digest::from_bytes(request->envelope_id());
-  if (!id) return refuse(*context, {Reason::BAD_REQUEST, "envelope_id", "an envelope id has 32 bytes"});
+  if (!id) return refuse(*context, {Reason::BAD_REQUEST, "envelope_id", "expected an envelope id of 32 bytes"});
   auto* reactor = context->DefaultReactor();
   node_.find(*id, [context, response, reactor](const runtime::SubmitResult& result) {
     if (const auto error = service_error(result)) return reactor->Finish(to_status(*error, *context));
@@ -121,10 +121,13 @@ grpc::ServerUnaryReactor* LedgerService::ListState(grpc::CallbackServerContext* 
   const auto reader = node_.reader(caller_of(*context), may);
   if (!reader) return refuse(*context, reader.error());
   if (request->page_size() > kPageMax)
-    return refuse(*context, {Reason::BAD_REQUEST, "page_size", "at most " + std::to_string(kPageMax)});
+    return refuse(*context,
+                  {Reason::BAD_REQUEST, "page_size", "the page size must be at most " + std::to_string(kPageMax)});
   if (request->prefix().size() > kKeyBytesMax || request->page_token().size() > kKeyBytesMax ||
       !request->page_token().starts_with(request->page_token().empty() ? "" : request->prefix())) {
-    return refuse(*context, {Reason::BAD_REQUEST, "page_token", "use the token of the previous page of this prefix"});
+    return refuse(*context, {Reason::BAD_REQUEST, "page_token",
+                             "the page token does not match the prefix, or one of them is too long. Use the "
+                             "next_page_token of the previous response, with the same prefix."});
   }
   const std::size_t size = request->page_size() == 0 ? kPageDefault : request->page_size();
   const auto snapshot = node_.snapshot();
@@ -168,7 +171,10 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
   if (request->key().empty() || request->key().size() > kKeyBytesMax)
     return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyLengthMessage});
   if (at->tip().height.value == 0)
-    return refuse(*context, {Reason::UNAVAILABLE, "checkpoint", "no block is final yet, so nothing is signed"});
+    return refuse(
+        *context,
+        {Reason::UNAVAILABLE, "checkpoint",
+         "no proof is available because the network has no final block yet. Try again after the first block."});
   auto* reactor = new CountedResponse(*context, response_slots_);
   const auto prove = [this, response, reactor, at, key = request->key()](const runtime::Checkpoints::Note& note) {
     runtime::lower_thread_priority();
@@ -180,11 +186,11 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
   // This callback usually runs on the network thread, which must keep reading votes, so build the proof on
   // `store_thread_`.
   const auto covered = [this, reactor, prove](const runtime::Checkpoints::Note& note) {
-    if (note.bytes.empty()) return reactor->refuse({Reason::UNAVAILABLE, "node", "this node is stopping"});
+    if (note.bytes.empty()) return reactor->refuse({Reason::UNAVAILABLE, "node", "this node is shutting down"});
     boost::asio::post(store_thread_, [prove, note] { prove(note); });
   };
   if (!node_.checkpoints().when_covered(at->tip().log_size, covered))
-    reactor->refuse({Reason::OVERLOADED, "checkpoint", "as many proofs wait as the node allows"});
+    reactor->refuse({Reason::OVERLOADED, "checkpoint", "too many proof requests are waiting for a signed checkpoint"});
   return reactor;
 }
 

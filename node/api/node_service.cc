@@ -52,11 +52,12 @@ grpc::ServerUnaryReactor* NodeService::GetEvidence(grpc::CallbackServerContext* 
       break;
     }
     const bool parsed = response->add_pairs()->ParseFromString(pairs[at]);
-    KIMBERLITE_ASSERT(parsed, "stored evidence parses");
+    KIMBERLITE_ASSERT(parsed, "stored evidence can be parsed");
   }
   if (request->page_token() == 0)
     for (const std::string& conflict : node_.recovery_conflicts())
-      KIMBERLITE_ASSERT(response->add_recovery_conflicts()->ParseFromString(conflict), "a stored conflict parses");
+      KIMBERLITE_ASSERT(response->add_recovery_conflicts()->ParseFromString(conflict),
+                        "a stored recovery conflict can be parsed");
   auto* reactor = new CountedResponse(*context, response_slots_);
   reactor->respond(*response);
   return reactor;

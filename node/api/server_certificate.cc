@@ -21,9 +21,15 @@ Result<std::shared_ptr<ssl::context>> ServerCertificate::read() const {
   error_code error;
   context->set_options(ssl::context::default_workarounds | ssl::context::no_tlsv1 | ssl::context::no_tlsv1_1, error);
   context->use_certificate_chain_file(files_.certificate, error);
-  if (error) return fail(Reason::BAD_CONFIGURATION, files_.certificate, "no certificate in PEM: " + error.message());
+  if (error)
+    return fail(
+        Reason::BAD_CONFIGURATION, files_.certificate,
+        "cannot load the TLS certificate: " + error.message() + ". Set tls.certificate_file to a readable PEM file.");
   context->use_private_key_file(files_.key, ssl::context::pem, error);
-  if (error) return fail(Reason::BAD_CONFIGURATION, files_.key, "not the certificate's key in PEM: " + error.message());
+  if (error)
+    return fail(Reason::BAD_CONFIGURATION, files_.key,
+                "cannot load the TLS private key: " + error.message() +
+                    ". Set tls.key_file to a readable PEM file that matches the certificate.");
   return context;
 }
 

@@ -40,7 +40,7 @@ void SlotPool::release(Id id) {
     return erase_if_unused(position.client);
   }
   const auto found = evicted_.find(id);
-  KIMBERLITE_ASSERT(found != evicted_.end(), "a place is left once");
+  KIMBERLITE_ASSERT(found != evicted_.end(), "a slot is released only once");
   const auto [client, size] = found->second;
   client->second.evicted_size -= size;
   evicted_size_ -= size;
@@ -52,7 +52,7 @@ void SlotPool::release(Id id) {
 // released its own evicted slots. Otherwise one client could use up the whole limit on unreleased slots
 // (kEvictedFactor).
 bool SlotPool::free_capacity(Clients::iterator requester, std::size_t size) {
-  KIMBERLITE_ASSERT(size > 0, "a place has a size");
+  KIMBERLITE_ASSERT(size > 0, "a slot's size is greater than zero");
   if (size > size_max_) return false;
   if (held_size_ + size > size_max_ && requester->second.evicted_size > 0) return false;
   while (held_size_ + size > size_max_) {

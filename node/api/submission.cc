@@ -16,7 +16,7 @@ Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_
   v1::SubmitRequest parsed;
   grpc::ByteBuffer bytes(request);
   if (!grpc::SerializationTraits<v1::SubmitRequest>::Deserialize(&bytes, &parsed).ok())
-    return {{}, fail(Reason::MALFORMED, "request", "these bytes are not a SubmitRequest")};
+    return {{}, fail(Reason::MALFORMED, "request", "the request cannot be parsed as a SubmitRequest message")};
   // Re-serialising is safe: a valid SignedEnvelope has a single canonical encoding, so this yields the bytes that the
   // client sent.
   const std::string signed_bytes = parsed.envelope().SerializeAsString();
@@ -88,7 +88,7 @@ void SubmissionStream::write_next() {
   bool owned = false;
   const grpc::Status written =
       grpc::SerializationTraits<v1::SubmitResponse>::Serialize(responses_.front(), &write_buffer_, &owned);
-  KIMBERLITE_ASSERT(written.ok(), "a response in memory serialises");
+  KIMBERLITE_ASSERT(written.ok(), "a response can be serialized");
   grpc::WriteOptions options;
   if (responses_.size() > 1) options.set_buffer_hint();
   StartWrite(&write_buffer_, options);

@@ -36,7 +36,7 @@ std::string atom_feed(std::string_view network_name, const tables::QueryResult& 
     };
     const std::string about = cell("about");
     const std::string record = cell("record").empty() ? "certificate" : absl::StrCat("record/", cell("record"));
-    const std::string due = cell("due").empty() ? "" : absl::StrCat(", until ", cell("due"));
+    const std::string due = cell("due").empty() ? "" : absl::StrCat(", due ", cell("due"));
     absl::StrAppend(&feed, "<entry>", id_of(absl::StrCat(network, cell("participant"), cell("duty"), about)),
                     element("title", absl::StrCat(cell("participant"), " ", cell("duty"), ": ", about, due)),
                     element("updated", since[row]));

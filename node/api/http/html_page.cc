@@ -23,36 +23,40 @@ constexpr std::string_view kStyle =
     "avoid}}";
 
 constexpr std::string_view kEndpoints = R"(<table>
-<tr><td><a href="/checkpoint">/checkpoint</a></td><td>the newest published checkpoint, signed by the participants' nodes
+<tr><td><a href="/checkpoint">/checkpoint</a></td><td>The newest published checkpoint, signed by the participants' nodes
 (C2SP tlog-checkpoint)</td></tr>
-<tr><td><a href="/log-keys">/log-keys</a></td><td>whose signatures a checkpoint has, as log clients take them (C2SP verifier
+<tr><td><a href="/log-keys">/log-keys</a></td><td>The public keys that sign checkpoints, for
+log clients (C2SP verifier
 keys)</td></tr>
-<tr><td><a href="/log-policy">/log-policy</a></td><td>how many of them to trust, for log clients and witnesses (C2SP
+<tr><td><a href="/log-policy">/log-policy</a></td><td>The signatures that a checkpoint needs, for
+log clients and witnesses (C2SP
 tlog-policy)</td></tr>
-<tr><td>/tile/&lt;L&gt;/&lt;N&gt;[.p/&lt;W&gt;]</td><td>hashes of the log, such as /tile/0/x001/234 (C2SP tlog-tiles)</td></tr>
-<tr><td>/tile/entries/&lt;N&gt;[.p/&lt;W&gt;]</td><td>entries of the log</td></tr>
-<tr><td><a href="/v1/">/v1/</a></td><td>the ledger as tables, for questions such as
-<a href="/v1/today?format=csv">/v1/today?format=csv</a>: what somebody has to do now</td></tr>
-<tr><td><a href="/epochs">/epochs</a></td><td>how each epoch ended: the walk from the genesis document to who votes now</td></tr>
-<tr><td><a href="/genesis">/genesis</a></td><td>the genesis document: the network's founding roll and keys</td></tr>
-<tr><td><a href="/readyz">/readyz</a></td><td>whether this node makes progress, and if not, why</td></tr>
-<tr><td><a href="/livez">/livez</a></td><td>whether this process answers</td></tr>
-<tr><td><a href="/metrics">/metrics</a></td><td>figures for Prometheus</td></tr>
+<tr><td>/tile/&lt;L&gt;/&lt;N&gt;[.p/&lt;W&gt;]</td><td>Hashes of the log, such as /tile/0/x001/234 (C2SP tlog-tiles)</td></tr>
+<tr><td>/tile/entries/&lt;N&gt;[.p/&lt;W&gt;]</td><td>Entries of the log</td></tr>
+<tr><td><a href="/v1/">/v1/</a></td><td>The ledger as tables that you can query. For example,
+<a href="/v1/today?format=csv">/v1/today?format=csv</a> lists pending duties</td></tr>
+<tr><td><a href="/epochs">/epochs</a></td><td>Proof of each change of validators, from the genesis document
+to the current validators</td></tr>
+<tr><td><a href="/genesis">/genesis</a></td><td>The genesis document, with the founding participants and their keys</td></tr>
+<tr><td><a href="/readyz">/readyz</a></td><td>Readiness check: whether this node is making progress, and
+if not, why</td></tr>
+<tr><td><a href="/livez">/livez</a></td><td>Liveness check: whether the process responds</td></tr>
+<tr><td><a href="/metrics">/metrics</a></td><td>Metrics in the Prometheus text format</td></tr>
 </table>
-<p>Nothing here asks for trust: <code>kimberlite audit</code> and <code>kimberlite verify</code> check all of it against the
+<p>You do not have to trust this node. <code>kimberlite audit</code> and <code>kimberlite verify</code> check its data against the
 participants' keys.</p>
 )";
 
 /// The most commonly queried tables, with their titles.
 constexpr std::pair<std::string_view, std::string_view> kFeaturedTables[] = {
-    {"today", "What somebody has to do now"},
+    {"today", "Pending duties"},
     {"certificates", "Certificates"},
     {"flows", "Exports and imports by quarter and partner"},
-    {"summary", "The year of each participant"},
-    {"published", "What participants published"},
-    {"anomalies", "What looks odd: questions, never verdicts"},
-    {"trace", "Where the carats came from, and where they went"},
-    {"history", "Each step in the life of a certificate"},
+    {"summary", "Annual summary by participant"},
+    {"published", "Statistics published by participants"},
+    {"anomalies", "Anomalies to review (not proof of wrongdoing)"},
+    {"trace", "Sources and destinations of a certificate's diamonds"},
+    {"history", "History of a certificate"},
 };
 
 std::string title_of(std::string_view table) {
@@ -82,14 +86,14 @@ std::string navigation(const tables::Query& query, const tables::QueryResult& re
   other.limit = tables::kAllRows;
   other.offset = 0;
   other.after.clear();
-  html += link(other, "for a spreadsheet (CSV)");
+  html += link(other, "Download as CSV");
   other = query;
   other.format = tables::Format::kHtml;
   if (query.offset > 0) {
     other.offset = query.offset - std::min(query.offset, query.limit);
-    html += link(other, "earlier rows");
+    html += link(other, "Previous page");
   }
-  if (!result.next.empty()) html += "<a href=\"/v1/" + escape_html(result.next) + "\">more rows</a>";
+  if (!result.next.empty()) html += "<a href=\"/v1/" + escape_html(result.next) + "\">Next page</a>";
   return html + "</p></nav>";
 }
 
@@ -186,10 +190,9 @@ std::string html_page(std::string_view title, std::string_view body) {
 
 std::string index_html(std::string_view network_name, const storage::Tip& tip) {
   std::string body = "<h1>" + escape_html(network_name) +
-                     "</h1>\n<p>A Kimberlite node: the ledger of Kimberley Process "
-                     "certificates. Its log has " +
+                     "</h1>\n<p>This Kimberlite node keeps a ledger of Kimberley Process certificates. Its log has " +
                      std::to_string(tip.log_size.value) + " entries in " + std::to_string(tip.height.value) + " blocks";
-  if (tip.height.value > 0) body += ", the newest of " + format_time(tip.block_time_ms);
+  if (tip.height.value > 0) body += ". The newest block is dated " + format_time(tip.block_time_ms);
   body += ".</p>\n<ul>\n";
   for (const auto& [table, title] : kFeaturedTables) {
     if (table == tables::kTrace) break;  // this table and the following ones need a certificate number
@@ -201,7 +204,7 @@ std::string index_html(std::string_view network_name, const storage::Tip& tip) {
 std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result) {
   std::string body =
       navigation(query, result) + "<p>" + escape_html(network_name) + ", as of " + escape_html(result.time);
-  if (!result.stale_reason.empty()) body += ". It may be old: " + escape_html(result.stale_reason);
+  if (!result.stale_reason.empty()) body += ". This data may be out of date: " + escape_html(result.stale_reason);
   for (const tables::Condition& condition : query.conditions) {
     using Kind = tables::Condition::Kind;
     const std::string_view sign = condition.kind == Kind::kEquals ? " "
@@ -211,7 +214,7 @@ std::string table_page(std::string_view network_name, const tables::Query& query
         "; " + escape_html(tables::readable_name(condition.column)) + std::string(sign) + escape_html(condition.value);
   }
   body += "</p>\n";
-  if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>There is nothing.</p>\n");
+  if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>No rows match this query.</p>\n");
   const std::size_t section = column_named(result, kSection);
   if (section == result.columns.size())
     return html_page(title_of(query.table),

@@ -24,7 +24,7 @@ Result<Value> wait_for(const std::string& what, const Start& start) {
   auto future = promise->get_future();
   start([promise](const Value& given) { promise->set_value(given); });
   if (future.wait_for(kWait) != std::future_status::ready)
-    return fail(Reason::UNAVAILABLE, what, "the node has no answer yet");
+    return fail(Reason::UNAVAILABLE, what, "the node timed out while waiting for the result");
   return future.get();
 }
 
@@ -79,15 +79,17 @@ Result<v1::GetEnvelopeResponse> find(runtime::Node& node, const Digest& id) {
 Result<v1::StateProof> prove(runtime::Node& node, const std::string& key) {
   const auto at = node.snapshot();
   if (at->tip().height.value == 0)
-    return fail(Reason::UNAVAILABLE, "checkpoint", "no block is final yet, so nothing is signed");
+    return fail(Reason::UNAVAILABLE, "checkpoint",
+                "no proof is available because the network has no final block yet. Try again after the first block.");
   bool waits = true;
   const auto note = wait_for<runtime::Checkpoints::Note>("checkpoint", [&](auto on_result) {
     waits = node.checkpoints().when_covered(at->tip().log_size, std::move(on_result));
     if (!waits) return;
   });
-  if (!waits) return fail(Reason::OVERLOADED, "checkpoint", "as many proofs wait as the node allows");
+  if (!waits)
+    return fail(Reason::OVERLOADED, "checkpoint", "too many proof requests are waiting for a signed checkpoint");
   TRY(note);
-  if (note->bytes.empty()) return fail(Reason::UNAVAILABLE, "node", "this node is stopping");
+  if (note->bytes.empty()) return fail(Reason::UNAVAILABLE, "node", "this node is shutting down");
   return state_proof(*at, *node.snapshot(), *note, key);
 }
 

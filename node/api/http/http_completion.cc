@@ -50,27 +50,29 @@ Result<CompletionRequest> parse_completion_request(const std::string& body) {
   const auto key = from_hex(parsed.key);
   const auto* dry_run_flag = object.if_contains("try");
   if (dry_run_flag != nullptr && !dry_run_flag->is_bool())
-    return fail(Reason::BAD_REQUEST, "try", "true or false, without quotes");
+    return fail(Reason::BAD_REQUEST, "try", "expected true or false, without quotes");
   if (dry_run_flag != nullptr && dry_run_flag->get_bool()) {
     parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
     if (!parsed.dry_run_key)
-      return fail(Reason::BAD_REQUEST, "key", "the public key that signs, 64 hex digits: a trial needs it");
+      return fail(Reason::BAD_REQUEST, "key", "a dry run requires the signer's public key (64 hex digits)");
   }
   if (key && key->size() == PublicKey::kSize)
     parsed.key = to_hex(*key);
   else if (!is_party_code(parsed.key))
-    return fail(Reason::BAD_REQUEST, "key", "the public key that signs, 64 hex digits, or its party, such as BW");
+    return fail(Reason::BAD_REQUEST, "key",
+                "expected the signer's public key (64 hex digits) or party code (such as BW)");
   const auto day = parse_date(text_at(object, "day"));
-  if (!day) return fail(Reason::BAD_REQUEST, "day", "the civil day where the signer is, such as 2007-01-31");
+  if (!day) return fail(Reason::BAD_REQUEST, "day", "expected the signer's local date, such as 2007-01-31");
   parsed.day = *day;
   auto* events = object.if_contains("events");
   if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
-    return fail(
-        Reason::BAD_REQUEST, "events",
-        "a list of at most " + std::to_string(kCompletedEventsMax) + R"( events such as {"action":"cert.ship"})");
+    return fail(Reason::BAD_REQUEST, "events",
+                "expected a list of at most " + std::to_string(kCompletedEventsMax) +
+                    R"( events such as {"action":"cert.ship"})");
   for (json::value& one : events->get_array()) {
     const std::string place = "events[" + std::to_string(parsed.events.size()) + "]";
-    if (!one.is_object()) return fail(Reason::BAD_REQUEST, place, R"(an object such as {"action":"cert.ship"})");
+    if (!one.is_object())
+      return fail(Reason::BAD_REQUEST, place, R"(expected an object such as {"action":"cert.ship"})");
     auto event = event_from_json(one.get_object());
     if (!event && !parsed.dry_run_key)
       return fail(event.error().reason, place + "." + event.error().field, event.error().message);

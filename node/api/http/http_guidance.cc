@@ -44,14 +44,18 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
         return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(condition.value));
     } else if (condition.column == "carats") {
       const auto weight = parse_hundredths(condition.value);
-      if (!weight) return fail(Reason::BAD_AMOUNT, "carats", "the weight on the paper in carats, such as 490.00");
+      if (!weight)
+        return fail(Reason::BAD_AMOUNT, "carats",
+                    "expected the weight in carats shown on the printed certificate, such as 490.00");
       check.stated_centicarats = *weight;
     } else {
-      return fail(Reason::BAD_REQUEST, condition.column, "check takes number=BW-0000001 and carats=490.00");
+      return fail(Reason::BAD_REQUEST, condition.column,
+                  "unknown parameter. Use only number and carats, as in /v1/check?number=BW-0000001&carats=490.00.");
     }
   }
   if (check.number.empty())
-    return fail(Reason::BAD_REQUEST, "number", "the number on the paper, such as number=BW-0000001");
+    return fail(Reason::BAD_REQUEST, "number",
+                "the certificate number is missing. Add a parameter such as number=BW-0000001.");
   return check;
 }
 
@@ -59,7 +63,7 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
 Result<v1::Envelope> logged_envelope(const storage::Snapshot& snapshot, const Digest& id) {
   const auto unreadable =
       fail(Reason::UNAVAILABLE, "carats",
-           "this node cannot read the certificate's earlier weights from its log: ask another node");
+           "this node cannot read the certificate's earlier weights from its log. Try another node.");
   const auto location = snapshot.find_envelope(id);
   if (!location) return unreadable;
   const auto leaves = snapshot.leaves(location->index, 1, kEnvelopeBytesMax);
@@ -152,7 +156,8 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   for (const tables::Condition& condition : query->conditions) {
     if (condition.column != "record" && condition.column != "key")
       return error_response(
-          {Reason::BAD_REQUEST, condition.column, "actions takes record=certificate/NUMBER and key=HEX"});
+          {Reason::BAD_REQUEST, condition.column,
+           "unknown parameter. Use only record and key, as in /v1/actions?record=certificate/NUMBER&key=HEX."});
     (condition.column == "record" ? record : hex) = condition.value;
   }
   const auto snapshot = backend.snapshot();
@@ -165,10 +170,11 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   };
   if (const auto reader = backend.authorize(request.caller, check_access); !reader)
     return error_response(reader.error());
-  if (!value) return error_response({Reason::NOT_FOUND, "record", "the ledger holds nothing under this key"});
+  if (!value) return error_response({Reason::NOT_FOUND, "record", "the ledger has no record with this key"});
   const auto bytes = from_hex(hex);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
-  if (!hex.empty() && !key) return error_response({Reason::BAD_REQUEST, "key", "a public key has 64 hex digits"});
+  if (!hex.empty() && !key)
+    return error_response({Reason::BAD_REQUEST, "key", "expected a public key of 64 hex digits"});
 
   json::array next;
   v1::CertificateRecord certificate;

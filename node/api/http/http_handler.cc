@@ -57,15 +57,16 @@ bool is_for_members(const storage::Snapshot& snapshot) {
 
 ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request, std::string_view path) {
   const auto tile = parse_tile_path(path);
-  if (!tile) return text_response(400, "tile paths are /tile/<L>/<N>[.p/<W>] and /tile/entries/<N>[.p/<W>]");
+  if (!tile)
+    return text_response(400, "invalid tile path: expected /tile/<L>/<N>[.p/<W>] or /tile/entries/<N>[.p/<W>]");
   if (tile->entries) {
     if (const auto reader = backend.authorize(request.caller, access::may_read_log); !reader)
       return text_response(status_of(reader.error().reason), reader.error().message);
   }
   const auto snapshot = backend.snapshot();
   if (!tile_exists(*tile, snapshot->tip().log_size)) {
-    return text_response(404,
-                         "the log has " + std::to_string(snapshot->tip().log_size.value) + " entries: no such tile");
+    return text_response(
+        404, "no such tile: the log has only " + std::to_string(snapshot->tip().log_size.value) + " entries");
   }
   auto bytes = tile->entries ? snapshot->entry_bundle(tile->index, tile->width)
                              : snapshot->tile(tile->level, tile->index, tile->width);
@@ -84,7 +85,7 @@ constexpr std::string_view kLegacyUserAgent = "kimberlite";
 
 ApiResponse handle_checkpoint(const HttpBackend& backend, std::string_view user_agent) {
   auto [note, cosigned, validators] = backend.checkpoint();
-  if (note.empty()) return text_response(404, "no checkpoint is published yet");
+  if (note.empty()) return text_response(404, "no checkpoint has been published yet");
   return {200,         kText, kCacheRevalidate, true, std::move(user_agent == kLegacyUserAgent ? note : cosigned),
           "User-Agent"};
 }
@@ -126,7 +127,8 @@ ApiResponse error_response(const Error& error) {
   const bool rebuilding = error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
   // Storage errors contain file paths, which must not be shown to clients.
   const std::string field = rebuilding ? "tables" : printable(error.field);
-  const std::string message = rebuilding ? "they are being made; ask again in a minute" : printable(error.message);
+  const std::string message =
+      rebuilding ? "the node is rebuilding its query tables. Try again in a minute." : printable(error.message);
   boost::json::object object{{"reason", reason_name(error.reason)}, {"field", field}, {"message", message}};
   object["refusal"] = boost::json::object(object);
   return {status_of(error.reason), kJson, kCacheRevalidate, false, boost::json::serialize(object) + "\n"};
@@ -158,7 +160,7 @@ ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request
     response.policy = page->policy;
     return response;
   }
-  return text_response(404, "there is nothing here; / lists what there is");
+  return text_response(404, "no such path; the page at / lists the available paths");
 }
 
 }  // namespace kimberlite::api

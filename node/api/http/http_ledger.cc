@@ -57,7 +57,7 @@ ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request,
   };
   if (const auto reader = backend.authorize(request.caller, check_access); !reader)
     return error_response(reader.error());
-  if (!value) return error_response({Reason::NOT_FOUND, key, "the ledger holds nothing under this key"});
+  if (!value) return error_response({Reason::NOT_FOUND, key, "the ledger has no record with this key"});
   const auto record = parse_state_value(key, *value);
   if (!record) return error_response(record.error());
   return json_response({{"key", key}, {"height", snapshot->tip().height.value}, {"record", record_to_json(**record)}});
@@ -84,7 +84,8 @@ Result<bool> wants_422_for_refusal(const std::string& target) {
   if (query.conditions.empty()) return false;
   const auto& [name, value, kind] = query.conditions.front();
   if (name == "refused" && (value == "200" || value == "422")) return value == "422";
-  return fail(Reason::BAD_REQUEST, "refused", "the status of a refusal: 200 or 422");
+  return fail(Reason::BAD_REQUEST, "refused",
+              "expected refused=200 or refused=422, the HTTP status to return for a rejected envelope");
 }
 
 ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
@@ -98,7 +99,7 @@ ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& reques
   };
   if (request.is_post) return respond_blocking([&] { return backend.submit(request.body); }, format_response);
   const auto digest = Digest::from_hex(id);
-  if (!digest) return error_response({Reason::BAD_REQUEST, "envelope", "an envelope's id has 64 hex digits"});
+  if (!digest) return error_response({Reason::BAD_REQUEST, "envelope", "expected an envelope id of 64 hex digits"});
   return respond_blocking([&] { return backend.find(*digest); }, format_response);
 }
 
@@ -107,13 +108,13 @@ Result<std::vector<std::string>> read_envelopes(const std::string& body) {
   TRY_ASSIGN(auto object, parse_object(body, "body"));
   const auto* list = object.if_contains("envelopes");
   if (list == nullptr || !list->is_array())
-    return fail(Reason::BAD_REQUEST, "envelopes", "a list of signed envelopes, each in base64");
+    return fail(Reason::BAD_REQUEST, "envelopes", "expected a list of signed envelopes, each in base64");
   std::vector<std::string> envelopes;
   for (const json::value& one : list->get_array()) {
     auto bytes = from_base64(one.is_string() ? std::string_view(one.get_string()) : "?");
     if (!bytes)
       return fail(Reason::BAD_REQUEST, "envelopes[" + std::to_string(envelopes.size()) + "]",
-                  "a signed envelope in base64, with its padding");
+                  "expected a signed envelope in padded base64");
     envelopes.push_back(*std::move(bytes));
   }
   return envelopes;
@@ -135,7 +136,9 @@ ApiResponse handle_envelopes(const HttpBackend& backend, const ApiRequest& reque
 Result<EnvelopePtr> unsigned_envelope(const std::string& payload, std::string_view key) {
   const auto bytes = from_hex(key);
   const auto signer = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
-  if (!signer) return fail(Reason::BAD_REQUEST, "key", "a public key has 64 hex digits, such as /v1/trial?key=...");
+  if (!signer)
+    return fail(Reason::BAD_REQUEST, "key",
+                "expected the signer's public key (64 hex digits), as in /v1/dry-run?key=HEX");
   auto envelope = std::make_unique<v1::Envelope>();
   TRY(parse_strict(payload, *envelope));
   TRY(check_envelope_shape(*envelope));
@@ -183,10 +186,11 @@ ApiResponse handle_qr_code(const ApiRequest& request) {
   const auto query = tables::parse_query(request.target);
   const std::string text = query && !query->conditions.empty() ? query->conditions.front().value : "";
   if (text.empty() || text.size() > kTextMax || text.find('\0') != std::string::npos)
-    return error_response({Reason::BAD_REQUEST, "text", "1 to 1,000 bytes, such as /v1/code?text=BW-0002601"});
+    return error_response(
+        {Reason::BAD_REQUEST, "text", "expected 1 to 1,000 bytes of text, as in /v1/code?text=BW-0002601"});
   const std::unique_ptr<QRcode, decltype(&QRcode_free)> code(QRcode_encodeString8bit(text.c_str(), 0, QR_ECLEVEL_M),
                                                              QRcode_free);
-  if (!code) return error_response({Reason::UNAVAILABLE, "text", "no drawing could be made"});
+  if (!code) return error_response({Reason::UNAVAILABLE, "text", "the node could not generate the QR code"});
   const std::string size = std::to_string(code->width + 2 * kQuiet);
   std::string drawing =
       "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + size + " " + size +

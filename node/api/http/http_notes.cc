@@ -37,8 +37,9 @@ TimeMs now() {
 Result<void> check_about(const std::string& about) {
   const auto key = about.starts_with(kKeyPrefix) ? from_hex(about.substr(kKeyPrefix.size())) : std::nullopt;
   if (about == kDraft || is_certificate_number(about) || (key && key->size() == PublicKey::kSize)) return {};
-  return fail(Reason::BAD_REQUEST, "about",
-              "a certificate's number, such as BW-0002601, key/ and a public key in hex, or draft");
+  return fail(
+      Reason::BAD_REQUEST, "about",
+      "expected a certificate number such as BW-0002601, \"key/\" followed by a public key in hex, or \"draft\"");
 }
 
 Result<Note> read_note(const json::object& posted) {
@@ -50,12 +51,13 @@ Result<Note> read_note(const json::object& posted) {
             .picture = text_at(posted, "picture")};
   TRY(check_about(note.about));
   if (note.text.size() > kNoteBytesMax)
-    return fail(Reason::TEXT_TOO_LONG, "text", "at most " + std::to_string(kNoteBytesMax) + " bytes");
+    return fail(Reason::TEXT_TOO_LONG, "text",
+                "the text of a note may have at most " + std::to_string(kNoteBytesMax) + " bytes");
   if (note.text.empty() && note.picture.empty())
-    return fail(Reason::MISSING_FIELD, "text", "a note has a text or a picture");
+    return fail(Reason::MISSING_FIELD, "text", "a note must have a text or a picture");
   const auto picture = from_base64(note.picture);
   if (!picture || (!picture->empty() && !picture->starts_with(kJpeg)))
-    return fail(Reason::BAD_REQUEST, "picture", "a JPEG file in base64");
+    return fail(Reason::BAD_REQUEST, "picture", "expected a JPEG file in base64");
   return note;
 }
 
@@ -78,7 +80,8 @@ Result<json::object> apply_notes_request(tables::Notes& notes, const ApiRequest&
   }
   TRY_ASSIGN(const auto posted, parse_object(request.body, "body"));
   if (const auto* removed = posted.if_contains("remove")) {
-    if (!removed->is_int64()) return fail(Reason::BAD_REQUEST, "remove", "the id of a note, without quotes");
+    if (!removed->is_int64())
+      return fail(Reason::BAD_REQUEST, "remove", "expected the numeric id of a note, without quotes");
     TRY(notes.remove(removed->get_int64()));
     return json::object{};
   }
@@ -93,7 +96,7 @@ Result<json::object> apply_notes_request(tables::Notes& notes, const ApiRequest&
 Error error_for_client(const Error& error) {
   if (error.reason != Reason::STORE_IO && error.reason != Reason::STORE_CORRUPT) return error;
   return {Reason::UNAVAILABLE, "notes",
-          "this node cannot read or write its notes file: ask its operator to run `kimberlited doctor`"};
+          "this node cannot read or write its notes file. Ask its operator to run `kimberlited doctor`."};
 }
 
 }  // namespace
@@ -101,7 +104,9 @@ Error error_for_client(const Error& error) {
 ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) {
   const auto reader = backend.authorize(request.caller, [](const access::Reader& who) {
     return who.is_local && who.key ? Result<void>()
-                                   : access::access_denied(who, "notes", "an office of this node's participant");
+                                   : fail(Reason::NOT_A_PARTICIPANT, "notes",
+                                          "notes are private to the participant that runs this node. Use the key of an "
+                                          "office of that participant, or connect to your own node.");
   });
   if (!reader) return error_response(reader.error());
   auto notes = tables::Notes::open(backend.notes());

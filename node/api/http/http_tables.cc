@@ -53,7 +53,9 @@ struct TableDownload {
 };
 
 Result<std::string> next_csv_chunk(TableDownload& file) {
-  if (steady_clock::now() > file.deadline) return fail(Reason::OVERLOADED, "tables", "the file took too long");
+  if (steady_clock::now() > file.deadline)
+    return fail(Reason::OVERLOADED, "tables",
+                "the download exceeded its time limit. Add conditions to request fewer rows.");
   const auto result = file.rows->next(kChunkRows);
   return result ? Result<std::string>(file.csv.rows(*result)) : std::unexpected(result.error());
 }
@@ -154,14 +156,15 @@ Result<void> wait_for_table_height(const HttpBackend& backend, std::uint64_t hei
     if (found >= height) return {};
     if (steady_clock::now() > latest)
       return fail(Reason::UNAVAILABLE, "wait_for",
-                  "the tables have block " + std::to_string(found) + " and not yet " + std::to_string(height));
+                  "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
+                      std::to_string(height));
   }
 }
 
 ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
   static std::counting_semaphore<kTableQueriesMax> permits(kTableQueriesMax);
   if (!permits.try_acquire())
-    return error_response({Reason::OVERLOADED, "tables", "too many questions are being answered; ask again"});
+    return error_response({Reason::OVERLOADED, "tables", "too many queries are running on this node"});
   const absl::Cleanup release_permit = [] { permits.release(); };
   const auto failed = [&](const Error& why) {
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
@@ -198,7 +201,9 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
   const auto query = tables::parse_query(std::string_view(request.target).substr(kApiPrefix.size()));
   if (!query) return error_response(query.error());
   if (query->format == Format::kAtom && query->table != "today")
-    return error_response({Reason::BAD_REQUEST, "format", "atom is the feed of today: /v1/today?format=atom"});
+    return error_response({Reason::BAD_REQUEST, "format",
+                           "only the table today is available as an Atom feed. Request /v1/today?format=atom, or "
+                           "choose another format."});
   const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
   const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());
@@ -206,10 +211,9 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
       reader->scope == access::AccessScope::kOpenRecords || reader->scope == access::AccessScope::kOwnApplication;
   if (is_outsider && query->table == tables::kCheck &&
       !rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for)))
-    return error_response(
-        {Reason::OVERLOADED, "number",
-         "more numbers were checked from your address than anybody holds papers: wait some seconds, or "
-         "read with a key"});
+    return error_response({Reason::OVERLOADED, "number",
+                           "your address has exceeded the rate limit for certificate checks. Wait a few seconds, or "
+                           "sign in with a key."});
   if (query->table == tables::kCheck) return handle_check(backend, *query);
   if (query->wait_for == 0) return run_table_query(backend, *reader, *query);
   const auto wait_for_tables = [&]() -> Result<bool> {

@@ -20,7 +20,7 @@ Result<std::uint64_t> index_in(std::string_view text) {
   std::uint64_t index = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), index);
   if (error == std::errc() && end == text.data() + text.size()) return index;
-  return fail(Reason::BAD_REQUEST, "from", "the index of a leaf, such as /v1/log?from=0");
+  return fail(Reason::BAD_REQUEST, "from", "expected the index of a log entry, as in /v1/log?from=0");
 }
 
 }  // namespace
@@ -41,7 +41,8 @@ Result<LogEvents> LogEvents::from_request(const ApiRequest& request, LogSize now
 std::string LogEvents::opening_event(const Digest& chain_id, LogSize now) const {
   boost::json::object log{{"chain_id", chain_id.hex()}, {"log_size", now.value}, {"from", next_}};
   if (next_ > now.value)
-    log["message"] = "this log ends before " + std::to_string(next_) + ": it is another one, or this node is behind";
+    log["message"] = "this node's log ends before entry " + std::to_string(next_) +
+                     ": either the node is behind, or that index is from another network";
   std::string text = "event: log\ndata: " + boost::json::serialize(log) + "\n";
   // Give this event an id, which the client sends back as Last-Event-ID when it reconnects. No id is needed if the
   // stream starts at leaf 0 of a non-empty log, because repeating the request starts there again.

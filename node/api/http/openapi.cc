@@ -32,26 +32,37 @@ constexpr std::string_view kAnyJson = "application/json";
 constexpr std::string_view kAnyBytes = "application/octet-stream";
 
 constexpr std::array kOperations{
-    Operation{"get", "/v1/", "The tables with their columns", "", "", "Rows"},
-    Operation{"get", "/v1/{table}", "Rows of a table; each of its columns is a condition, too",
+    Operation{"get", "/v1/", "List the tables and their columns", "", "", "Rows"},
+    Operation{"get", "/v1/{table}", "Query a table; any column name can be used as a parameter to filter the rows",
               "order limit offset sums wait_for format", "", "Rows"},
-    Operation{"get", "/v1/check", "Whether goods may travel on a paper now", "number! carats", "", "Rows"},
-    Operation{"get", "/v1/status", "The node and its network", "", "", "GetStatusResponse"},
-    Operation{"get", "/v1/record/{kind}/{id}", "A record, such as certificate/BW-0000001", "", "", "RecordAnswer"},
-    Operation{"get", "/v1/proof/{kind}/{id}", "Its proof, a StateProof", "", "", kAnyBytes},
-    Operation{"post", "/v1/envelope", "Hands in a SignedEnvelope", "", kAnyBytes, "SubmitResponse"},
-    Operation{"get", "/v1/envelope/{id}", "What became of an envelope", "", "", "GetEnvelopeResponse"},
-    Operation{"post", "/v1/envelopes", "Hands in many, each in base64", "", "Envelopes", "EnvelopesAnswer"},
-    Operation{"get", "/v1/log", "Every leaf of the log, and then each new one", "from", "", "text/event-stream"},
+    Operation{"get", "/v1/check", "Check whether a certificate is genuine and currently valid for shipment",
+              "number! carats", "", "Rows"},
+    Operation{"get", "/v1/status", "Get the status of the node and its network", "", "", "GetStatusResponse"},
+    Operation{"get", "/v1/record/{kind}/{id}", "Get a ledger record, such as certificate/BW-0000001", "", "",
+              "RecordAnswer"},
+    Operation{"get", "/v1/proof/{kind}/{id}", "Get the proof of a ledger record, as a StateProof protobuf message", "",
+              "", kAnyBytes},
+    Operation{"post", "/v1/envelope", "Submit a SignedEnvelope protobuf message and wait for its outcome", "",
+              kAnyBytes, "SubmitResponse"},
+    Operation{"get", "/v1/envelope/{id}", "Get the outcome of a submitted envelope", "", "", "GetEnvelopeResponse"},
+    Operation{"post", "/v1/envelopes", "Submit several signed envelopes, each in base64", "", "Envelopes",
+              "EnvelopesAnswer"},
+    Operation{"get", "/v1/log",
+              "Stream log entries as server-sent events, from the given index or else from the end of the log", "from",
+              "", "text/event-stream"},
     Operation{"post", "/v1/trial", "What the ledger would say to an Envelope", "key!", kAnyBytes, kAnyJson},
-    Operation{"get", "/v1/actions", "What can be done now about a record", "record! key", "", kAnyJson},
-    Operation{"post", "/v1/complete", "Events as typed, completed to be signed", "", "Typed", kAnyJson},
-    Operation{"post", "/v1/register", "An office's file as events", "", kAnyBytes, kAnyJson},
-    Operation{"get", "/v1/office-notes", "What an office wrote beside a certificate or a key", "about!", "", kAnyJson},
-    Operation{"post", "/v1/office-notes", "Writes a note or a photograph, or takes one away", "", kAnyJson, kAnyJson},
-    Operation{"get", "/v1/code", "A text as a code for phones", "text!", "", "image/svg+xml"},
-    Operation{"get", "/v1/schema", "Events, records, states and verdicts", "", "", kAnyJson},
-    Operation{"get", kOpenApiPath, "This document", "", "", kAnyJson},
+    Operation{"get", "/v1/actions", "List the next steps for a record, and the events that a key may sign on it",
+              "record! key", "", kAnyJson},
+    Operation{"post", "/v1/complete", "Fill in the default values of events before they are signed", "", "Typed",
+              kAnyJson},
+    Operation{"post", "/v1/register", "Convert a register (an office's spreadsheet) to events", "", kAnyBytes,
+              kAnyJson},
+    Operation{"get", "/v1/office-notes", "List an office's private notes on a certificate or a key, or its drafts",
+              "about!", "", kAnyJson},
+    Operation{"post", "/v1/office-notes", "Add or remove a private note or photograph", "", kAnyJson, kAnyJson},
+    Operation{"get", "/v1/code", "Render a text as a QR code", "text!", "", "image/svg+xml"},
+    Operation{"get", "/v1/schema", "Get the definitions of all events, records, states and verdicts", "", "", kAnyJson},
+    Operation{"get", kOpenApiPath, "Get this OpenAPI document", "", "", kAnyJson},
 };
 
 /// JSON schemas that have no corresponding protobuf message.
@@ -175,9 +186,10 @@ json::object operation_to_json(const Operation& operation) {
   json::object object{
       {"summary", operation.summary},
       {"parameters", std::move(parameters)},
-      {"responses",
-       json::object{{"200", json::object{{"description", "The answer"}, {"content", content(operation.response_type)}}},
-                    {"default", json::object{{"description", "Why not"}, {"content", content("Refusal")}}}}}};
+      {"responses", json::object{{"200", json::object{{"description", "The request succeeded"},
+                                                      {"content", content(operation.response_type)}}},
+                                 {"default", json::object{{"description", "The request failed, for the reason given"},
+                                                          {"content", content("Refusal")}}}}}};
   if (!operation.request_type.empty())
     object["requestBody"] = json::object{{"required", true}, {"content", content(operation.request_type)}};
   return object;
@@ -192,8 +204,9 @@ json::object openapi_document() {
     if (path.is_null()) path = json::object();
     path.get_object()[operation.method] = operation_to_json(operation);
   }
-  const json::object bearer_scheme{
-      {"type", "http"}, {"scheme", "bearer"}, {"description", "A SignedReadPass in base64"}};
+  const json::object bearer_scheme{{"type", "http"},
+                                   {"scheme", "bearer"},
+                                   {"description", "An access token: a SignedReadPass protobuf message in base64"}};
   return {
       {"openapi", "3.0.3"},
       {"info", json::object{{"title", "Kimberlite"}, {"version", release_version()}}},

@@ -15,7 +15,7 @@ template <typename Fetch, typename Write>
 ApiResponse respond_blocking(const Fetch& fetch, const Write& write) {
   static std::counting_semaphore<kBlockingRequestsMax> permits(kBlockingRequestsMax);
   if (!permits.try_acquire())
-    return error_response({Reason::OVERLOADED, "node", "too many answers are being waited for; try again"});
+    return error_response({Reason::OVERLOADED, "node", "too many requests are waiting on this node"});
   const absl::Cleanup release_permit = [] { permits.release(); };
   const auto result = fetch();
   return result ? write(*result) : error_response(result.error());

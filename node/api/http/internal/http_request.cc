@@ -84,14 +84,17 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
   const auto refuse = [](unsigned status, std::string sentence) {
     return std::unexpected(text_response(status, std::move(sentence)));
   };
-  if (!has_valid_host(request)) return refuse(400, "HTTP/1.1 asks for one line such as Host: 192.0.2.7:7300");
-  if (request.method() == http::verb::unknown) return refuse(501, "nobody here knows this method");
+  if (!has_valid_host(request))
+    return refuse(400, "the request must have exactly one valid Host header, such as Host: 192.0.2.7:7300");
+  if (request.method() == http::verb::unknown) return refuse(501, "unknown HTTP method");
   auto parsed_target = parse_target(request);
-  if (!parsed_target) return refuse(400, "the target must begin with / or http://");
+  if (!parsed_target) return refuse(400, "the request target must begin with / or http://");
   const std::string_view path = std::string_view(parsed_target->path).substr(0, parsed_target->path.find('?'));
   const bool posts = request.method() == http::verb::post && accepts_post(path);
   if (!posts && request.method() != http::verb::get && request.method() != http::verb::head)
-    return refuse(405, "everything here is read by GET or HEAD; signed envelopes are posted to /v1/envelope");
+    return refuse(405,
+                  "this method is not allowed for this path; use GET or HEAD to read, or POST /v1/envelope to submit a "
+                  "signed envelope");
   return ApiRequest{.target = std::move(parsed_target->path),
                     .user_agent = std::string(request[http::field::user_agent]),
                     .accepts_gzip = accepts_gzip(request),

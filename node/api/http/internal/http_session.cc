@@ -46,8 +46,9 @@ unsigned refused_status(const error_code& error) {
 }
 
 ApiResponse too_large(std::size_t bytes_max) {
-  ApiResponse response = error_response(
-      {Reason::BAD_REQUEST, "body", "at most " + std::to_string(bytes_max) + " bytes can be sent at once: split them"});
+  ApiResponse response = error_response({Reason::BAD_REQUEST, "body",
+                                         "the request body exceeds the limit of " + std::to_string(bytes_max) +
+                                             " bytes. Split it into smaller requests."});
   response.status = 413;
   return response;
 }
@@ -176,7 +177,7 @@ void HttpSession::on_request(const error_code& error) {
   if (api_request && api_request->is_post) return start_body(*std::move(api_request));
   const HttpRequest request = parser_->release();
   if (has_body && is_read_only(request.method()))
-    return start_response(text_response(400, "a GET or HEAD has no body"), request, false);
+    return start_response(text_response(400, "a GET or HEAD request must not have a body"), request, false);
   const bool keep_alive = request.keep_alive() && !has_body;
   if (!api_request) return start_response(std::move(api_request.error()), request, keep_alive);
   if (api_request->target.substr(0, api_request->target.find('?')) == kLogPath)
@@ -241,7 +242,7 @@ void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& requ
   }
   const bool sends_body = request.method() != http::verb::head && !response.body.empty();
   if (sends_body && !acquire_body_slots(response.body.capacity(), response.next_chunk != nullptr))
-    response = text_response(503, "too many large answers are being sent: try again");
+    response = text_response(503, "the node is sending too many large responses; try again in a moment");
   start_response(std::move(response), request, keep_alive);
 }
 
