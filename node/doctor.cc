@@ -102,18 +102,18 @@ std::string clock_warning() {
   const bool unknown = status < 0;
   return unknown || (state.status & STA_UNSYNC) == 0
              ? std::string()
-             : "the kernel knows of nothing that keeps this machine's clock right: install chrony or systemd-timesyncd";
+             : "the system clock is not synchronized. Install and enable chrony or systemd-timesyncd.";
 }
 
 void examine_node(const runtime::Configuration& configuration, std::string response, Report& report) {
   if (response.empty())
-    return report.problem("node", "no answer at " + configuration.listen_http +
-                                      ": is it running? `systemctl status kimberlited` says why not");
+    return report.problem("node", "the node does not respond at " + configuration.listen_http +
+                                      ". Check whether it is running with `systemctl status kimberlited`.");
   for (bool first = true; !response.empty(); first = false) {
     const std::string line = response.substr(0, response.find('\n'));
     response.erase(0, line.size() + 1);
     if (first && line == "ready")
-      report.ok("node", "makes progress");
+      report.ok("node", "the node is ready and making progress");
     else if (!line.empty())
       report.problem("node", line);
   }
@@ -152,13 +152,13 @@ void examine_permissions(const std::filesystem::path& file, const runtime::Confi
                                             configuration.tls_certificate_file, configuration.tls_key_file}) {
     if (!path.empty() && ::access(path.c_str(), R_OK) != 0 && errno == EACCES)
       return report.problem("permissions", user + " cannot read " + path.string() +
-                                               ": fix the owner or mode of the file and its folders");
+                                               ". Fix the owner or mode of the file and its parent folders.");
   }
   if (const auto path = inaccessible_data(configuration.data_dir))
     return report.problem("permissions",
                           user + " cannot read and write " + path->string() +
-                              ": fix its owner or mode, and check that the disk is not mounted read-only");
-  report.ok("permissions", user + " can use the node's files");
+                              ". Fix its owner or mode, and check that the disk is not mounted read-only.");
+  report.ok("permissions", user + " can access the node's files");
 }
 
 /// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
@@ -172,13 +172,15 @@ void examine_identity_and_store(const runtime::Configuration& configuration, boo
   const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
   report.check("identity", key_owner ? "" : key_owner.error().to_string(), description);
   if (!height) return report.problem("store", height.error().to_string());
-  report.ok("store", *height ? "belongs to this network, height " + std::to_string((*height)->value)
-                             : std::string("the node creates it when it starts"));
+  report.ok("store", *height ? "the store belongs to this network, and is at height " + std::to_string((*height)->value)
+                             : std::string("there is no store yet; the node creates it when it starts"));
 }
 
 void examine_disk(const runtime::Configuration& configuration, Report& report) {
   const auto free = runtime::free_bytes(existing_folder(configuration.data_dir));
-  if (!free) return report.problem("disk", "cannot read the free space of " + configuration.data_dir.string());
+  if (!free)
+    return report.problem("disk", "cannot determine the free disk space for " + configuration.data_dir.string() +
+                                      ". Check node.data_dir.");
   report.check("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
 }
 
@@ -189,13 +191,13 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   const std::string node_response = fetch_readiness(configuration);
   examine_permissions(file, configuration, report);
   examine_identity_and_store(configuration, !node_response.empty(), report);
-  report.check("clock", clock_warning(), "is kept right");
+  report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);
   if (!configuration.tls_certificate_file.empty()) {
     const auto end = runtime::read_certificate_expiry(configuration.tls_certificate_file);
-    report.check("certificate",
-                 end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
-                 "holds for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
+    report.check(
+        "certificate", end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
+        "the TLS certificate is valid for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
   }
   examine_node(configuration, node_response, report);
   return report.healthy();

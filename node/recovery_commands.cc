@@ -39,10 +39,12 @@ struct Arguments {
 
 Result<std::string> read_whole(const std::filesystem::path& file) {
   std::error_code ignored;
-  if (!std::filesystem::exists(file, ignored)) return fail(Reason::NOT_FOUND, file.string(), "there is no such file");
+  if (!std::filesystem::exists(file, ignored))
+    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist. Check the path.");
   std::ifstream stream(file, std::ios::binary);
   if (!stream || std::filesystem::is_directory(file, ignored))
-    return fail(Reason::BAD_REQUEST, file.string(), "this file cannot be read");
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "cannot read the file. Check its permissions, and that it is not a folder.");
   return std::string(std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>());
 }
 
@@ -59,10 +61,11 @@ Result<std::vector<std::string>> read_all(const std::vector<std::string>& files)
 Result<void> check_writable(const std::string& file) {
   std::error_code ignored;
   if (std::filesystem::exists(file, ignored))
-    return fail(Reason::BAD_REQUEST, file, "this file exists; name another one");
+    return fail(Reason::BAD_REQUEST, file, "the file already exists. Choose another path with --out.");
   const auto folder = std::filesystem::absolute(file, ignored).parent_path();
   if (::access(folder.c_str(), W_OK) != 0)
-    return fail(Reason::BAD_REQUEST, file, "its folder is missing or cannot be written; name another one");
+    return fail(Reason::BAD_REQUEST, file,
+                "the file's folder does not exist or is not writable. Choose another path with --out.");
   return {};
 }
 
@@ -70,7 +73,10 @@ Result<void> write(const std::string& file, const std::string& bytes) {
   std::ofstream stream(file, std::ios::binary);
   stream << bytes;
   stream.close();
-  if (!stream) return fail(Reason::STORE_IO, file, "this file cannot be written");
+  if (!stream)
+    return fail(
+        Reason::STORE_IO, file,
+        "cannot write the file. Check the free disk space and the folder's permissions, then run the command again.");
   return {};
 }
 
@@ -89,21 +95,21 @@ Result<void> with_stopped_node(const runtime::Configuration& configuration,
 
 std::string describe(const runtime::Statement& statement) {
   const RecoveryStatement& summary = statement.summary;
-  const std::string time = summary.final_time_ms == TimeMs{} ? "" : ", of " + format_time(summary.final_time_ms);
+  const std::string time = summary.final_time_ms == TimeMs{} ? "" : ", dated " + format_time(summary.final_time_ms);
   return "The node of " + summary.participant + " is in epoch " + std::to_string(statement.epoch.value) +
          ". Its newest final block is " + std::to_string(summary.final_height.value) + time +
-         ".\nA recovery needs statements of " + std::to_string(recovery_threshold(statement.validators)) + " of the " +
-         std::to_string(statement.validators) + " validators, and signatures of " +
+         ".\nA recovery needs statements from " + std::to_string(recovery_threshold(statement.validators)) +
+         " of the " + std::to_string(statement.validators) + " validators, and signatures from " +
          std::to_string(quorum(statement.validators)) + " root keys.\n";
 }
 
 bool operator_confirms(const runtime::Statement& statement) {
-  std::cerr
-      << describe(statement)
-      << "\nWARNING: a statement cannot be undone. This node stops voting until the epoch ends. Continue only if\n"
-         "the network has permanently lost its quorum, and this node's disk was not restored from a backup.\n"
-         "Make the statement? [y/N] "
-      << std::flush;
+  std::cerr << describe(statement)
+            << "\nWARNING: a recovery statement cannot be undone. "
+               " This node will stop voting until the epoch ends.\n"
+               "Continue only if the network has permanently lost its quorum, and this node's disk was not\n"
+               "restored from a backup.\nMake the recovery statement? [y/N] "
+            << std::flush;
   std::string response;
   std::getline(std::cin, response);
   return response == "y" || response == "Y" || response == "yes";
@@ -117,7 +123,7 @@ Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, cons
         node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});
     if (!preview) return preview;
     if (!operator_confirms(*preview))
-      return fail(Reason::BAD_REQUEST, "", "the statement was not confirmed, and nothing has changed");
+      return fail(Reason::BAD_REQUEST, "", "you did not confirm the recovery statement. Nothing was changed.");
   }
   return runtime::make_recovery_statement(
       node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = arguments.dry_run});
@@ -133,11 +139,11 @@ Result<void> write_statement(const runtime::Configuration& configuration, const 
   }));
   if (!confirms) std::cout << describe(*statement);
   TRY(write(arguments.out, statement->bytes));
-  std::cout << "wrote " << printable(arguments.out) << ". "
+  std::cout << "Wrote " << printable(arguments.out) << ". "
             << (arguments.dry_run
-                    ? "This is a drill: the node keeps its vote, and no recovery can use this statement.\n"
-                    : "This node does not vote until the epoch ends. Start it again, so that others can "
-                      "read from it.\nNext: send the file to the operator who proposes the recovery.\n");
+                    ? "This is a drill: the node can still vote, and a real recovery cannot use this statement.\n"
+                    : "This node will not vote until the epoch ends. Start it again, so that it can serve its "
+                      "data.\nNext: send the file to the operator who proposes the recovery.\n");
   return {};
 }
 
@@ -169,13 +175,15 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
     TRY(with_stopped_node(configuration, [&](const auto& node) { return check_bounds(node, plan, bounds); }));
   TRY(write(arguments.out, proposal->bytes));
   const std::string out = printable(arguments.out);
-  std::cout << "The recovery keeps the log up to block " << plan.newest_kept().height.value << ", of "
+  std::cout << "The recovery keeps the log up to block " << plan.newest_kept().height.value << ", dated "
             << format_time(plan.newest_kept().time_ms) << ".\n";
-  for (const LowerBound& bound : bounds) std::cout << "It includes the log in " << printable(bound.source) << ".\n";
-  std::cout << "wrote " << out << ". Next: each participant "
+  for (const LowerBound& bound : bounds)
+    std::cout << "The recovery keeps all log entries covered by " << printable(bound.source) << ".\n";
+  std::cout << "Wrote " << out << ". Next: each participant "
             << (plan.is_drill()
-                    ? "checks this drill (kimberlite network rescue " + out + " --as CODE --dry-run).\n"
-                    : "reads and signs it (kimberlite network rescue " + out + " --as CODE) and sends it back.\n");
+                    ? "checks this drill proposal (kimberlite network recovery " + out + " --as CODE --dry-run).\n"
+                    : "reviews and signs the proposal (kimberlite network recovery " + out +
+                          " --as CODE) and sends it back.\n");
   return {};
 }
 
@@ -186,20 +194,22 @@ Result<void> carry_out(const runtime::Configuration& configuration, const Argume
     plan = runtime::apply_recovery(node, files, arguments.dry_run);
     return plan ? Result<void>() : std::unexpected(plan.error());
   }));
-  std::cout << "epoch " << plan->last.epoch.value << (arguments.dry_run ? " would end" : " ended") << " with block "
+  std::cout << "Epoch " << plan->last.epoch.value << (arguments.dry_run ? " would end" : " ended") << " with block "
             << plan->last.height.value << ". "
-            << (arguments.dry_run ? "Nothing was stored.\n"
-                                  : "Next: start this node and all others; they learn of it from this one.\n");
+            << (arguments.dry_run
+                    ? "Nothing was stored.\n"
+                    : "Next: start this node and all other nodes. They fetch the recovery from this node.\n");
   if (!plan->last.is_recovery)
-    std::cout << "The validators made that block before they were lost, so it names no new nodes. Recovery needs a "
-                 "second round:\nonce the surviving nodes run again, repeat it from `kimberlited rescue testify`.\n";
+    std::cout << "The recovery needs a second round. The validators made that block before they were lost, so it\n"
+                 "does not register the new nodes. When the surviving nodes are running again, repeat the procedure,\n"
+                 "starting with `kimberlited recovery statement`.\n";
   return {};
 }
 
 Result<void> dismiss(const runtime::Configuration& configuration, const Arguments& arguments) {
   TRY(as_folder_owner(configuration.data_dir,
                       [&] { return runtime::dismiss_conflict(configuration.data_dir, arguments.fingerprint); }));
-  std::cout << "The conflict is dismissed, and its evidence is kept. After a restart this node follows its own log.\n";
+  std::cout << "Dismissed the conflict and kept its evidence. Restart the node to continue with its own log.\n";
   return {};
 }
 
@@ -207,9 +217,12 @@ void add_bound_options(CLI::App& command, LowerBoundPaths& bounds) {
   const auto add = [&command](const char* name, std::vector<std::string>& paths, const char* type, const char* help) {
     command.add_option(name, paths, help)->type_name(type)->allow_extra_args(false);
   };
-  add("--proof", bounds.proofs, "FILE", "a proof whose log the recovery must keep; can be repeated");
-  add("--checkpoint", bounds.checkpoints, "FILE", "a signed checkpoint whose log the recovery must keep");
-  add("--mirror", bounds.mirrors, "DIR", "a mirror whose log the recovery must keep");
+  add("--proof", bounds.proofs, "FILE",
+      "Fail if the recovery would discard log entries that this proof covers (repeatable)");
+  add("--checkpoint", bounds.checkpoints, "FILE",
+      "Fail if the recovery would discard log entries that this signed checkpoint covers (repeatable)");
+  add("--mirror", bounds.mirrors, "DIR",
+      "Fail if the recovery would discard log entries that this mirror contains (repeatable)");
 }
 
 using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&);
@@ -217,12 +230,12 @@ using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&
 }  // namespace
 
 void add_recovery_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen) {
-  auto* recovery = app.add_subcommand("rescue", "recover a network that has permanently lost its quorum");
+  auto* recovery = app.add_subcommand("rescue", "Recover a network that has permanently lost its quorum");
   recovery->require_subcommand(1);
   const auto arguments = std::make_shared<Arguments>();
   const auto add = [&](const char* name, const char* help, Command run) {
     auto* command = recovery->add_subcommand(name, help);
-    command->add_option("--config", configuration, "configuration file")->capture_default_str();
+    command->add_option("--config", configuration, "The node's configuration file")->capture_default_str();
     command->callback([&configuration, &chosen, arguments, run] {
       chosen = [&configuration, arguments, run]() -> Result<void> {
         const auto settings = runtime::read_configuration(configuration);
@@ -232,24 +245,30 @@ void add_recovery_commands(CLI::App& app, std::string& configuration, std::funct
     return command;
   };
   auto* statement =
-      add("testify", "write this stopped node's recovery statement, and end its vote in the epoch", write_statement);
-  statement->add_option("--out", arguments->out, "the file to write")->required();
-  statement->add_flag("--new-key", arguments->new_key, "declare that the node's key never voted from any disk");
-  statement->add_flag("--dry-run", arguments->dry_run, "make a statement for a drill; the node keeps its vote");
-  statement->add_flag("-y,--yes", arguments->yes, "do not ask for confirmation on a terminal");
+      add("testify", "Write a stopped node's recovery statement, which irreversibly stops it from voting in this epoch",
+          write_statement);
+  statement->add_option("--out", arguments->out, "New file to write the recovery statement to")->required();
+  statement->add_flag("--new-key", arguments->new_key,
+                      "Declare that the node's key is new and has never voted on any machine");
+  statement->add_flag("--dry-run", arguments->dry_run,
+                      "Write a practice statement for a drill, without stopping the node from voting");
+  statement->add_flag("-y,--yes", arguments->yes, "Do not ask for confirmation");
 
   auto* proposal =
-      add("propose", "build the recovery block from the statements and the new node registrations", propose);
-  proposal->add_option("--out", arguments->out, "the file to write")->required();
-  proposal->add_option("FILES", arguments->files, "statements and signed node registrations")->required();
+      add("propose", "Build a recovery proposal from recovery statements and new node registrations", propose);
+  proposal->add_option("--out", arguments->out, "New file to write the recovery proposal to")->required();
+  proposal->add_option("FILES", arguments->files, "Recovery statements and signed node registrations")->required();
   add_bound_options(*proposal, arguments->bounds);
 
-  auto* store = add("carry-out", "store the recovery block that the participants' root keys signed", carry_out);
-  store->add_option("FILES", arguments->files, "the signed copies of the proposal")->required();
-  store->add_flag("--dry-run", arguments->dry_run, "check the signatures and execute the block, but store nothing");
+  auto* store =
+      add("carry-out", "Apply a recovery proposal that the participants have signed with their root keys", carry_out);
+  store->add_option("FILES", arguments->files, "Signed copies of the recovery proposal")->required();
+  store->add_flag("--dry-run", arguments->dry_run,
+                  "Check the signatures and execute the recovery block, but store nothing");
 
-  add("dismiss", "resolve a recovery conflict in favour of this node's log", dismiss)
-      ->add_option("FINGERPRINT", arguments->fingerprint, "the recovery's fingerprint, as the node's warning gives it")
+  add("dismiss", "Resolve a recovery conflict in favour of this node's log", dismiss)
+      ->add_option("FINGERPRINT", arguments->fingerprint,
+                   "Fingerprint of the conflicting recovery (64 hex digits), as shown in the node's warning")
       ->required();
 }
 

@@ -8,7 +8,7 @@
 namespace kimberlite::net {
 
 std::array<char, kFrameHeaderBytes> frame_header(std::size_t payload_bytes) {
-  KIMBERLITE_ASSERT(payload_bytes > 0 && payload_bytes <= kFrameBytesMax, "a frame of 1 byte to 4 MiB");
+  KIMBERLITE_ASSERT(payload_bytes > 0 && payload_bytes <= kFrameBytesMax, "a frame's payload has 1 byte to 4 MiB");
   std::array<char, kFrameHeaderBytes> header{};
   for (std::size_t i = 0; i < kFrameHeaderBytes; ++i) {
     const std::size_t shift = 8 * (kFrameHeaderBytes - 1 - i);
@@ -28,8 +28,8 @@ Result<std::optional<std::string>> FrameDecoder::next(std::string_view& input) {
     for (const char byte : header_) payload_bytes_ = (payload_bytes_ << 8) | static_cast<unsigned char>(byte);
     if (payload_bytes_ == 0 || payload_bytes_ > payload_bytes_max_) {
       return fail(Reason::MALFORMED, "frame.length",
-                  "a frame must have 1 to " + std::to_string(payload_bytes_max_) + " bytes, this one announces " +
-                      std::to_string(payload_bytes_));
+                  "a frame must have 1 to " + std::to_string(payload_bytes_max_) +
+                      " bytes, but this frame's header specifies " + std::to_string(payload_bytes_));
     }
   }
   const std::size_t taken = std::min(payload_bytes_ - payload_.size(), input.size());

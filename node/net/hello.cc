@@ -44,22 +44,23 @@ std::string encode_hello(const Digest& chain_id, std::string_view software, Time
 Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, TimeMs now) {
   v1::PeerMessage message;
   TRY(parse_strict(frame, message));
-  if (!message.has_hello()) return fail(Reason::MALFORMED, "hello", "the first frame must be a Hello");
+  if (!message.has_hello()) return fail(Reason::MALFORMED, "hello", "the peer's first message is not a Hello");
   const v1::Hello& hello = message.hello();
   const auto their_chain = Digest::from_bytes(hello.chain_id());
-  if (!their_chain) return fail(Reason::FIELD_OUT_OF_RANGE, "hello.chain_id", "a chain id of 32 bytes was expected");
+  if (!their_chain)
+    return fail(Reason::FIELD_OUT_OF_RANGE, "hello.chain_id", "the peer's chain id is not 32 bytes long");
   if (*their_chain != chain_id) {
     return fail(Reason::WRONG_NETWORK, "hello.chain_id",
-                "the peer is on network " + their_chain->hex() + ", this node on " + chain_id.hex());
+                "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex());
   }
   if (hello.protocol() != kPeerProtocol) {
     return fail(Reason::WRONG_NETWORK, "hello.protocol",
-                "the peer speaks protocol " + std::to_string(hello.protocol()) + ", this node protocol " +
+                "the peer uses protocol version " + std::to_string(hello.protocol()) + ", but this node uses version " +
                     std::to_string(kPeerProtocol));
   }
   if (hello.clock_ms() < 0) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "hello.clock_ms",
-                "a clock after 1970, not " + std::to_string(hello.clock_ms()));
+                "the peer's clock shows a time before 1970 (" + std::to_string(hello.clock_ms()) + " ms)");
   }
   return PeerHello{hello.software(), hello.clock_ms() - now.value, hello.final_height(),
                    rules_version_in(hello.software())};

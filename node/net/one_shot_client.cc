@@ -50,7 +50,7 @@ class RequestSession final : public ConnectionOwner {
   std::string request_;
   OneShotClient::FrameHandler on_frame_;
   bool done_{};
-  Error why_{Reason::UNAVAILABLE, "", "no answer in time"};
+  Error why_{Reason::UNAVAILABLE, "", "the request to the peer timed out"};
 };
 
 }  // namespace
@@ -62,7 +62,7 @@ Result<void> OneShotClient::send_request(const std::string& address, const Secre
   TRY_ASSIGN(auto tls, make_tls_context(node_key));
   boost::system::error_code unresolved;
   const auto endpoints = Tcp::resolver(context_).resolve(parsed.host, std::to_string(parsed.port), unresolved);
-  if (unresolved) return fail(Reason::UNAVAILABLE, "", "resolving " + parsed.host + ": " + unresolved.message());
+  if (unresolved) return fail(Reason::UNAVAILABLE, "", "cannot resolve " + parsed.host + ": " + unresolved.message());
   RequestSession session(encode_hello(chain_id_, software_, wall_clock_now(), 0), std::move(request),
                          std::move(on_frame));
   context_.restart();
@@ -71,7 +71,7 @@ Result<void> OneShotClient::send_request(const std::string& address, const Secre
       std::make_shared<Connection>(Tcp::socket(context_), tls, session, PinnedKeys{.any = true}, chain_id_);
   connection->connect(endpoints);
   context_.run_for(std::chrono::milliseconds(kOneShotTimeoutMs));
-  connection->close(Error{Reason::UNAVAILABLE, "", "no answer in time"}, Fault::kTransport);
+  connection->close(Error{Reason::UNAVAILABLE, "", "the request to the peer timed out"}, Fault::kTransport);
   // Let the pending operations finish with errors, because they refer to `session` until then.
   context_.restart();
   if (!cancelled_) context_.run();

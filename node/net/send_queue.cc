@@ -15,7 +15,7 @@ std::size_t SendQueue::bytes_max(Priority priority) {
 }
 
 void SendQueue::push(Priority priority, std::shared_ptr<const std::string> payload) {
-  KIMBERLITE_ASSERT(payload && !payload->empty(), "a message of 1 byte at the least");
+  KIMBERLITE_ASSERT(payload && !payload->empty(), "a queued message is not empty");
   Lane& lane = lanes_[index(priority)];
   // An oversized payload should be impossible. Drop it instead of asserting, in case a peer finds a way to cause one.
   if (payload->size() > kFrameBytesMax) {

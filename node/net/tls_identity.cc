@@ -40,13 +40,15 @@ std::unexpected<Error> openssl_failed(std::string_view step) {
   std::array<char, 256> text{};
   ERR_error_string_n(ERR_get_error(), text.data(), text.size());
   ERR_clear_error();
-  return fail(Reason::BAD_CONFIGURATION, "tls", std::string(step) + " failed: " + text.data());
+  return fail(Reason::BAD_CONFIGURATION, "tls",
+              std::string(step) + " failed: " + text.data() +
+                  ". Check that the system's OpenSSL supports TLS 1.3 and Ed25519.");
 }
 
 KeyPointer openssl_key(const SecretKey& node_key) {
   std::string seed = node_key.seed();
   std::array<unsigned char, SecretKey::kSeedSize> raw{};
-  KIMBERLITE_ASSERT(seed.size() == raw.size(), "a seed of 32 bytes");
+  KIMBERLITE_ASSERT(seed.size() == raw.size(), "a key's seed has 32 bytes");
   std::ranges::copy(seed, raw.begin());
   KeyPointer key(EVP_PKEY_new_raw_private_key_ex(nullptr, "ED25519", nullptr, raw.data(), raw.size()));
   OPENSSL_cleanse(raw.data(), raw.size());
@@ -128,7 +130,7 @@ Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key) {
   const KeyPointer key = openssl_key(node_key);
   if (!key) return openssl_failed("reading the node key");
   const CertificatePointer certificate = self_issued(key.get(), node_key.public_key());
-  if (!certificate) return openssl_failed("making the node's certificate");
+  if (!certificate) return openssl_failed("creating the node's TLS certificate for peer connections");
   try {
     boost::asio::ssl::context context(boost::asio::ssl::context::tls);
     SSL_CTX* native = context.native_handle();
@@ -155,7 +157,8 @@ Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key) {
 }
 
 void pin_keys(SSL* session, PinnedKeys& pinned) {
-  KIMBERLITE_ASSERT(SSL_set_ex_data(session, pinned_slot(), &pinned) == 1, "a TLS session takes its pinned keys");
+  KIMBERLITE_ASSERT(SSL_set_ex_data(session, pinned_slot(), &pinned) == 1,
+                    "the pinned keys can be attached to a TLS session");
 }
 
 bool agreed_on_protocol(const SSL* session) {

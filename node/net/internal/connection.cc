@@ -33,7 +33,7 @@ constexpr int kKeepaliveProbes = 3;
 // kUnacknowledgedTimeoutMs also applies to keepalive probes, measured from the peer's last packet. All probes must fit
 // within that timeout; otherwise a single lost probe could end the connection.
 static_assert((kKeepaliveIdleS + kKeepaliveIntervalS * kKeepaliveProbes) * 1000 <= kUnacknowledgedTimeoutMs,
-              "a connection outlives all lost probes but the last");
+              "all keepalive probes must fit within the timeout for unacknowledged data");
 /// Limit on unsent bytes in the kernel, so that a vote does not wait behind megabytes of catch-up data.
 constexpr int kUnsentBytesMax = 128 * 1024;
 
@@ -76,8 +76,9 @@ void Connection::start_timer() {
   timer_.expires_after(std::chrono::milliseconds(kHandshakeTimeoutMs));
   timer_.async_wait([self = shared_from_this()](const error_code& error) {
     if (error || self->established_) return;
-    self->close(Error{Reason::UNAVAILABLE, "", "no handshake within " + std::to_string(kHandshakeTimeoutMs) + " ms"},
-                Fault::kTransport);
+    self->close(
+        Error{Reason::UNAVAILABLE, "", "the handshake timed out after " + std::to_string(kHandshakeTimeoutMs) + " ms"},
+        Fault::kTransport);
   });
 }
 
@@ -85,7 +86,7 @@ void Connection::connect(const Tcp::resolver::results_type& endpoints) {
   start_timer();
   asio::async_connect(stream_.lowest_layer(), endpoints,
                       [self = shared_from_this()](const error_code& error, const Tcp::endpoint&) {
-                        if (error) return self->close_on(error, "connecting");
+                        if (error) return self->close_on(error, "cannot connect");
                         self->handshake(Role::client);
                       });
 }
@@ -107,17 +108,18 @@ void Connection::handshake(Role role) {
 Error Connection::handshake_error(const error_code& error) const {
   if (pinned_.seen && !pinned_.admits_seen()) {
     return Error{Reason::UNKNOWN_KEY, "",
-                 "the other side has node key " + pinned_.seen->hex() +
-                     (pinned_.allowed.size() == 1 ? ", expected was " + pinned_.allowed[0].hex()
-                                                  : ", which is none of this network's dialling peers")};
+                 "the peer presented node key " + pinned_.seen->hex() +
+                     (pinned_.allowed.size() == 1 ? " instead of the expected key " + pinned_.allowed[0].hex()
+                                                  : ", which is not the key of any known peer")};
   }
-  return Error{Reason::UNAVAILABLE, "", "TLS handshake: " + error.message()};
+  return Error{Reason::UNAVAILABLE, "", "the TLS handshake failed: " + error.message()};
 }
 
 void Connection::on_secured() {
   if (closed_) return;
   if (!agreed_on_protocol(stream_.native_handle()))
-    return close(Error{Reason::MALFORMED, "", "the other side does not speak " + std::string(kAlpn)}, Fault::kPeer);
+    return close(Error{Reason::MALFORMED, "", "the peer does not support the protocol " + std::string(kAlpn)},
+                 Fault::kPeer);
   const auto hello = owner_.secured(*this);
   if (!hello) return close(hello.error(), Fault::kPeer);
   const auto header = frame_header(hello->size());
@@ -143,7 +145,7 @@ void Connection::write(std::string bytes) {
   asio::async_write(stream_, asio::buffer(write_buffer_),
                     [self = shared_from_this()](const error_code& error, std::size_t) {
                       self->writing_ = false;
-                      if (error) return self->close_on(error, "writing");
+                      if (error) return self->close_on(error, "cannot write to the connection");
                       if (self->end_after_write_) return self->close(*self->end_after_write_, Fault::kPeer);
                       self->write_more();
                     });
@@ -160,7 +162,7 @@ void Connection::read_more() {
 void Connection::on_read(const error_code& error, std::size_t bytes) {
   reading_ = false;
   if (closed_) return;
-  if (error) return close_on(error, "reading");
+  if (error) return close_on(error, "cannot read from the connection");
   std::string_view input(read_buffer_.data(), bytes);
   while (!closed_ && !end_after_write_) {
     auto payload = decoder_.next(input);
@@ -194,11 +196,11 @@ void Connection::end_after_write(const Error& why) {
 void Connection::close_on(const error_code& error, const std::string& doing) {
   if (end_after_write_) return close(*end_after_write_, Fault::kPeer);
   if (is_alert(error) && !established_)
-    return close(Error{Reason::UNKNOWN_KEY, "", "the other side refuses this node's key"}, Fault::kTransport);
+    return close(Error{Reason::UNKNOWN_KEY, "", "the peer rejected this node's key"}, Fault::kTransport);
   if (!is_end_of_stream(error))
     return close(Error{Reason::UNAVAILABLE, "", doing + ": " + error.message()}, Fault::kTransport);
   const std::string where = decoder_.between_frames() ? "" : " in the middle of a frame";
-  close(Error{Reason::UNAVAILABLE, "", "the other side closed the connection" + where}, Fault::kTransport);
+  close(Error{Reason::UNAVAILABLE, "", "the peer closed the connection" + where}, Fault::kTransport);
 }
 
 void Connection::close(const Error& why, Fault fault) {

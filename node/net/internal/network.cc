@@ -54,7 +54,9 @@ Network::~Network() {
 Result<void> Network::listen() {
   TRY_ASSIGN(const auto address, parse_host_port(options_.listen, "listen"));
   const auto refuse = [&](const error_code& error) {
-    return fail(Reason::BAD_CONFIGURATION, "listen", "cannot listen on " + options_.listen + ": " + error.message());
+    return fail(Reason::BAD_CONFIGURATION, "listen",
+                "cannot listen on " + options_.listen + ": " + error.message() +
+                    ". Check the setting listen.peer, and that no other process uses the port.");
   };
   error_code error;
   const auto found =
@@ -97,7 +99,7 @@ std::optional<std::size_t> Network::index_for(const PublicKey& key) {
   const auto known = known_keys_.find(key);
   if (known != known_keys_.end()) return known->second;
   const std::size_t index = count();
-  KIMBERLITE_ASSERT(key != self_, "nobody is a peer of itself");
+  KIMBERLITE_ASSERT(key != self_, "a node is not its own peer");
   if (index == kPeersMax) return std::nullopt;
   peers_[index] = std::make_unique<Peer>(context_, key, self_ < key);
   peers_[index]->inbound = std::make_shared<InboundBudget>([this, index] {
@@ -147,7 +149,7 @@ void Network::remove_peer(Peer& peer) {
   peer.link.unconfigure();
   index_by_key_.erase(peer.key);
   peer.retry.cancel();
-  const Error why = transport_error("it is no validator any more");
+  const Error why = transport_error("the peer is no longer a validator");
   if (const auto connection = peer.connection) connection->close(why, Fault::kTransport);
   if (const auto outgoing = peer.outgoing) outgoing->close(why, Fault::kTransport);
 }
@@ -155,7 +157,7 @@ void Network::remove_peer(Peer& peer) {
 // Functions called from other threads.
 
 void Network::send(std::size_t peer, Priority priority, std::shared_ptr<const std::string> message) {
-  KIMBERLITE_ASSERT(peer < count(), "the index of a peer");
+  KIMBERLITE_ASSERT(peer < count(), "the peer index is in range");
   if (!peers_[peer]->link.push(priority, std::move(message))) return;
   asio::post(context_, [this, peer] {
     if (const auto connection = peers_[peer]->connection) connection->write_more();
@@ -163,14 +165,14 @@ void Network::send(std::size_t peer, Priority priority, std::shared_ptr<const st
 }
 
 void Network::punish(std::size_t peer, const Error& why) {
-  KIMBERLITE_ASSERT(peer < count(), "the index of a peer");
+  KIMBERLITE_ASSERT(peer < count(), "the peer index is in range");
   asio::post(context_, [this, peer, why] {
     if (const auto connection = peers_[peer]->connection) connection->close(why, Fault::kPeer);
   });
 }
 
 std::size_t Network::backlog(std::size_t peer, Priority priority) const {
-  KIMBERLITE_ASSERT(peer < count(), "the index of a peer");
+  KIMBERLITE_ASSERT(peer < count(), "the peer index is in range");
   return peers_[peer]->link.backlog(priority);
 }
 
@@ -198,7 +200,7 @@ void Network::accept() {
   acceptor_.async_accept([this](const error_code& error, Tcp::socket socket) {
     if (error == asio::error::operation_aborted) return;
     if (error) {
-      refuse("accepting: " + error.message());
+      refuse("cannot accept a connection: " + error.message());
       accept_retry_.expires_after(kAcceptRetry);
       accept_retry_.async_wait([this](const error_code& cancelled) {
         if (!cancelled) accept();
@@ -220,7 +222,8 @@ void Network::admit(Tcp::socket socket) {
   // Close the oldest handshake of the address that has the most. If the newest were closed instead, an attacker could
   // lock validators out by filling all slots with idle connections.
   oldest_of_most_crowded_source()->close(
-      transport_error("more than " + std::to_string(kHandshakesMax) + " handshakes at once"), Fault::kTransport);
+      transport_error("more than " + std::to_string(kHandshakesMax) + " handshakes are in progress"),
+      Fault::kTransport);
 }
 
 std::shared_ptr<Connection> Network::oldest_of_most_crowded_source() const {
@@ -245,9 +248,9 @@ void Network::refuse(const std::string& why) {
 
 std::optional<Error> Network::refusal_of(const PublicKey& key) const {
   const auto known = index_by_key_.find(key);
-  if (known == index_by_key_.end()) return transport_error("it is no validator any more");
+  if (known == index_by_key_.end()) return transport_error("the peer is no longer a validator");
   if (std::chrono::steady_clock::now() < peers_[known->second]->refused_until)
-    return transport_error("it was disconnected for a fault, or connected, a moment ago and is back too soon");
+    return transport_error("the peer reconnected too soon after its previous connection or a protocol violation");
   return std::nullopt;
 }
 
@@ -269,7 +272,8 @@ bool Network::should_connect(const Peer& peer) {
 void Network::connect_to(std::size_t index) {
   Peer& peer = *peers_[index];
   if (!should_connect(peer) || peer.connection || peer.outgoing) return;
-  if (!peer.address) return attempt_failed(index, transport_error("the roll has no address host:port for it"));
+  if (!peer.address)
+    return attempt_failed(index, transport_error("the ledger has no valid address (host:port) for the peer"));
   const std::string host = peer.address->host;
   const std::string port = std::to_string(peer.address->port);
   error_code not_numeric;
@@ -282,7 +286,7 @@ void Network::connect_to(std::size_t index) {
     error_code error;
     const auto endpoints = Tcp::resolver(context_).resolve(host, port, error);
     asio::post(context_, [this, index, host, error, endpoints] {
-      if (error) return connect_failed(index, transport_error("resolving " + host + ": " + error.message()));
+      if (error) return connect_failed(index, transport_error("cannot resolve " + host + ": " + error.message()));
       connect_to_endpoints(index, endpoints);
     });
   });
@@ -318,7 +322,7 @@ void Network::schedule_reconnect(std::size_t index) {
 std::size_t Network::index_of(const Connection& connection) const {
   for (std::size_t i = 0; i < count(); ++i)
     if (peers_[i]->connection.get() == &connection) return i;
-  KIMBERLITE_ASSERT(false, "an established connection is some peer's");
+  KIMBERLITE_ASSERT(false, "every established connection belongs to a peer");
 }
 
 Result<std::string> Network::secured(Connection& connection) {
@@ -336,11 +340,11 @@ void Network::established(const std::shared_ptr<Connection>& connection, const P
   const bool opened_by_smaller_key = is_outgoing == peer.our_key_is_smaller;
   // If both sides connected at the same time, both keep the connection opened by the smaller key.
   if (peer.connection && peer.opened_by_smaller_key && !opened_by_smaller_key)
-    return connection->close(transport_error("the pair has a connection already"), Fault::kTransport);
+    return connection->close(transport_error("a connection to this peer already exists"), Fault::kTransport);
   forget_handshake(connection);
   peer.outgoing.reset();
   if (const auto old = peer.connection)
-    old->close(transport_error("replaced by a newer connection of the peer"), Fault::kTransport);
+    old->close(transport_error("a newer connection to the peer replaced this one"), Fault::kTransport);
   peer.connection = connection;
   peer.opened_by_smaller_key = opened_by_smaller_key;
   peer.connected_at = std::chrono::steady_clock::now();
