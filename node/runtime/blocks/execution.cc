@@ -23,12 +23,12 @@ Voters voters_after(const BlockHeader& header) {
 Digest next_validators(const storage::StateOverlay& state, Epoch epoch) {
   if (!state.changes().contains(ledger::key_of<v1::ValidatorsRecord>())) return {};
   const auto set = ledger::voting_set(state);
-  KIMBERLITE_ASSERT(set.epoch.value == epoch.value + 1, "a block changes the next epoch's set");
+  KIMBERLITE_ASSERT(set.epoch.value == epoch.value + 1, "a change of validators takes effect in the next epoch");
   return set.validators.digest();
 }
 
 std::string describe_mismatch(const Digest& expected, const Digest& found) {
-  return "the record says " + expected.hex() + ", executing gives " + found.hex();
+  return "the block record contains " + expected.hex() + ", but executing the block gives " + found.hex();
 }
 
 Result<void> seal(const ExecutedBlock& block, storage::MapUpdate update) {
@@ -46,12 +46,13 @@ Result<void> check_size(const std::vector<EnvelopePtr>& envelopes) {
   };
   const std::size_t bytes = std::accumulate(envelopes.begin(), envelopes.end(), std::size_t{}, add);
   if (envelopes.size() > kBlockEnvelopesMax)
-    return fail(
-        Reason::FIELD_OUT_OF_RANGE, "count",
-        std::to_string(envelopes.size()) + " envelopes, a block has at most " + std::to_string(kBlockEnvelopesMax));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "count",
+                "the block has " + std::to_string(envelopes.size()) + " envelopes, but the limit is " +
+                    std::to_string(kBlockEnvelopesMax));
   if (bytes > kBlockBytesMax)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "envelopes",
-                std::to_string(bytes) + " bytes, a block has at most " + std::to_string(kBlockBytesMax));
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "envelopes",
+        "the block has " + std::to_string(bytes) + " bytes, but the limit is " + std::to_string(kBlockBytesMax));
   return {};
 }
 
@@ -112,7 +113,7 @@ Voters Execution::voters_after_final() const {
   const auto record = final_state().record_leaf(final_state().tip().height);
   if (!record) return first_voters_;  // no block has been committed since genesis
   const auto header = decode_block_leaf(*record);
-  KIMBERLITE_ASSERT(header, "the record of a final block decodes");
+  KIMBERLITE_ASSERT(header, "the record of a final block can be decoded");
   return voters_after(*header);
 }
 
@@ -239,14 +240,18 @@ Result<void> Execution::check_header(const BlockHeader& header, const Parent& pa
   const auto wrong = [](std::string field, std::string message) {
     return fail(Reason::LEAF_ALTERED, std::move(field), std::move(message));
   };
-  if (header.chain_id != chain_id_) return fail(Reason::WRONG_NETWORK, "chain_id", "another network's record");
-  if (header.epoch != parent.voters.epoch) return wrong("epoch", "not the epoch that the parent leads to");
-  if (header.validators != parent.voters.set) return wrong("validators", "not the set that votes in this epoch");
-  if (header.height.value != parent.height.value + 1) return wrong("height", "not one above the parent's");
+  if (header.chain_id != chain_id_)
+    return fail(Reason::WRONG_NETWORK, "chain_id", "the block belongs to another network");
+  if (header.epoch != parent.voters.epoch) return wrong("epoch", "the block's epoch does not follow from its parent");
+  if (header.validators != parent.voters.set)
+    return wrong("validators", "the block names the wrong validator set for its epoch");
+  if (header.height.value != parent.height.value + 1)
+    return wrong("height", "the block's height is not its parent's height plus one");
   if (header.first_index.value != parent.range.size().value)
-    return wrong("first_index", "not the end of the parent's log");
-  if (header.count != count) return wrong("count", "not the number of envelopes");
-  if (header.time_ms <= parent.time_ms) return wrong("time_ms", "not later than the parent's");
+    return wrong("first_index", "the block does not start where its parent's log ends");
+  if (header.count != count)
+    return wrong("count", "the count in the block record differs from the number of envelopes");
+  if (header.time_ms <= parent.time_ms) return wrong("time_ms", "the block's time is not later than its parent's time");
   return {};
 }
 
@@ -269,7 +274,8 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : envelopes) {
     if (chain_has(parent.digest, envelope->id()) || !block->ids.insert(envelope->id()).second)
-      return fail(Reason::ENVELOPE_REPLAYED, envelope->id().hex(), "the envelope is on the log already");
+      return fail(Reason::ENVELOPE_REPLAYED, envelope->id().hex(),
+                  "the block contains an envelope that is already in the log");
     const auto applied = ledger::apply_envelope(state, {header.time_ms, header.epoch, header.is_recovery}, *envelope);
     if (!applied) {
       const auto& refusal = applied.error();
@@ -278,7 +284,8 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
     work_bytes += applied->work_bytes;
     if (work_bytes > kBlockWorkBytesMax)
       return fail(Reason::TOO_COSTLY, "envelopes",
-                  "the block's events cost more than " + std::to_string(kBlockWorkBytesMax) + " bytes of records");
+                  "the block's events exceed the execution limit of " + std::to_string(kBlockWorkBytesMax) +
+                      " bytes of records");
     block->state->apply(applied->changes);
     if (unstored != nullptr) unstored->add(*block->state, applied->changes);
   }
@@ -394,7 +401,7 @@ std::vector<ExecutedPtr> Execution::chain_to(const Digest& block) const {
   std::vector<ExecutedPtr> chain;
   for (Digest at = block; at != final_state().tip().block;) {
     auto executed = find(at);
-    KIMBERLITE_ASSERT(executed, "every block between the final one and a finalized one was executed");
+    KIMBERLITE_ASSERT(executed, "every ancestor of a finalized block has been executed");
     at = executed->header.parent;
     chain.push_back(std::move(executed));
   }
@@ -422,7 +429,7 @@ void Execution::advance(std::shared_ptr<const storage::Snapshot> final_state) {
     }
   }
   final_voters_ = voters_after_final();
-  KIMBERLITE_ASSERT(final_range_.root() == tip.log_root, "the log edge in memory is the store's");
+  KIMBERLITE_ASSERT(final_range_.root() == tip.log_root, "the log root in memory equals the log root in the store");
   const auto remove_blocks_if = [this](const auto& condition) {
     const std::size_t before = blocks_.size();
     for (auto it = blocks_.begin(); it != blocks_.end();)

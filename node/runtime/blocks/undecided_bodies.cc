@@ -28,14 +28,14 @@ void UndecidedBodies::recover() {
 // Executes a body read from disk. Returns false if its parent is unavailable or execution fails.
 bool UndecidedBodies::execute_stored(const std::string& bytes) {
   v1::BlockBody message;
-  KIMBERLITE_ASSERT(message.ParseFromString(bytes), "a stored body parses");
+  KIMBERLITE_ASSERT(message.ParseFromString(bytes), "a stored block body can be parsed");
   const auto header = decode_block_leaf(message.record_leaf());
   if (!header || !ensure_executed(header->parent)) return false;
   std::vector<EnvelopePtr> envelopes;
   for (const auto& one : message.envelopes()) {
     // The signatures were verified before the body was stored. Verifying thousands of them again would delay votes.
     auto envelope = open_envelope_unverified(one, parts_.chain_id);
-    KIMBERLITE_ASSERT(envelope, "a stored body holds envelopes that were opened before it was stored");
+    KIMBERLITE_ASSERT(envelope, "the envelopes of a stored block body can be parsed");
     envelopes.push_back(*std::move(envelope));
   }
   for (const auto& envelope : envelopes) parts_.pool.add(envelope, parts_.execution.final_state().tip().height);

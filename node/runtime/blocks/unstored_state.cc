@@ -17,7 +17,7 @@ std::optional<std::string> UnstoredState::get(std::string_view key) const {
 void UnstoredState::add(const storage::StateOverlay& block, const StateChanges& changed) {
   for (const auto& [key, value] : changed) {
     const auto kept = block.changes().find(key);
-    KIMBERLITE_ASSERT(kept != block.changes().end(), "a block's overlay has what its envelopes changed");
+    KIMBERLITE_ASSERT(kept != block.changes().end(), "a block's overlay contains every key that its envelopes changed");
     // Replace the key too: the old key is a view into an earlier block's overlay, which is freed first.
     values_.erase(key);
     values_.emplace(kept->first, &kept->second);

@@ -20,9 +20,10 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   const auto refused = [&callback](ledger::Refusal refusal) { callback({Outcome::kRefused, {}, std::move(refusal)}); };
   const Height now = parts_.execution.final_state().tip().height;
   if (auto refusal = submissions_.current_refusal(id, now)) return refused(unavailable_if_stale().value_or(*refusal));
-  if (draining_) return refused({Reason::UNAVAILABLE, 0, "node", "this node is stopping"});
+  if (draining_) return refused({Reason::UNAVAILABLE, 0, "node", "this node is shutting down"});
   if (submissions_.waiting() >= parts_.submissions_max)
-    return refused({Reason::OVERLOADED, 0, "submissions", "as many clients wait as the node allows"});
+    return refused(
+        {Reason::OVERLOADED, 0, "submissions", "too many submissions are waiting to become final on this node"});
   if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
   // An envelope that is already in the pool still needs a dry run if it has had none, or if its last execution failed.
   Pool& pool = parts_.pool;
@@ -37,7 +38,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
       return refused(*std::move(refusal));
     }
     if (pool.add(envelope, now) == Pool::Added::kFull)
-      return refused({Reason::OVERLOADED, 0, "pool", "as many envelopes wait as the node allows"});
+      return refused({Reason::OVERLOADED, 0, "pool", "the node's pool of pending envelopes is full"});
     pool.mark_valid(id);
     gossip(std::move(envelope));
   }

@@ -50,7 +50,7 @@ void CommitPipeline::update_map_on_worker(const ExecutedPtr& block) {
     auto update = std::make_shared<storage::MapUpdate>(block->state->map_update());
     boost::asio::post(parts_.context, [this, block, update] {
       const auto completed = Execution::complete(*block, std::move(*update));
-      KIMBERLITE_ASSERT(completed, "executing finalized blocks gives the state that their records name: " +
+      KIMBERLITE_ASSERT(completed, "executing finalized blocks gives the state root in their records: " +
                                        (completed ? std::string() : completed.error().to_string()));
       busy_ = false;
       process_queues();
@@ -64,7 +64,7 @@ void CommitPipeline::write(Commit commit) {
   const ExecutedBlock& last = *commit.blocks.back();
   const auto& finalization = commit.finalization;
   if (last.ref().closes_epoch) {
-    KIMBERLITE_ASSERT(finalization, "an epoch's last block comes with its finalization");
+    KIMBERLITE_ASSERT(finalization, "the last block of an epoch is committed with its finalization");
     final_blocks.back().epoch_link =
         encode_epoch_link(last.record_leaf, *finalization, ledger::voting_set(*last.state).validators);
   }

@@ -169,7 +169,7 @@ void Core::start(net::PeerNetwork& network) {
   if (parts_.journal) {
     for (const auto& entry : parts_.journal->recovered()) {
       auto decoded = decode_record(entry.sequence, entry.payload);
-      KIMBERLITE_ASSERT(decoded, "a journal record with a valid checksum decodes");
+      KIMBERLITE_ASSERT(decoded, "a journal record with a valid checksum can be decoded");
       journal.push_back(*std::move(decoded));
     }
     eligibility_.recover(journal);
@@ -206,7 +206,7 @@ void Core::start_replica(std::vector<consensus::JournalRecord> journal) {
   recovered.journal = std::move(journal);
   for (const std::string& bytes : parts_.store.kept_certificates()) {
     auto kept = decode_certificate(bytes);
-    KIMBERLITE_ASSERT(kept, "a stored certificate decodes");
+    KIMBERLITE_ASSERT(kept, "a stored quorum certificate can be decoded");
     if (kept->epoch == membership_.epoch()) recovered.certificates.push_back(*std::move(kept));
   }
   replica_.emplace(consensus_config(), std::move(recovered));

@@ -12,11 +12,11 @@ namespace kimberlite::runtime {
 
 void Core::finalize(const consensus::Actions& actions) {
   const bool is_here = bodies_.ensure_executed(actions.finalized.back().digest);
-  KIMBERLITE_ASSERT(is_here, "the body of a block that consensus makes final is here");
+  KIMBERLITE_ASSERT(is_here, "the body of a finalized block is available locally");
   const auto chain = execution_.decide(actions.finalized.back().digest);
   for (const auto& block : chain)
     for (const auto& envelope : block->envelopes) pool_.mark_decided(envelope->id());
-  KIMBERLITE_ASSERT(actions.finalization, "finalized blocks come with the finalization of the last");
+  KIMBERLITE_ASSERT(actions.finalization, "consensus supplies the finalization of the last finalized block");
   notify_followers(*actions.finalization);
   commits_.commit(chain, actions.finalization, [this] {
     begin_next_epoch();

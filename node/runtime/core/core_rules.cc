@@ -36,9 +36,9 @@ std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& en
   for (const auto& [participant, rules] : rules_of_validators())
     if (rules < begun) behind.push_back(participant);
   if (behind.empty()) return std::nullopt;
-  return ledger::Refusal{
-      Reason::NODES_NOT_READY, 0, "number",
-      "these have not said that they know rules number " + std::to_string(begun) + ": " + absl::StrJoin(behind, ", ")};
+  return ledger::Refusal{Reason::NODES_NOT_READY, 0, "number",
+                         "these validators have not reported support for rules version " + std::to_string(begun) +
+                             ": " + absl::StrJoin(behind, ", ")};
 }
 
 // Returns true if a peer's envelope must stay out of the pool, for one of two reasons:

@@ -46,7 +46,7 @@ std::int64_t Core::median_clock_offset() const {
 // Returns nullopt if the validator can vote. Otherwise returns a short reason, or an empty string if the validator is
 // simply not connected.
 std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex validator, std::int64_t ahead_ms) const {
-  constexpr const char* kNoVote = "does not vote";
+  constexpr const char* kNoVote = "online, but not voting";
   const bool is_ours = validator == membership_.own_index();
   const PeerInfo* note = peer_info_of(validator);
   if (!is_ours) {
@@ -90,7 +90,7 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
   out.offline = why.has_value();
   out.why = why.value_or("");
   if (out.offline && out.why.empty())
-    out.why = note == nullptr || note->disconnect_reason.empty() ? "not reached" : note->disconnect_reason;
+    out.why = note == nullptr || note->disconnect_reason.empty() ? "not connected" : note->disconnect_reason;
   return out;
 }
 
@@ -122,8 +122,9 @@ std::string Core::inbound_connection_warning() const {
   if (initiators.empty()) return {};
   const auto addresses = ledger::voting_set(execution_.final_state()).addresses;
   const auto ours = addresses.find(validators[*membership_.own_index()].participant);
-  return "no node has called this one since it started, and these should:" + initiators +
-         ". Can they reach its port at " + (ours == addresses.end() ? "the address on the roll" : ours->second) + "?";
+  return "no peer has connected to this node since it started, although these validators should have:" + initiators +
+         ". Check that they can reach this node's peer port at " +
+         (ours == addresses.end() ? "its registered address" : ours->second) + ".";
 }
 
 CoreStatus Core::status() const {
@@ -158,7 +159,8 @@ CoreStatus Core::status() const {
   out.warnings.insert(out.warnings.end(), conflicts.begin(), conflicts.end());
   if (is_halted()) out.role = conflicts_.halt_reason();
   if (std::abs(out.clock_ahead_ms) > net::kClockOffsetMaxMs)
-    out.warnings.push_back("this node's clock is " + format_clock_skew(out.clock_ahead_ms) + ": set it");
+    out.warnings.push_back("this node's clock is " + format_clock_skew(out.clock_ahead_ms) +
+                           "; synchronize it with NTP");
   if (auto inbound_warning = inbound_connection_warning(); !inbound_warning.empty())
     out.warnings.push_back(std::move(inbound_warning));
   for (consensus::ValidatorIndex validator = 0; validator < out.validators; ++validator) {

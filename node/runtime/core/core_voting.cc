@@ -37,7 +37,7 @@ consensus::BlockRef Core::final_block() const {
   const auto record = execution_.final_state().record_leaf(tip.height);
   if (!record) return {tip.block, {}, tip.height, View{}};
   const auto header = decode_block_leaf(*record);
-  KIMBERLITE_ASSERT(header, "the store's newest record decodes");
+  KIMBERLITE_ASSERT(header, "the newest block record in the store can be decoded");
   return {tip.block, header->parent, tip.height, tip.view, !header->next_validators.is_zero()};
 }
 

@@ -43,8 +43,11 @@ void EpochManager::register_peers() {
   parts_.membership.set_indices(indices);
   const auto lost = std::ranges::count_if(indices, [](const auto& index) { return !index; });
   if (lost == 0) return;
-  log_event(Level::kError, "peers_out_of_reach",
-            {{"peers", static_cast<std::uint64_t>(lost)}, {"why", "more keys than a process can name: start it anew"}});
+  log_event(
+      Level::kError, "peers_out_of_reach",
+      {{"peers", static_cast<std::uint64_t>(lost)},
+       {"why",
+        "the node has reached its limit of distinct peer keys, and cannot connect to new peers. Restart the node."}});
 }
 
 // Announces the new epoch after a short delay, and only to peers that have sent no message in it by then. Most peers

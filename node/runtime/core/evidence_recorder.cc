@@ -12,7 +12,7 @@ namespace kimberlite::runtime {
 EvidenceRecorder::EvidenceRecorder(const storage::Store& store, StoreWriter& writer) : writer_(writer) {
   for (const auto& bytes : store.evidence()) {
     v1::EvidencePair pair;
-    KIMBERLITE_ASSERT(pair.ParseFromString(bytes), "stored evidence parses");
+    KIMBERLITE_ASSERT(pair.ParseFromString(bytes), "stored evidence can be parsed");
     kept_[pair.node_key()].insert(sha256(bytes));
   }
 }

@@ -16,14 +16,21 @@ namespace {
 // proposal, and the block must not be marked as a disaster recovery.
 Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRequest& request,
                             const std::string& proposer, std::int64_t early_ms) {
-  if (early_ms > 0) return fail(Reason::WRONG_CLOCK, "time_ms", "block time ahead of our clock");
+  if (early_ms > 0)
+    return fail(
+        Reason::WRONG_CLOCK, "time_ms",
+        "the block's time is too far ahead of this node's clock. Check the clocks of this node and of the proposer.");
   // A re-proposed block keeps its original timestamp, so only new blocks must be recent.
   const bool is_new = header.view == request.view;
   if (is_new && early_ms < -kBlockTimeAheadMaxMs - kBlockTimeBehindMaxMs)
-    return fail(Reason::WRONG_CLOCK, "time_ms", "block time long past");
-  if (header.is_recovery) return fail(Reason::LEAF_ALTERED, "rescue", "only root keys end an epoch so");
+    return fail(
+        Reason::WRONG_CLOCK, "time_ms",
+        "the block's time is too far behind this node's clock. Check the clocks of this node and of the proposer.");
+  if (header.is_recovery)
+    return fail(Reason::LEAF_ALTERED, "rescue",
+                "the block is marked as a disaster recovery, which a validator may not propose");
   if (header.view != request.block.view || (header.view == request.view && header.proposer != proposer))
-    return fail(Reason::LEAF_ALTERED, "proposer", "record and proposal differ");
+    return fail(Reason::LEAF_ALTERED, "proposer", "the block record's view or proposer does not match the proposal");
   return {};
 }
 
@@ -133,7 +140,7 @@ void Proposals::try_verify(const Key& key) {
     return;
   }
   const auto header = decode_block_leaf(entry.record_leaf);
-  KIMBERLITE_ASSERT(header, "a proposal's record was decoded when it came");
+  KIMBERLITE_ASSERT(header, "the block record of a received proposal can be decoded");
   if (!parts_.bodies.ensure_executed(header->parent)) return;
   std::vector<EnvelopePtr> envelopes;
   if (!collect_envelopes(key, entry, envelopes)) return;
@@ -143,7 +150,9 @@ void Proposals::try_verify(const Key& key) {
   if (early_ms > 0 && early_ms <= parts_.delta_ms) return wait_for_time(early_ms);
   Result<void> as_proposed = check_proposed(*header, *entry.verify, proposer, early_ms);
   if (as_proposed && envelopes.size() > envelopes_max())
-    as_proposed = fail(Reason::OVERLOADED, "count", "too many undecided blocks are on disk; a smaller one is taken");
+    as_proposed =
+        fail(Reason::OVERLOADED, "count",
+             "too many undecided blocks are on disk, so this node accepts only blocks with at most one envelope");
   auto block = as_proposed ? parts_.execution.execute(entry.record_leaf, std::move(envelopes))
                            : std::unexpected(as_proposed.error());
   if (!block) {

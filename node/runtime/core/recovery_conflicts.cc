@@ -39,7 +39,7 @@ void log_double_signers(const ValidatorSet& voters, const consensus::QuorumCerti
 Digest epoch_began_on(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch epoch) {
   if (epoch.value <= 1) return genesis.chain_id;
   const auto link = state.epoch_link(Epoch{epoch.value - 1});
-  KIMBERLITE_ASSERT(link, "the store links every epoch that ended");
+  KIMBERLITE_ASSERT(link, "the store has a link for every completed epoch");
   return finalization_of_link(*link).block;
 }
 
@@ -157,10 +157,11 @@ void RecoveryConflicts::add(const consensus::QuorumCertificate& recovery, const 
     warning += " discarded the final block " + final_block.hex();
   } else {
     warning += " contradicts this node's final block " + std::to_string(height->value);
-    if (!halts && !halted_by_) warning += ", but root keys that signed it have ended, so the node ignores it";
+    if (!halts && !halted_by_)
+      warning += ", but the node ignores it because root keys that signed it were revoked or have expired";
   }
   if (halts) warning = "this node is halted: " + warning;
-  warning += ". Follow \"A recovery conflicts with a final block\" in manual/rescue.md";
+  warning += ". Follow \"A recovery conflicts with a final block\" in manual/operations/disaster-recovery.md";
   conflicts_.push_back({recovery.block, final_block, warning, dismissed});
   if (dismissed) return;
   log_event(Level::kError, "recovery_conflict", {{"epoch", recovery.epoch.value}, {"why", warning}});

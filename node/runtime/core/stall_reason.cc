@@ -9,15 +9,16 @@ namespace kimberlite::runtime {
 std::string stall_reason(const NetworkView& reach, const ValidatorSet& validators,
                          const consensus::ReplicaStatus& replica) {
   if (skew_prevents_voting(reach.clock_ahead_ms))
-    return "this node's clock is " + format_clock_skew(reach.clock_ahead_ms) + ": set it";
-  if (reach.catching_up) return "catching up with the final log";
+    return "this node's clock is " + format_clock_skew(reach.clock_ahead_ms) + "; synchronize it with NTP";
+  if (reach.catching_up) return "catching up with the other nodes";
   const std::size_t reached = validators.size() - reach.offline.size();
   if (reached < validators.quorum_size()) {
     std::string waited_for;
     for (const auto& [participant, why] : reach.offline)
-      waited_for += " " + participant + (why.empty() ? "" : " (" + why + ")");
-    return "reaches " + std::to_string(reached) + " votes of " + std::to_string(validators.size()) + ", " +
-           std::to_string(validators.quorum_size()) + " are needed; waits for" + waited_for;
+      waited_for += (waited_for.empty() ? "" : ", ") + participant + (why.empty() ? "" : " (" + why + ")");
+    return "no quorum: only " + std::to_string(reached) + " of " + std::to_string(validators.size()) +
+           " validators can vote, but " + std::to_string(validators.quorum_size()) + " are required; waiting for " +
+           waited_for;
   }
   if (!reach.stalled) return "";
   return replica.awaited_leader ? replica.wait_reason + " " + validators[*replica.awaited_leader].participant

@@ -35,7 +35,7 @@ bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state
     for (Height height = last_height(state, epoch); height > before; --height.value) {
       const auto record = state.record_leaf(height);
       const auto header = record ? decode_block_leaf(*record) : std::unexpected(Error{});
-      KIMBERLITE_ASSERT(header, "the record of a final block decodes");
+      KIMBERLITE_ASSERT(header, "the record of a final block can be decoded");
       if (header->proposer == set[*index].participant) return true;
     }
   }
@@ -45,10 +45,10 @@ bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state
 }  // namespace
 
 Error key_retired_error() {
-  return {
-      Reason::JOURNAL_ROLLED_BACK, "votes",
-      "this key has cast votes that its journal lacks: another machine votes with it as well, or the data folder is an "
-      "older copy of itself, or a new one"};
+  return {Reason::JOURNAL_ROLLED_BACK, "votes",
+          "this node's key has cast votes that are missing from its vote journal. Either another machine uses the same "
+          "key, or the data folder was emptied or restored from a backup. Give the node a new key with `kimberlite "
+          "node replace`."};
 }
 
 void VotingEligibility::recover(const std::vector<consensus::JournalRecord>& journal) {
@@ -66,22 +66,29 @@ std::string VotingEligibility::not_voting_reason() const {
   const Membership& membership = parts_.membership;
   if (voting_index() && is_fenced())
     return voted_.newest().second == View{}
-               ? "this node testified for a rescue and votes again once that is carried out (kimberlited rescue)"
-               : "this node's log is behind its votes, and it catches up first";
+               ? "this node made a recovery statement, and will vote again after the disaster recovery is carried out "
+                 "(see manual/operations/disaster-recovery.md)"
+               : "this node has already voted in a later epoch than its log reaches, and will vote again after it "
+                 "catches up";
   if (voting_index()) return {};
   if (!parts_.ineligible_reason.empty()) return parts_.ineligible_reason;
   if (awaiting_first_vote_ && membership.own_index())
-    return "this key has not voted yet: it begins once a quorum said how far the log is, and this node is as far";
-  if (membership.candidate_participant()) return "this node is registered and gets its seat once it has caught up";
+    return "this node's key has not voted yet, and will start when the node has connected to a quorum of validators "
+           "and caught up with them";
+  if (membership.candidate_participant())
+    return "this node is registered, and will become a validator after it catches up";
   const std::string epoch = std::to_string(membership.epoch().value);
   if (const auto before = membership.previous_validators().index_of(parts_.key.public_key()))
     return Error{Reason::KEY_REVOKED, "node.key_file",
                  membership.previous_validators()[*before].participant +
-                     " replaced or retired this node's key: it voted until epoch " + epoch + " began"}
+                     " replaced or retired this node's key, so it cannot vote in epoch " + epoch +
+                     ". If the key file already contains the new key, restart the node. Otherwise see "
+                     "manual/operations/keys.md."}
         .to_string();
   return Error{Reason::UNKNOWN_KEY, "node.key_file",
-               "the key " + parts_.key.public_key().hex() + " is no node's key in epoch " + epoch +
-                   ", which is as far as this node's log reaches"}
+               "the key " + parts_.key.public_key().hex() + " is not a validator's key in epoch " + epoch +
+                   ", the newest epoch in this node's log. If the key is already registered, check that the node can "
+                   "reach its peers to catch up. Otherwise register it with `kimberlite node register`."}
       .to_string();
 }
 
@@ -130,7 +137,7 @@ void VotingEligibility::request_validator_slot(const std::string& participant) {
   envelope.set_nonce(std::string(state.tip().block.view().substr(0, kNonceBytes)));
   *envelope.add_events() = make_event(ready);
   const auto opened = open_envelope(sign_envelope(envelope, parts_.key), parts_.genesis.chain_id);
-  KIMBERLITE_ASSERT(opened, "what this node signs is well-formed");
+  KIMBERLITE_ASSERT(opened, "an envelope that this node signs is well-formed");
   log_event(Level::kInfo, "seat_asked_for", {{"participant", participant}, {"height", state.tip().height.value}});
   slot_requested_ = true;
   parts_.intake.submit(*opened, NodeClock::now() + std::chrono::milliseconds(kSlotRequestIntervalMs),
@@ -174,7 +181,7 @@ bool VotingEligibility::log_has_unjournaled_proposal() const {
   for (Height height = state.tip().height; height.value > 0; --height.value) {
     const auto record = state.record_leaf(height);
     const auto header = record ? decode_block_leaf(*record) : std::unexpected(Error{});
-    KIMBERLITE_ASSERT(header, "the record of a final block decodes");
+    KIMBERLITE_ASSERT(header, "the record of a final block can be decoded");
     if (header->epoch != parts_.membership.epoch() || std::pair(header->epoch, header->view) <= voted_.newest())
       return false;
     if (is_unjournaled_proposal(*header)) return true;

@@ -17,41 +17,51 @@
 namespace kimberlite::runtime {
 const std::vector<Setting>& settings() {
   static const std::vector<Setting> all = {
-      {"node.participant", "required", "code of the participant whose node this is, as on the roll, e.g. `\"BW\"`"},
-      {"node.key_file", "`node.key`", "file with the node's secret key; only this node may ever use it"},
-      {"node.data_dir", "`data`", "folder of the store and the vote journal; never copy it to a second machine"},
-      {"node.genesis_file", "`genesis.json`", "the network's genesis document; its digest names the network"},
-      {"node.production", "`false`", "`true`: refuse to join a replay or development network"},
+      {"node.participant", "required", "Code of the participant that runs this node, such as `\"BW\"`."},
+      {"node.key_file", "`node.key`",
+       "File that contains the node's secret key. Never use the same key on two machines."},
+      {"node.data_dir", "`data`",
+       "Folder for the ledger, the query tables and the vote journal. Never copy it to another machine or restore it "
+       "from a backup."},
+      {"node.genesis_file", "`genesis.json`",
+       "File that contains the network's genesis document. It must be identical on all nodes."},
+      {"node.production", "`false`", "If `true`, the node refuses to start on a replay or development network."},
       {"node.libsodium_only", "`false`",
-       "`true`: verify every signature with libsodium. The verdicts are the same, and the peak throughput is about 30 "
-       "% lower"},
-      {"listen.peer", "required", "host:port for the other nodes (mutual TLS)"},
-      {"listen.grpc", "required", "host:port for clients"},
-      {"listen.http", "required", "host:port for tiles, checkpoint, metrics and health"},
+       "If `true`, the node verifies every signature with libsodium instead of its faster built-in code. The results "
+       "are the same, but peak throughput is about 30% lower."},
+      {"listen.peer", "required", "Address (host:port) on which the node accepts other nodes, with mutual TLS."},
+      {"listen.grpc", "required", "Address (host:port) of the gRPC API, which the command line uses."},
+      {"listen.http", "required",
+       "Address (host:port) of the HTTP API, the web console, the log's tiles, metrics and health checks."},
       {"listen.public_address", "none",
-       "where people and programs elsewhere reach `listen.http`, such as `\"https://ledger.example\"`. The codes on "
-       "papers lead there; without it papers have none. Set it wherever a proxy stands before the node"},
+       "Public URL of the node's HTTP port, such as `\"https://ledger.example\"`. Always set it if the node is behind "
+       "a proxy. The QR codes on printed certificates link to this URL, and are omitted if it is not set."},
       {"tls.certificate_file", "none",
-       "the certificate that clients are shown over gRPC and HTTP, in PEM, with those between it and its authority. "
-       "Without one they are answered in the clear"},
-      {"tls.key_file", "none", "its secret key, in PEM. Both files are read again when they change"},
-      {"access.readers", "`[\"local\"]`; with `listen.public_address`: none",
-       "where the log is for members: the addresses from which they read it without a key, over gRPC and HTTP. `local` "
-       "is this machine, networks are written as `10.2.0.0/16`"},
-      {"peers.<participant>", "from the roll", "host:port of a peer where it differs from the roll"},
+       "PEM file with the TLS certificate for the gRPC and HTTP ports, followed by any intermediate certificates. If "
+       "it is not set, both ports are unencrypted."},
+      {"tls.key_file", "none",
+       "PEM file with the private key of `tls.certificate_file`. The node reloads both files when they change."},
+      {"access.readers", "`[\"local\"]`, or none if `listen.public_address` is set",
+       "Client addresses that may read a members-only network without a key, over gRPC and HTTP. Each entry is "
+       "`\"local\"` (this machine), an IP address, or a range such as `\"10.2.0.0/16\"`. If a proxy runs on this "
+       "machine, `\"local\"` lets every visitor of the proxy read the ledger."},
+      {"peers.<participant>", "from the log",
+       "Address (host:port) of that participant's node, to use instead of its registered address."},
       {"peer_keys.<participant>", "from the log",
-       "public key of a peer's node today, where this node's log is too old to name it"},
-      {"log.level", "`info`", "`debug`, `info`, `warn` or `error`"},
-      {"log.format", "`text`", "`text` for people, `json` for programs"},
+       "Current public key (64 hex digits) of that participant's node. Needed only if this node's log is too old to "
+       "contain the key, and the node cannot get it from its peers."},
+      {"log.level", "`info`", "Lowest level of the messages to log: `debug`, `info`, `warn` or `error`."},
+      {"log.format", "`text`", "Format of log messages: `text`, or `json` for one JSON object per line."},
       {"limits.pool_envelopes_max", "`20000`",
-       "envelopes waiting to be ordered; above it clients are told `OVERLOADED`"},
-      {"limits.submissions_max", "`10000`", "submissions waiting for finality; above it clients are told `OVERLOADED`"},
-      {"limits.verify_threads", "`2`", "threads that verify signatures"},
+       "Maximum number of envelopes that wait to be included in a block. Further submissions fail with `OVERLOADED`."},
+      {"limits.submissions_max", "`10000`",
+       "Maximum number of client submissions that wait to become final. Further submissions fail with `OVERLOADED`."},
+      {"limits.verify_threads", "`2`", "Number of threads that verify signatures, from 1 to 64."},
       {"sync.from", "`genesis`",
-       "how a node without a store begins: `genesis` (it executes every event) or `snapshot` (it takes the newest "
-       "state "
-       "that a quorum certified)"},
-      {"sync.snapshot_every_blocks", "`10000`", "for nodes that join: a snapshot of the state this often; 0: never"},
+       "How a new node gets the ledger. With `genesis`, it executes every event in the log. With `snapshot`, it "
+       "downloads the log and a recent state that a quorum certified. Ignored once the node has a store."},
+      {"sync.snapshot_every_blocks", "`10000`",
+       "Number of blocks between the state snapshots that this node takes for joining nodes. `0` disables snapshots."},
   };
   return all;
 }
@@ -66,7 +76,7 @@ constexpr std::int64_t kSnapshotBlocksLimit = 1'000'000'000;
 // Returns the default value of a setting, or an empty string if it has none.
 std::string default_of(std::string_view key) {
   const auto setting = std::ranges::find(settings(), key, &Setting::key);
-  KIMBERLITE_ASSERT(setting != settings().end(), "every key that is read is among the settings");
+  KIMBERLITE_ASSERT(setting != settings().end(), "every setting that is read is listed in settings()");
   const std::string_view marked = setting->fallback;
   return marked.starts_with('`') ? std::string(marked.substr(1, marked.find('`', 1) - 1)) : std::string();
 }
@@ -82,7 +92,7 @@ class SettingsReader {
     if (node == nullptr) return absent(key);
     const auto value = node->value_exact<std::string>();
     if (!value || value->empty()) {
-      fault(node, key, "expected a text that is not empty");
+      fault(node, key, "expected a non-empty string in quotes");
       return default_of(key);
     }
     if (!allowed.empty() && !allowed.contains(*value))
@@ -177,7 +187,7 @@ class SettingsReader {
     const std::string value = text(key);
     const auto url = parse_http_url(value);
     if (!value.empty() && (!url || url->target != "/"))
-      fault(find(key), key, "expected an address such as \"https://ledger.example\", without a path");
+      fault(find(key), key, "expected a URL such as \"https://ledger.example\", without a path");
     return value;
   }
 
@@ -194,25 +204,27 @@ class SettingsReader {
       if (const auto readers = text ? access::ReaderAddresses::parse(*text) : std::nullopt)
         all.push_back(*readers);
       else
-        fault(&entry, key, "expected \"local\", an address, or a network such as \"10.2.0.0/16\"");
+        fault(&entry, key, "expected \"local\", an IP address, or a range such as \"10.2.0.0/16\"");
     }
   }
 
   void report_missing_pair(std::string_view one, std::string_view other) {
-    fault(find(one), one, "goes together with " + std::string(other));
+    fault(find(one), one, "must be set together with " + std::string(other));
   }
 
   void report_unknown_keys() {
     for (const auto& [section, node] : root_) {
       const auto* table = node.as_table();
       if (table == nullptr) {
-        fault(&node, section.str(), "a setting outside its section: write [section] above it");
+        fault(&node, section.str(),
+              "this setting is outside any section; move it below its section header, such as [node]");
         continue;
       }
       if (section == "peers" || section == "peer_keys") continue;
       for (const auto& [name, value] : *table) {
         const std::string key = std::string(section.str()) + "." + std::string(name.str());
-        if (!seen_.contains(key)) fault(&value, key, "unknown setting; `kimberlited settings` lists them all");
+        if (!seen_.contains(key))
+          fault(&value, key, "unknown setting; `kimberlited settings` lists the valid settings");
       }
     }
   }
@@ -232,7 +244,7 @@ class SettingsReader {
 
   std::string absent(std::string_view key) {
     std::string fallback = default_of(key);
-    if (fallback.empty()) faults_.emplace(0, std::string(key) + ": required, and missing");
+    if (fallback.empty()) faults_.emplace(0, std::string(key) + ": this required setting is missing");
     return fallback;
   }
 
@@ -309,7 +321,10 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
 
 Result<Configuration> read_configuration(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);
-  if (!stream) return fail(Reason::BAD_CONFIGURATION, file.string(), "the configuration file cannot be read");
+  if (!stream)
+    return fail(Reason::BAD_CONFIGURATION, file.string(),
+                "cannot read the configuration file. Check that it exists and is readable, or specify another file "
+                "with --config.");
   std::stringstream text;
   text << stream.rdbuf();
   auto parsed = parse_configuration(text.str(), std::filesystem::absolute(file).parent_path());

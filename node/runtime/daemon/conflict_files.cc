@@ -50,7 +50,8 @@ Result<void> write_synced(const std::filesystem::path& file, const std::string& 
   stream << bytes;
   stream.close();
   if (stream && sync_path(file) && sync_path(folder) && sync_path(folder.parent_path())) return {};
-  return fail(Reason::STORE_IO, file.string(), "this file cannot be written");
+  return fail(Reason::STORE_IO, file.string(),
+              "cannot write the file. Check the free disk space and the permissions of node.data_dir.");
 }
 
 }  // namespace
@@ -82,9 +83,9 @@ Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string
     return fingerprint_of(conflict.bytes) == fingerprint;
   });
   if (!known)
-    return fail(
-        Reason::NOT_FOUND, "FINGERPRINT",
-        "this node has no conflict with that recovery. Copy the 64 digits after \"the recovery\" from its warning");
+    return fail(Reason::NOT_FOUND, "FINGERPRINT",
+                "this node has no conflict with that recovery. Copy the 64 hex digits that follow \"the recovery\" in "
+                "the node's warning.");
   return write_synced(dismissal_file(data_dir, fingerprint), "");
 }
 

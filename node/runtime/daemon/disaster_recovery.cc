@@ -44,7 +44,7 @@ std::vector<consensus::JournalRecord> read_journal(const storage::VoteJournal& j
   std::vector<consensus::JournalRecord> records;
   for (const auto& entry : journal.recovered()) {
     auto record = decode_record(entry.sequence, entry.payload);
-    KIMBERLITE_ASSERT(record, "a journal record with a valid checksum decodes");
+    KIMBERLITE_ASSERT(record, "a journal record with a valid checksum can be decoded");
     records.push_back(*std::move(record));
   }
   return records;
@@ -69,12 +69,12 @@ EpochProgress read_epoch_progress(const storage::Store& store, const std::vector
 void add_blocks(const storage::Store& store, const Digest& newest, v1::Testimony& out) {
   std::map<Digest, v1::BlockBody> bodies;
   store.for_each_body([&bodies](const storage::Store::Body& body) {
-    KIMBERLITE_ASSERT(bodies[body.block].ParseFromString(body.bytes), "a stored body parses");
+    KIMBERLITE_ASSERT(bodies[body.block].ParseFromString(body.bytes), "a stored block body can be parsed");
   });
   std::vector<v1::BlockBody> chain;
   for (auto body = bodies.find(newest); body != bodies.end();) {
     const auto header = decode_block_leaf(body->second.record_leaf());
-    KIMBERLITE_ASSERT(header, "a stored body holds a record");
+    KIMBERLITE_ASSERT(header, "a stored block body contains a block record");
     chain.push_back(std::move(body->second));
     bodies.erase(body);
     body = bodies.find(header->parent);
@@ -149,7 +149,9 @@ v1::ProvenRootKey prove_root(const storage::StateSource& state, const std::vecto
 }
 
 std::unexpected<Error> nothing_final() {
-  return refuse("", "nothing was ever final on this network: found it anew");
+  return refuse("",
+                "this network has no final block, so there is nothing to recover. Create a new network instead (see "
+                "manual/operations/found.md).");
 }
 
 /// Builds a recovery proposal from the validators' statements and this node's store.
@@ -183,8 +185,10 @@ class RecoveryProposer {
         continue;
       }
       if (statement.epoch() != voting_.epoch.value)
-        return refuse("testimonies", "one is of epoch " + std::to_string(statement.epoch()) +
-                                         ", this node is in epoch " + std::to_string(voting_.epoch.value));
+        return refuse("testimonies",
+                      "a recovery statement is for epoch " + std::to_string(statement.epoch()) +
+                          ", but this node is in epoch " + std::to_string(voting_.epoch.value) +
+                          ". Let the surviving nodes catch up with each other, then collect new statements.");
       execute_all(execution_, statement.blocks(), genesis_.chain_id);
       by_validator.insert_or_assign(statement.validator(), std::move(statement));
     }
@@ -206,12 +210,16 @@ class RecoveryProposer {
     if (parent_block_ == genesis_.chain_id) return nothing_final();
     if (execution_.has(parent_block_)) return {};
     if (state_->height_of(parent_block_))
-      return refuse("", "this node's log is longer than any statement shows: add a new statement of this node");
+      return refuse("",
+                    "this node's log is longer than the log in any of the recovery statements. Make a new statement on "
+                    "this node and include it.");
     for (const v1::Testimony& statement : proposal_.testimonies())
       if (statement.final_height() > state_->tip().height.value && statement.validator() < voting_.validators.size())
         return refuse("", "the log of " + voting_.validators[statement.validator()].participant +
-                              " is longer than this node's: run this on that node");
-    return refuse("", "block " + parent_block_.hex() + " was certified, and no node that testified has it");
+                              " is longer than this node's log. Run this command on that participant's node.");
+    return refuse("", "block " + parent_block_.hex() +
+                          " was certified by a quorum, but none of the recovery statements contains it. Add a "
+                          "statement from a node that has the block.");
   }
 
   /// Returns the block that closes the epoch. If the newest certified block already closes it, that block is reused: it
@@ -236,8 +244,9 @@ class RecoveryProposer {
                                   });
     if (refused) return std::unexpected(*refused);
     if (!block || block->header.next_validators.is_zero())
-      return refuse(
-          "", "no other node is named: a participant registers one with `kimberlite node register KEY --save FILE`");
+      return refuse("",
+                    "none of the files changes the validators. Have a participant register a new node with `kimberlite "
+                    "node register KEY --as CODE --save FILE`, and include that file.");
     return block;
   }
 
@@ -245,12 +254,13 @@ class RecoveryProposer {
     for (Epoch epoch{1}; epoch < voting_.epoch; ++epoch.value) {
       const auto link = state_->epoch_link(epoch);
       KIMBERLITE_ASSERT(link && proposal_.mutable_epochs()->add_links()->ParseFromString(*link),
-                        "the store links every epoch that ended");
+                        "the store has a link for every completed epoch");
     }
     const auto parent = execution_.find(parent_block_);
     StateChanges later;
     for (const ExecutedPtr& block : execution_.decide(last.digest)) {
-      KIMBERLITE_ASSERT(proposal_.add_blocks()->ParseFromString(encode_body(*block)), "a body parses");
+      KIMBERLITE_ASSERT(proposal_.add_blocks()->ParseFromString(encode_body(*block)),
+                        "an encoded block body can be parsed");
       if (block->digest == last.digest) break;
       for (const auto& [key, value] : block->state->changes()) later.insert_or_assign(key, value);
     }
@@ -320,9 +330,14 @@ Result<v1::RescueProposal> merge(const std::vector<std::string>& proposals) {
   for (const std::string& bytes : proposals) {
     v1::RescueProposal copy;
     TRY(parse_strict(bytes, copy, kRecoveryFileLimits));
-    if (copy.blocks().empty()) return refuse("", "this is no proposal of a rescue");
+    if (copy.blocks().empty())
+      return refuse("",
+                    "one of the files is not a recovery proposal. Give only signed copies of the file that "
+                    "`kimberlited recovery propose` wrote.");
     const std::string& leaf = copy.blocks().rbegin()->record_leaf();
-    if (!last.empty() && leaf != last) return refuse("", "these are two proposals: sign and carry out one of them");
+    if (!last.empty() && leaf != last)
+      return refuse("",
+                    "the files contain different recovery proposals. Give only signed copies of the same proposal.");
     last = leaf;
     for (const v1::RootSignature& each : copy.signatures()) signatures.emplace(each.validator(), each.signature());
     merged = std::move(copy);
@@ -343,19 +358,22 @@ Result<void> check_signers(const RecoveryPlan& plan) {
     if (std::ranges::find(plan.signed_by, validator.participant) == plan.signed_by.end())
       missing += " " + validator.participant;
   return fail(Reason::NOT_ENOUGH_SIGNATURES, "signatures",
-              std::to_string(plan.signed_by.size()) + " root keys signed, " +
-                  std::to_string(plan.voters().quorum_size()) + " must. Not yet:" + missing);
+              "the proposal has signatures from " + std::to_string(plan.signed_by.size()) + " root keys, but " +
+                  std::to_string(plan.voters().quorum_size()) +
+                  " are required. Collect more signatures from these participants:" + missing + ".");
 }
 
 /// Explains why the proposal's last block cannot be executed on this node's log.
 std::unexpected<Error> cannot_continue(const storage::Snapshot& state, const RecoveryPlan& plan) {
   const Height height = state.tip().height;
   if (height < plan.base.height)
-    return refuse("", "this node's log does not lead to the proposal's blocks. Run this on the node that proposed");
+    return refuse("",
+                  "this node's log lacks blocks that the proposal builds on. Run this command on the node that made "
+                  "the proposal.");
   return fail(Reason::RECOVERY_LOSES_BLOCKS, "node.data_dir",
               "this node's final log reaches block " + std::to_string(height.value) +
-                  ", and the recovery does not continue it: it stands on block " +
-                  std::to_string(plan.base.height.value));
+                  ", but the recovery builds on block " + std::to_string(plan.base.height.value) +
+                  " and does not continue that log");
 }
 
 }  // namespace
@@ -364,18 +382,23 @@ Result<Statement> make_recovery_statement(const StoppedNode& node, const Stateme
   const auto state = node.store.snapshot();
   const ledger::VotingSet voting = ledger::voting_set(*state);
   const auto place = voting.validators.index_of(node.key.public_key());
-  if (!place) return refuse("node.key_file", "this node has no vote in epoch " + std::to_string(voting.epoch.value));
+  if (!place)
+    return refuse("node.key_file",
+                  "this node is not a validator in epoch " + std::to_string(voting.epoch.value) +
+                      ". Make the recovery statement on a surviving validator, with its current node key.");
   if (node.journal == nullptr) return refuse("node.data_dir", node.follower_reason);
   const auto journal = read_journal(*node.journal);
   if (journal.empty() && !options.new_key)
-    return refuse(
-        "node.data_dir",
-        "this key has not voted yet from this folder, and a node that lost its disk looks the same. If the key "
-        "is new and never voted anywhere, say so with --new-key");
+    return refuse("node.data_dir",
+                  "the vote journal is empty, so either the node's key is new or the node has lost its data. A node "
+                  "that has lost its data must not make a recovery statement. If the key is new and has never voted on "
+                  "any machine, add --new-key.");
   const auto newest = journal.empty() ? consensus::Vote{} : journal.back().vote;
   const bool fenced = newest.epoch > voting.epoch && newest.view == View{};
   if (newest.epoch > voting.epoch && !fenced)
-    return refuse("node.data_dir", "its log is behind its votes: let the node catch up first");
+    return refuse(
+        "node.data_dir",
+        "this node has already voted in a later epoch than its log reaches. Start the node and let it catch up first.");
   if (!fenced && !options.drill)
     TRY(write_fence_record(*node.journal, node.genesis.chain_id, node.key, voting.epoch,
                            static_cast<std::uint32_t>(*place)));
@@ -409,7 +432,10 @@ Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<s
   TRY_ASSIGN(const auto proposal, merge(proposals));
   auto plan = check_recovery_proposal(node.genesis, proposal);
   if (!plan) return plan;
-  if (plan->is_drill()) return refuse("testimonies", "this proposal is from a drill, and cannot be carried out");
+  if (plan->is_drill())
+    return refuse("testimonies",
+                  "this proposal is from a drill, and cannot be carried out. For a real recovery, make new statements "
+                  "without --dry-run.");
   TRY(check_signers(*plan));
   const auto state = node.store.snapshot();
   if (state->height_of(plan->block)) return plan;  // the recovery was already applied
@@ -420,7 +446,7 @@ Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<s
   std::vector<storage::FinalBlock> blocks;
   for (const ExecutedPtr& block : execution.decide(plan->block)) blocks.push_back(to_final(*block));
   const auto certificate = decode(recovery_certificate(proposal, *plan));
-  KIMBERLITE_ASSERT(certificate, "a certificate that was made here decodes");
+  KIMBERLITE_ASSERT(certificate, "a recovery certificate that this node built can be decoded");
   blocks.back().epoch_link = encode_epoch_link(blocks.back().record_leaf, *certificate, plan->next);
   TRY(node.store.commit(blocks, encode_certificate(*certificate)));
   return plan;

@@ -21,10 +21,10 @@ std::string disk_warning(std::optional<std::uint64_t> free_bytes, std::uint64_t 
   if (age_days >= kPaceDaysMin && used_bytes > 0) {
     const auto days = static_cast<std::int64_t>(*free_bytes / (used_bytes / static_cast<std::uint64_t>(age_days) + 1));
     if (days < kDiskWarningDays)
-      return free_text + ", and at the pace so far is full in " + std::to_string(days) +
-             " days: give node.data_dir more";
+      return free_text + ", and at the current rate of growth will be full in " + std::to_string(days) +
+             " days. Add disk space for node.data_dir.";
   }
-  return *free_bytes < kDiskLowBytes ? free_text + ": give node.data_dir more" : std::string();
+  return *free_bytes < kDiskLowBytes ? free_text + ". Add disk space for node.data_dir." : std::string();
 }
 
 }  // namespace kimberlite::runtime

@@ -58,7 +58,7 @@ void name_thread(const char* name) {
 }
 
 Error overloaded() {
-  return {Reason::OVERLOADED, "calls", "as many calls wait as the node allows"};
+  return {Reason::OVERLOADED, "calls", "too many requests are waiting on this node"};
 }
 
 access::OwnHostNames own_names(const Configuration& configuration) {
@@ -408,7 +408,7 @@ class RunningNode final : public Node {
     const auto record = state.record_leaf(Height{height.value + 1});
     const auto missing = record ? decode_block_leaf(*record) : std::unexpected(Error{});
     if (!missing || wall_now_ms().value - missing->time_ms.value < kTablesLateMs) return {};
-    return "the tables for questions lack what became final since " + format_time(missing->time_ms);
+    return "the query tables are missing the blocks finalized since " + format_time(missing->time_ms);
   }
 
   void report_readiness(bool ready) {
@@ -442,8 +442,10 @@ class RunningNode final : public Node {
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
     if (!notes_warning_.empty()) out.warnings.push_back(notes_warning_);
     if (!store.damage.empty())
-      out.warnings.push_back("the disk damaged the ledger in " + (configuration_.data_dir / "store").string() + " (" +
-                             store.damage + "): stop the node, move that folder away, and start it again");
+      out.warnings.push_back("the ledger is corrupted in " + (configuration_.data_dir / "store").string() + " (" +
+                             store.damage +
+                             "). Stop the node, move that folder away, and start the node to fetch the ledger from its "
+                             "peers. See manual/operations/recover.md.");
     out.certificate_expiry = TimeMs{certificate_expiry_ms_};
     if (out.certificate_expiry.value != 0)
       if (auto why = certificate_warning(out.certificate_expiry, wall_now_ms()); !why.empty())

@@ -122,7 +122,8 @@ class SnapshotBootstrap {
 
   void receive(std::size_t peer, const net::Frame& frame) {
     v1::PeerMessage message;
-    if (!message.ParseFromString(frame.bytes())) return punish(peer, {Reason::MALFORMED, "frame", "not a PeerMessage"});
+    if (!message.ParseFromString(frame.bytes()))
+      return punish(peer, {Reason::MALFORMED, "frame", "the frame cannot be parsed as a PeerMessage"});
     sync_.receive(peer, message);
   }
 

@@ -32,7 +32,10 @@ constexpr std::size_t kJournalNameKeyChars = 16;
 
 Result<std::string> read_file(const std::filesystem::path& file, std::string_view what) {
   std::ifstream stream(file, std::ios::binary);
-  if (!stream) return fail(Reason::BAD_CONFIGURATION, file.string(), std::string(what) + " cannot be read");
+  if (!stream)
+    return fail(
+        Reason::BAD_CONFIGURATION, file.string(),
+        "cannot read " + std::string(what) + ". Check the path in the configuration and the file's permissions.");
   std::stringstream text;
   text << stream.rdbuf();
   return text.str();
@@ -43,7 +46,8 @@ Result<void> check_owner(const ValidatorSet& validators, const PublicKey& key, c
   const auto index = validators.index_of(key);
   if (!index || validators[*index].participant == participant) return {};
   return fail(Reason::UNKNOWN_KEY, "node.participant",
-              "the key belongs to " + validators[*index].participant + ", not to " + participant);
+              "the node key belongs to " + validators[*index].participant + ", not to " + participant +
+                  ". Correct node.participant or node.key_file.");
 }
 
 Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
@@ -65,7 +69,10 @@ Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   const auto path = journal_path(folder, key);
   const bool exists = std::filesystem::exists(path);
   if (!exists && out.store->journal_created(key)) {
-    out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(), "the vote journal is gone"}.to_string();
+    out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
+                                "the vote journal is missing, so this node's key must not vote again. Give the node a "
+                                "new key with `kimberlite node replace`."}
+                              .to_string();
     return {};
   }
   TRY_ASSIGN(auto file,
@@ -77,8 +84,10 @@ Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   }
   TRY(journal);
   if ((*journal)->is_new() && out.store->journal_created(key)) {
-    out.follower_reason =
-        Error{Reason::JOURNAL_MISSING, path.string(), "the vote journal is a file of zeros"}.to_string();
+    out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
+                                "the vote journal contains only zeros, so this node's key must not vote again. Give "
+                                "the node a new key with `kimberlite node replace`."}
+                              .to_string();
     return {};
   }
   if (!out.store->journal_created(key)) TRY(out.store->set_journal_created(key));
@@ -91,7 +100,7 @@ Result<void> set_up_signature_checks(const Configuration& configuration) {
   frequent_signers().set_libsodium_only(configuration.libsodium_only);
   if (configuration.libsodium_only) return {};
   auto checked = check_fast_verification();
-  if (!checked) checked.error().message += ". Set node.libsodium_only = true, and report this fault of the build";
+  if (!checked) checked.error().message += ". Set node.libsodium_only = true, and report this as a bug.";
   return checked;
 }
 
@@ -101,16 +110,15 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
   const auto read = read_key_text(file, kKeyFileBytesMax);
   if (!read) {
     const bool forbidden = errno == EACCES;
-    return fail(
-        Reason::BAD_CONFIGURATION, file.string(),
-        forbidden
-            ? "the account that runs this node may not read the key file: `chown kimberlite: FILE`, or whatever the "
-              "account is called"
-            : "the key file cannot be read");
+    return fail(Reason::BAD_CONFIGURATION, file.string(),
+                forbidden ? "the user that runs the node has no permission to read the key file. Make that user the "
+                            "file's owner, for example with `chown kimberlite: FILE`."
+                          : "cannot read the key file. Check the path in node.key_file.");
   }
   if (read->world_readable) {
     log_event(Level::kWarn, "key_file_open_to_all",
-              {{"file", file.string()}, {"why", "every account of this machine can read the node's key: chmod 600"}});
+              {{"file", file.string()},
+               {"why", "every user on this machine can read the node's key file. Restrict it with `chmod 600`."}});
   }
   std::string_view text = without_byte_order_mark(read->text.view());
   while (!text.empty()) {
@@ -119,17 +127,22 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
     if (line.ends_with('\r')) line.remove_suffix(1);  // the file has Windows line endings
     if (line.starts_with(kProtectedKeyLinePrefix))
       return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "this key has a passphrase, and a node starts without people; take it away with `kimberlite keys "
+                  "the key file has a passphrase, but a node must be able to start unattended. Remove the passphrase "
+                  "with `kimberlite keys "
                   "unprotect " +
-                      file.string() + "`. OPERATE.md says how systemd keeps the file encrypted");
+                      file.string() +
+                      "`. To keep the file encrypted with systemd instead, see manual/operations/keys.md.");
     if (line.starts_with("kimberlite-key-token-"))
       return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "this key lies on a token, and a node signs each vote by itself: give it a key file");
+                  "the key is on a hardware token, but a node needs its key in a file to sign votes. Create a key file "
+                  "with `kimberlite keys new`, and register that key.");
     if (!line.starts_with(kKeyLinePrefix)) continue;
     if (auto key = decode_key(line.substr(kKeyLinePrefix.size()))) return *std::move(key);
     break;
   }
-  return fail(Reason::BAD_CONFIGURATION, file.string(), "not a key file: no line \"kimberlite-key-v1 <base64 seed>\"");
+  return fail(Reason::BAD_CONFIGURATION, file.string(),
+              "the file is not a key file, because it has no valid line \"kimberlite-key-v1 <base64 seed>\". Check the "
+              "path in node.key_file.");
 }
 
 std::filesystem::path journal_path(const std::filesystem::path& data_dir, const PublicKey& key) {
@@ -139,11 +152,13 @@ std::filesystem::path journal_path(const std::filesystem::path& data_dir, const 
 Result<void> check_clock(TimeMs now, TimeMs newest_block) {
   if (now < kEarliestPlausibleTime) {
     return fail(Reason::WRONG_CLOCK, "clock",
-                "this machine's clock says " + format_time(now) + ", before this release");
+                "this machine's clock shows " + format_time(now) +
+                    ", which is before this release was made. Synchronize the clock with NTP.");
   }
   if (now.value + kClockBehindMaxMs < newest_block.value) {
     return fail(Reason::WRONG_CLOCK, "clock",
-                "this machine's clock says " + format_time(now) + ", the newest block " + format_time(newest_block));
+                "this machine's clock shows " + format_time(now) + ", but the newest block is dated " +
+                    format_time(newest_block) + ". Synchronize the clock with NTP.");
   }
   return {};
 }
@@ -155,7 +170,9 @@ Result<Identity> read_identity(const Configuration& configuration) {
   const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
   if (configuration.production && (replay || genesis.genesis->development())) {
     return fail(Reason::BAD_CONFIGURATION, "node.production",
-                std::string("a production node does not join a ") + (replay ? "replay" : "development") + " network");
+                std::string("this is a production node, but the genesis document is for a ") +
+                    (replay ? "replay" : "development") +
+                    " network. Check node.genesis_file, or set node.production = false.");
   }
   TRY_ASSIGN(auto key, read_key_file(configuration.key_file));
   return Identity{std::move(genesis), std::move(key)};
@@ -183,7 +200,10 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
 
   std::error_code error;
   std::filesystem::create_directories(configuration.data_dir, error);
-  if (error) return fail(Reason::STORE_IO, configuration.data_dir.string(), "cannot be created: " + error.message());
+  if (error)
+    return fail(Reason::STORE_IO, configuration.data_dir.string(),
+                "cannot create the data folder: " + error.message() +
+                    ". Check node.data_dir, the permissions of its parent folder, and the free disk space.");
   const auto directory = configuration.data_dir / "store";
   TRY_ASSIGN(auto store, storage::Store::open({directory, genesis.chain_id, ledger::genesis_state(genesis)}));
   if (const auto height = store->height_before_loss()) {
@@ -191,8 +211,8 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
               {{"height", store->snapshot()->tip().height.value},
                {"had_reached", height->value},
                {"why",
-                "a file with the newest blocks was deleted or damaged. The node fetches them from its peers and keeps "
-                "to its votes. Look at the disk, and at who deletes files in " +
+                "a file with the newest blocks was deleted or damaged. The node will fetch the blocks from its peers, "
+                "and its vote journal is not affected. Check the disk, and whether another program deletes files in " +
                     directory.string()}});
   }
   if (storage::drop_import(directory)) log_event(Level::kInfo, "unfinished_import_dropped");

@@ -57,15 +57,15 @@ class StoredBlocks {
   void take(const std::string& leaf, std::vector<tables::TableBlock>& blocks) {
     ++next_;
     const auto accepted = decode_accepted_leaf(leaf);
-    KIMBERLITE_ASSERT(accepted, "the store's leaves decode");
+    KIMBERLITE_ASSERT(accepted, "a stored log entry can be decoded");
     if (!accepted->empty()) {
       auto envelope = open_envelope_unverified(*accepted, chain_id_);
-      KIMBERLITE_ASSERT(envelope, "a stored envelope was opened before it was stored");
+      KIMBERLITE_ASSERT(envelope, "a stored envelope can be parsed");
       envelopes_.push_back(*std::move(envelope));
       return;
     }
     const auto header = decode_block_leaf(leaf);
-    KIMBERLITE_ASSERT(header, "the store's records decode");
+    KIMBERLITE_ASSERT(header, "a stored block record can be decoded");
     blocks.push_back({header->height, header->time_ms, header->first_index, std::exchange(envelopes_, {}), {}});
   }
 
@@ -85,7 +85,7 @@ bool is_missing_or_empty(const std::filesystem::path& file) {
 }
 
 Error stopping_error() {
-  return {Reason::UNAVAILABLE, "tables", "the node stops"};
+  return {Reason::UNAVAILABLE, "tables", "the node is shutting down"};
 }
 
 }  // namespace
@@ -153,7 +153,7 @@ bool TableWriter::remove_damaged() {
     tables::remove_database(file);
     if (!is_missing_or_empty(file)) continue;
     removed = true;
-    const char* lost = file == file_ ? "nothing" : "what this node refused so far";
+    const char* lost = file == file_ ? "nothing" : "the history of events that this node rejected";
     log_event(Level::kWarn, "tables_damaged", {{"file", file.string()}, {"lost", lost}});
   }
   if (tables_ && is_missing_or_empty(file_)) {
@@ -243,7 +243,7 @@ Result<void> TableWriter::add_recoveries() {
   const std::shared_ptr<const storage::Snapshot> store = newest_();
   for (; const auto bytes = store->epoch_link(next_link_); ++next_link_.value) {
     v1::EpochLink link;
-    KIMBERLITE_ASSERT(link.ParseFromString(*bytes), "a stored epoch link parses");
+    KIMBERLITE_ASSERT(link.ParseFromString(*bytes), "a stored epoch link can be parsed");
     if (const auto recovery = recovery_of(link)) TRY(tables_->add_recovery(*recovery));
   }
   return {};
@@ -295,7 +295,9 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   }
   // The store may have lost its newest blocks. Retry later, after it has fetched them from peers.
   if (store->tip().height < std::max(at_least, filling.position().height))
-    return fail(Reason::UNAVAILABLE, "tables", "the store lacks blocks that the tables have");
+    return fail(
+        Reason::UNAVAILABLE, "tables",
+        "the query tables are ahead of the store. The node will update them after it has fetched the missing blocks.");
   if (filling.have_records())
     TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),
                          tables::LedgerTables::Records::kAll));
@@ -331,7 +333,7 @@ tables::LedgerTables::NextRecords TableWriter::records_since(const storage::Snap
     while (!keys.empty() && records.size() < kRecordsPerBatch) {
       after = std::move(keys.extract(keys.begin()).value());
       auto value = store.get(after);
-      KIMBERLITE_ASSERT(value, "no value is ever removed");
+      KIMBERLITE_ASSERT(value, "a changed key still has a value, because the state never deletes keys");
       records.emplace(after, *std::move(value));
     }
     return records;

@@ -9,7 +9,7 @@
 namespace kimberlite::runtime {
 
 void stop_after_disk_failure(const Error& error) {
-  print_fatal_message("kimberlited: stopped, the disk failed: " + error.to_string());
+  print_fatal_message("kimberlited: stopped after a disk error: " + error.to_string());
   std::_Exit(kExitDisk);
 }
 

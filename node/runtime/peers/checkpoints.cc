@@ -87,9 +87,9 @@ CheckpointVote Checkpoints::sign(LogSize size, const Digest& root, const SecretK
 Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
   const Checkpoint checkpoint{origin_, vote.size, vote.root};
   if (!verify_checkpoint_signature(checkpoint, vote.key, vote.signature))
-    return fail(Reason::BAD_SIGNATURE, "signature", "the checkpoint's signature does not hold");
+    return fail(Reason::BAD_SIGNATURE, "signature", "the checkpoint's signature is invalid");
   if (vote.cosignature && !verify_cosignature(checkpoint.text(), vote.key, *vote.cosignature))
-    return fail(Reason::BAD_SIGNATURE, "cosignature", "the checkpoint's cosignature does not hold");
+    return fail(Reason::BAD_SIGNATURE, "cosignature", "the checkpoint's cosignature is invalid");
   std::vector<std::function<void()>> calls;
   {
     const std::lock_guard lock(mutex_);
@@ -100,9 +100,9 @@ Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
     // Record even a vote for a wrong root: together with a later correct vote, it is evidence of equivocation.
     record_vote(vote);
     if (const auto own = local_roots_.find(vote.size); own != local_roots_.end() && own->second != vote.root) {
-      return fail(
-          Reason::LOG_INCONSISTENT, "root",
-          "size " + std::to_string(vote.size.value) + ": ours is " + own->second.hex() + ", theirs " + vote.root.hex());
+      return fail(Reason::LOG_INCONSISTENT, "root",
+                  "at log size " + std::to_string(vote.size.value) + ", this node's log root is " + own->second.hex() +
+                      ", but the peer's checkpoint has " + vote.root.hex());
     }
     calls = publish_if_ready(vote.size);
   }

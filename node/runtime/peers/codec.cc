@@ -21,7 +21,7 @@ Result<consensus::VoteKind> decode_kind(v1::VoteKind kind) {
     case v1::VOTE_KIND_FINALIZE:
       return consensus::VoteKind::kFinalize;
     default:
-      return fail(Reason::FIELD_OUT_OF_RANGE, "kind", "a vote is a notarize, a nullify or a finalize");
+      return fail(Reason::FIELD_OUT_OF_RANGE, "kind", "the kind of a vote must be notarize, nullify or finalize");
   }
 }
 
@@ -37,7 +37,7 @@ static_assert(static_cast<int>(consensus::VoteKind::kFinalize) == static_cast<in
 Result<Digest> decode_block(std::string_view bytes) {
   if (bytes.empty()) return Digest{};
   auto digest = Digest::from_bytes(bytes);
-  if (!digest) return fail(Reason::MALFORMED, "block", "a block digest has 32 bytes");
+  if (!digest) return fail(Reason::MALFORMED, "block", "a block digest must have 32 bytes");
   return *digest;
 }
 
@@ -75,7 +75,7 @@ void encode(const CheckpointVote& vote, v1::CheckpointSignature& out) {
 }
 
 void encode(const CheckpointVote& vote, v1::CosignedCheckpoint& out) {
-  KIMBERLITE_ASSERT(vote.cosignature.has_value(), "our own votes are cosigned");
+  KIMBERLITE_ASSERT(vote.cosignature.has_value(), "this node's own checkpoint votes have a cosignature");
   encode(vote, *out.mutable_checkpoint());
   out.set_time_s(vote.cosignature->time_s);
   out.set_cosignature(std::string(vote.cosignature->signature.view()));
@@ -85,7 +85,7 @@ Result<consensus::Vote> decode(const v1::Vote& vote) {
   TRY_ASSIGN(auto kind, decode_kind(vote.kind()));
   TRY_ASSIGN(auto block, decode_block(vote.block()));
   const auto signature = Signature::from_bytes(vote.signature());
-  if (!signature) return fail(Reason::MALFORMED, "signature", "a signature has 64 bytes");
+  if (!signature) return fail(Reason::MALFORMED, "signature", "a signature must have 64 bytes");
   return consensus::Vote{kind, Epoch{vote.epoch()}, View{vote.view()}, block, vote.validator(), *signature};
 }
 
@@ -93,12 +93,13 @@ Result<consensus::QuorumCertificate> decode(const v1::QuorumCertificate& certifi
   TRY_ASSIGN(auto kind, decode_kind(certificate.kind()));
   TRY_ASSIGN(auto block, decode_block(certificate.block()));
   if (certificate.validators_size() != certificate.signatures_size())
-    return fail(Reason::MALFORMED, "signatures", "a certificate has one signature a validator");
+    return fail(Reason::MALFORMED, "signatures",
+                "a quorum certificate must have one signature for each validator that it lists");
   consensus::QuorumCertificate out{
       kind, Epoch{certificate.epoch()}, View{certificate.view()}, block, Height{certificate.height()}, {}, {}, {}};
   for (int i = 0; i < certificate.validators_size(); ++i) {
     const auto signature = Signature::from_bytes(certificate.signatures(i));
-    if (!signature) return fail(Reason::MALFORMED, "signatures", "a signature has 64 bytes");
+    if (!signature) return fail(Reason::MALFORMED, "signatures", "a signature must have 64 bytes");
     out.validators.push_back(certificate.validators(i));
     out.signatures.push_back(*signature);
   }
@@ -172,7 +173,7 @@ namespace {
 
 v1::EpochLink parse_link(std::string_view epoch_link) {
   v1::EpochLink link;
-  KIMBERLITE_ASSERT(link.ParseFromString(std::string(epoch_link)), "a stored link of an epoch parses");
+  KIMBERLITE_ASSERT(link.ParseFromString(std::string(epoch_link)), "a stored epoch link can be parsed");
   return link;
 }
 
@@ -180,7 +181,7 @@ v1::EpochLink parse_link(std::string_view epoch_link) {
 
 BlockHeader closing_block_of_link(std::string_view epoch_link) {
   auto header = decode_block_leaf(parse_link(epoch_link).record_leaf());
-  KIMBERLITE_ASSERT(header, "a stored link of an epoch holds a record");
+  KIMBERLITE_ASSERT(header, "a stored epoch link contains a block record");
   return *std::move(header);
 }
 
@@ -189,7 +190,7 @@ ValidatorSet validators_of_link(std::string_view epoch_link) {
   std::vector<Validator> validators;
   for (const v1::EpochValidator& each : link.validators()) {
     const auto key = PublicKey::from_bytes(each.node_key());
-    KIMBERLITE_ASSERT(key, "a stored link holds keys of 32 bytes");
+    KIMBERLITE_ASSERT(key, "the keys in a stored epoch link have 32 bytes");
     validators.push_back({each.participant(), *key});
   }
   return ValidatorSet(std::move(validators));
@@ -198,7 +199,7 @@ ValidatorSet validators_of_link(std::string_view epoch_link) {
 consensus::QuorumCertificate finalization_of_link(std::string_view epoch_link) {
   const v1::EpochLink link = parse_link(epoch_link);
   auto finalization = decode(link.finalization());
-  KIMBERLITE_ASSERT(finalization, "a stored link of an epoch holds a finalization");
+  KIMBERLITE_ASSERT(finalization, "a stored epoch link contains a finalization");
   return *std::move(finalization);
 }
 

@@ -11,7 +11,7 @@ namespace kimberlite::runtime {
 ValidatorSet validators_of(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch epoch) {
   if (epoch.value <= 1) return genesis.validators;
   const auto link = state.epoch_link(Epoch{epoch.value - 1});
-  KIMBERLITE_ASSERT(link, "the store links every epoch that ended");
+  KIMBERLITE_ASSERT(link, "the store has a link for every completed epoch");
   return validators_of_link(*link);
 }
 
@@ -27,7 +27,7 @@ Membership::Membership(const PublicKey& own_key, std::map<std::string, std::stri
 }
 
 void Membership::begin_epoch(ledger::VotingSet next) {
-  KIMBERLITE_ASSERT(next.epoch.value == set_.epoch.value + 1, "epochs follow one another");
+  KIMBERLITE_ASSERT(next.epoch.value == set_.epoch.value + 1, "epoch numbers are consecutive");
   ledger::VotingSet last = std::exchange(set_, std::move(next));
   previous_validators_ = std::move(last.validators);
   previous_addresses_ = std::move(last.addresses);
@@ -109,7 +109,7 @@ void Membership::list_known_keys(net::Initiator initiator) {
 }
 
 void Membership::set_indices(const std::vector<std::optional<std::size_t>>& indices) {
-  KIMBERLITE_ASSERT(indices.size() == peers_.size(), "an index a peer");
+  KIMBERLITE_ASSERT(indices.size() == peers_.size(), "there is one index for each peer");
   peer_by_validator_.assign(set_.validators.size(), std::nullopt);
   validator_by_peer_.clear();
   names_.clear();
@@ -124,7 +124,7 @@ void Membership::set_indices(const std::vector<std::optional<std::size_t>>& indi
 }
 
 std::optional<std::size_t> Membership::peer_of(consensus::ValidatorIndex validator) const {
-  KIMBERLITE_ASSERT(validator < peer_by_validator_.size(), "a validator of the set");
+  KIMBERLITE_ASSERT(validator < peer_by_validator_.size(), "the validator index is in range");
   return peer_by_validator_[validator];
 }
 

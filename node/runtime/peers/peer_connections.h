@@ -26,7 +26,7 @@ class PeerConnections {
   /// Attaches the network, which must outlive this object. Call it before sending anything.
   void open(net::PeerNetwork& network) { network_ = &network; }
   [[nodiscard]] net::PeerNetwork& network() const {
-    KIMBERLITE_ASSERT(network_ != nullptr, "the network is there before anybody is told anything");
+    KIMBERLITE_ASSERT(network_ != nullptr, "open() is called before any message is sent");
     return *network_;
   }
 

@@ -17,13 +17,14 @@ namespace {
 
 Result<Digest> digest_field(const char* field, const std::string& bytes) {
   auto digest = Digest::from_bytes(bytes);
-  if (!digest) return fail(Reason::MALFORMED, field, "a digest has 32 bytes");
+  if (!digest) return fail(Reason::MALFORMED, field, "a digest must have 32 bytes");
   return *digest;
 }
 
 template <typename Repeated>
 Result<std::vector<Digest>> digests(const char* field, const Repeated& repeated, int most) {
-  if (repeated.size() > most) return fail(Reason::FIELD_OUT_OF_RANGE, field, "at most " + std::to_string(most));
+  if (repeated.size() > most)
+    return fail(Reason::FIELD_OUT_OF_RANGE, field, "the list may have at most " + std::to_string(most) + " digests");
   std::vector<Digest> out;
   for (const auto& bytes : repeated) {
     TRY_ASSIGN(auto digest, digest_field(field, bytes));
@@ -36,7 +37,9 @@ Result<PeerInput> open_proposal(const v1::Proposal& message) {
   TRY_ASSIGN(auto header, decode_block_leaf(message.record_leaf()));
   TRY_ASSIGN(auto vote, decode(message.vote()));
   TRY_ASSIGN(auto ids, digests("envelope_ids", message.envelope_ids(), kEnvelopeIdsMax));
-  if (ids.size() != header.count) return fail(Reason::MALFORMED, "envelope_ids", "not as many as the record counts");
+  if (ids.size() != header.count)
+    return fail(Reason::MALFORMED, "envelope_ids",
+                "the number of envelope ids differs from the count in the block record");
   const consensus::BlockRef block{block_digest(message.record_leaf()), header.parent, header.height, header.view,
                                   !header.next_validators.is_zero()};
   return ProposalFrame{{block, vote, View{message.parent_view()}}, message.record_leaf(), std::move(ids)};
@@ -46,7 +49,8 @@ Result<CheckpointVote> open_checkpoint(const v1::CheckpointSignature& message) {
   TRY_ASSIGN(auto root, digest_field("root", message.root()));
   const auto key = PublicKey::from_bytes(message.public_key());
   const auto signature = Signature::from_bytes(message.signature());
-  if (!key || !signature) return fail(Reason::MALFORMED, "checkpoint", "a key has 32 bytes and a signature 64");
+  if (!key || !signature)
+    return fail(Reason::MALFORMED, "checkpoint", "a key must have 32 bytes, and a signature 64 bytes");
   return CheckpointVote{LogSize{message.size()}, root, *key, *signature, {}};
 }
 
@@ -54,7 +58,7 @@ Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
   auto vote = open_checkpoint(message.checkpoint());
   if (!vote) return vote;
   const auto cosignature = Signature::from_bytes(message.cosignature());
-  if (!cosignature) return fail(Reason::MALFORMED, "cosignature", "a signature has 64 bytes");
+  if (!cosignature) return fail(Reason::MALFORMED, "cosignature", "a signature must have 64 bytes");
   vote->cosignature = Cosignature{message.time_s(), *cosignature};
   return vote;
 }
@@ -154,7 +158,7 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
                                                  View{message.certificate_request().from_view()},
                                                  message.certificate_request().finalization_only()};
     default:
-      return fail(Reason::MALFORMED, "kind", "a message that this node does not know");
+      return fail(Reason::MALFORMED, "kind", "this node does not support this kind of message");
   }
 }
 
@@ -164,7 +168,8 @@ Result<LogRangeFrame> open_range(const v1::LogRange& message) {
   TRY_ASSIGN(auto before, digests("before", message.before(), 64));
   TRY_ASSIGN(auto consistency, digests("consistency", message.consistency(), 128));
   if (static_cast<std::size_t>(message.leaves_size()) > kRangeLeavesMax)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "leaves", "at most " + std::to_string(kRangeLeavesMax));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "leaves",
+                "a log range may have at most " + std::to_string(kRangeLeavesMax) + " leaves");
   return LogRangeFrame{LogIndex{message.first_index()},
                        LogSize{message.target_size()},
                        std::move(before),
@@ -229,7 +234,7 @@ bool PeerInbox::may_process_inline(std::size_t peer) {
 bool PeerInbox::parse(std::size_t peer, FrameJob& job) {
   auto message = std::make_shared<v1::PeerMessage>();
   if (!message->ParseFromString(job.frame->bytes())) {
-    punish_(peer, Error{Reason::MALFORMED, "frame", "not a PeerMessage"});
+    punish_(peer, Error{Reason::MALFORMED, "frame", "the frame cannot be parsed as a PeerMessage"});
     return false;
   }
   job.message = std::move(message);

@@ -32,7 +32,7 @@ bool BodyFetch::fetch(const consensus::FetchBlock& request) {
 // Fetches a downloaded block's missing parent, which consensus may not know about and would never request.
 bool BodyFetch::fetch_parent(const BlockFrame& body, const std::vector<consensus::ValidatorIndex>& voters) {
   const auto header = decode_block_leaf(body.record_leaf);
-  KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
+  KIMBERLITE_ASSERT(header, "a decoded block frame contains a block record");
   const auto& tip = parts_.execution.final_state().tip();
   if (parts_.bodies.ensure_executed(header->parent) || header->height.value <= tip.height.value + 1) return false;
   if (!fetches_.contains(header->parent) && fetches_.size() >= consensus::kCertifiedAboveFinalMax * 2) return false;
@@ -117,7 +117,7 @@ bool BodyFetch::try_execute(const Digest& digest) {
   const auto it = fetches_.find(digest);
   if (it == fetches_.end() || !it->second.body) return false;
   const auto header = decode_block_leaf(it->second.body->record_leaf);
-  KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
+  KIMBERLITE_ASSERT(header, "a decoded block frame contains a block record");
   if (!parts_.bodies.ensure_executed(header->parent)) {
     if (header->height <= parts_.execution.final_state().tip().height) fetches_.erase(it);
     return false;

@@ -71,11 +71,13 @@ bool CatchUp::on_block(const BlockFrame& block) {
   // Ignore other blocks and duplicate responses.
   if (!target_ || target_header_ || finishing_ || block.digest != target_->block) return false;
   auto header = decode_block_leaf(block.record_leaf);
-  KIMBERLITE_ASSERT(header, "a decoded frame holds a record");
+  KIMBERLITE_ASSERT(header, "a decoded block frame contains a block record");
   timer_.cancel();
   if (end_ && !end_->matches(*header)) {
-    log_event(Level::kError, "rescue_refused",
-              {{"block", block.digest.hex()}, {"why", "it does not stand where its root keys were in force"}});
+    log_event(
+        Level::kError, "rescue_refused",
+        {{"block", block.digest.hex()},
+         {"why", "the recovery block does not follow the block at which the signers' root keys were proven valid"}});
     reset();
     if (next_) start(*std::exchange(next_, std::nullopt), next_end_);
     return true;
@@ -164,7 +166,7 @@ void CatchUp::execute_leaves() {
   while (segment.next < segment.leaves.size()) {
     if (commits_ == kCatchUpCommitsMax && batch_is_full()) return;
     Leaf leaf = std::move(segment.leaves[segment.next++]);
-    KIMBERLITE_ASSERT(!leaf.unreadable, "every leaf of a finalized log is a valid envelope or a record");
+    KIMBERLITE_ASSERT(!leaf.unreadable, "every entry of a finalized log is a valid envelope or a block record");
     if (leaf.envelope) {
       envelopes_.push_back(std::move(leaf.envelope));
       continue;
@@ -183,14 +185,14 @@ bool CatchUp::batch_is_full() const {
 
 void CatchUp::execute(const std::string& record_leaf) {
   const auto header = decode_block_leaf(record_leaf);
-  KIMBERLITE_ASSERT(header, "a leaf of a finalized log without an envelope is a record");
+  KIMBERLITE_ASSERT(header, "an entry of a finalized log that is not an envelope is a block record");
   if (header->height <= execution_.final_state().tip().height) {
     envelopes_.clear();  // consensus has finalized this block in the meantime
     return;
   }
   auto block = execution_.execute_final(record_leaf, std::move(envelopes_));
   envelopes_.clear();
-  KIMBERLITE_ASSERT(block, "executing a finalized block gives what its record says: " +
+  KIMBERLITE_ASSERT(block, "the result of executing a finalized block matches its record: " +
                                (block ? std::string() : block.error().to_string()));
   const bool touches_rules = (*block)->state->changes().contains(ledger::key_of<v1::NetworkRecord>());
   rules_too_new_ =

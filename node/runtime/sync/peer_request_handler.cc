@@ -27,7 +27,7 @@ std::shared_ptr<const std::string> final_block_response(const storage::Snapshot&
 
 std::shared_ptr<const std::string> stored_block_response(const std::string& body) {
   v1::PeerMessage message;
-  KIMBERLITE_ASSERT(message.mutable_block()->ParseFromString(body), "a stored body parses");
+  KIMBERLITE_ASSERT(message.mutable_block()->ParseFromString(body), "a stored block body can be parsed");
   return frame_of(message);
 }
 

@@ -24,12 +24,14 @@ std::size_t bytes_of(const std::vector<std::string>& leaves) {
 
 Result<void> verify_range(const LogRangeFrame& range, const Digest& root) {
   if (range.before.size() != static_cast<std::size_t>(std::popcount(range.first.value)))
-    return fail(Reason::MALFORMED, "log_range.before", "not one peak for each bit of first_index");
+    return fail(Reason::MALFORMED, "log_range.before", "expected one Merkle peak for each set bit of first_index");
   if (range.leaves.empty())
-    return fail(Reason::PROOF_TRUNCATED, "log_range.leaves", "no leaf at " + std::to_string(range.first.value));
+    return fail(Reason::PROOF_TRUNCATED, "log_range.leaves",
+                "the response has no leaf at index " + std::to_string(range.first.value));
   CompactRange extended(LogSize{range.first.value}, range.before);
   for (const auto& leaf : range.leaves) extended.append(leaf_hash(leaf));
-  if (extended.size() > range.target) return fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "beyond the target");
+  if (extended.size() > range.target)
+    return fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "the leaves extend beyond the target log size");
   return verify_consistency(extended.size(), extended.root(), range.target, root, range.consistency);
 }
 
@@ -130,7 +132,7 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
   if (segment == segments_.end()) return;
   Result<void> verified = verify_range(range, root_);
   if (verified && range.leaves.size() > segment->count - segment->leaves.size())
-    verified = fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "more than was asked for");
+    verified = fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "the response has more leaves than were requested");
   if (!verified) {
     if (segment->requested_from == peer) release_request(*segment);
     byzantine_peers_.insert(peer);

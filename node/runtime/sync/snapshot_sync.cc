@@ -124,8 +124,8 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
   // Honest nodes take no snapshot at a block that closes an epoch. A store imported from it would lack that epoch's
   // link, which names the current validator set.
   if (!header->next_validators.is_zero())
-    return parts_.punish(peer,
-                         Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf", "a record that ends an epoch"});
+    return parts_.punish(peer, Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf",
+                                     "the offered snapshot is at a block that ends an epoch, which is not allowed"});
   auto finalization = decode(message.finalization());
   if (!finalization) return parts_.punish(peer, finalization.error());
   if (offers_.empty()) first_offer_at_ = now();
@@ -301,10 +301,11 @@ Result<void> SnapshotSync::verify_target() const {
   const ValidatorSet& voters = *sets_.for_epoch(target_->header.epoch);
   const auto& votes = target_->finalization;
   if (target_->header.chain_id != genesis_.chain_id)
-    return fail(Reason::WRONG_NETWORK, "snapshot_offer.record_leaf", "a record of another network");
+    return fail(Reason::WRONG_NETWORK, "snapshot_offer.record_leaf", "the offered snapshot belongs to another network");
   if (target_->header.validators != voters.digest() || votes.kind != consensus::VoteKind::kFinalize ||
       votes.block != target_->block)
-    return fail(Reason::PROOF_INVALID, "snapshot_offer.finalization", "not a finalization of this record by its set");
+    return fail(Reason::PROOF_INVALID, "snapshot_offer.finalization",
+                "the certificate is not a finalization of the snapshot's block by the validators of its epoch");
   return consensus::verify_message(votes, target_->header.epoch, voters.size(),
                                    consensus::Ed25519VoteVerifier(genesis_.chain_id, voters));
 }
@@ -323,7 +324,10 @@ void SnapshotSync::begin_import() {
   }
   if (import_.log_size() < had)
     log_event(Level::kWarn, "snapshot_sync",
-              {{"leaves_dropped", had.value}, {"why", "the log of the snapshot begun before went beyond this one"}});
+              {{"leaves_dropped", had.value},
+               {"why",
+                "the log entries downloaded for an earlier snapshot extend beyond the chosen snapshot, so they were "
+                "discarded"}});
   fetching_ = true;
   progress_at_ = now();
   const std::pair chosen{target_->block, target_->manifest.depth};
@@ -452,8 +456,8 @@ void SnapshotSync::log_waiting() {
   log_event(Level::kWarn, "snapshot_sync",
             {{"peers", std::uint64_t{parts_.connected_peers().size()}},
              {"why",
-              "no peer that this node reaches offers a snapshot: a young network may have none yet, and then begin "
-              "with sync.from = \"genesis\""}});
+              "no connected peer offers a snapshot. If the network is too new to have one, set sync.from = \"genesis\" "
+              "and restart the node."}});
 }
 
 void SnapshotSync::log_progress() {

@@ -76,7 +76,8 @@ std::string StateSnapshots::chunk(Height height, std::uint32_t chunk) const {
   }
   std::string response = message.SerializeAsString();
   if (response.size() <= net::kFrameBytesMax) return response;
-  log_event(Level::kWarn, "snapshot_damaged", {{"why", "a chunk fits no frame: join by sync.from = \"genesis\""}});
+  log_event(Level::kWarn, "snapshot_damaged",
+            {{"why", "a snapshot chunk is too large to send. Joining nodes must use sync.from = \"genesis\"."}});
   return {};
 }
 
@@ -85,7 +86,7 @@ std::string StateSnapshots::epoch_links(Epoch first) const {
   const auto newest = state->record_leaf(state->tip().height);
   if (!newest || first.value == 0) return {};
   const auto header = decode_block_leaf(*newest);
-  KIMBERLITE_ASSERT(header, "the store's newest record decodes");
+  KIMBERLITE_ASSERT(header, "the newest block record in the store can be decoded");
   const std::uint64_t ended = header->epoch.value - (header->next_validators.is_zero() ? 1 : 0);
   v1::PeerMessage message;
   auto& out = *message.mutable_epoch_links();
@@ -94,7 +95,8 @@ std::string StateSnapshots::epoch_links(Epoch first) const {
   std::size_t bytes = 0;
   for (Epoch epoch = first; epoch.value <= ended && bytes < kEpochLinksBytesMax; ++epoch.value) {
     const auto link = state->epoch_link(epoch);
-    KIMBERLITE_ASSERT(link && out.add_links()->ParseFromString(*link), "the store links every epoch that ended");
+    KIMBERLITE_ASSERT(link && out.add_links()->ParseFromString(*link),
+                      "the store has a link for every completed epoch");
     bytes += link->size();
   }
   return message.SerializeAsString();
