@@ -82,11 +82,11 @@ Result<bool> Auditor::check_tile_complete(const TileId& tile, const Result<std::
          .place = tile.path(),
          .expected = std::move(expected),
          .found = std::move(found),
-         .cause = "this copy of the log is not whole"});
+         .cause = "this copy of the log is incomplete"});
     return false;
   };
   if (!bytes) {
-    if (bytes.error().reason == Reason::NOT_FOUND) return missing("a file", "nothing there");
+    if (bytes.error().reason == Reason::NOT_FOUND) return missing("a file", "no file");
     return std::unexpected(bytes.error());
   }
   if (!tile.entries) {
@@ -107,9 +107,9 @@ Result<void> Auditor::process_bundle(const FetchedBundle& bundle, ReadAhead& ahe
     leaf_faults_.push_back({.reason = Reason::LEAF_ALTERED,
                             .link = "entry bundle",
                             .place = tile.path() + " leaf " + std::to_string(first + leaves),
-                            .expected = std::to_string(tile.width) + " leaves with their lengths, and nothing more",
+                            .expected = std::to_string(tile.width) + " length-prefixed leaves and no other data",
                             .found = bundle.split.fault,
-                            .cause = "a length in this bundle was altered, or the file was cut"});
+                            .cause = "a length prefix in this bundle was altered, or the file was truncated"});
   }
   for (std::uint64_t at = 0; at < tile.width; ++at) {
     const Digest by_tile = have_hashes ? hash_in_tile(*bundle.hashes, at) : Digest{};
@@ -155,9 +155,10 @@ Result<bool> Auditor::try_resume(const ObservedCheckpoint& presented, const Epoc
       add({.reason = error.reason,
            .link = "checkpoint",
            .place = "root of " + std::to_string(presented.checkpoint.size.value) + " leaves",
-           .expected = "a log that continues the one in " + resume_file_.string(),
+           .expected = "a log that extends the log recorded in " + resume_file_.string(),
            .found = std::move(error.message),
-           .cause = "the log was forked before the place to which an earlier audit came: its signers vouch for both"});
+           .cause = "the log has forked: this log conflicts with the log that an earlier audit verified, and "
+                    "validators signed both"});
       return false;
     case Reason::PROOF_TRUNCATED:
       resume_file_.clear();  // Keep the file: it covers a longer log, and may be needed to detect a fork.
@@ -193,15 +194,15 @@ void Auditor::compare_leaves_and_tiles() {
            .place = tile.path() + " hash " + std::to_string(mismatch.index % kTileWidth),
            .expected = mismatch.by_leaf,
            .found = mismatch.by_tile,
-           .cause = "the tile was altered: the leaves agree with the signed checkpoint"});
+           .cause = "the tile was altered, because the leaves match the signed checkpoint"});
     } else {
       add({.reason = Reason::LEAF_ALTERED,
            .link = "entry bundle",
            .place = leaf + " in " + bundle_at(report_.size, mismatch.index / kTileWidth).path(),
            .expected = mismatch.by_tile,
            .found = mismatch.by_leaf,
-           .cause = tiles_match_root ? "the leaf was altered: the tiles agree with the signed checkpoint"
-                                     : "leaf and tile differ, and neither agrees with the signed checkpoint"});
+           .cause = tiles_match_root ? "the leaf was altered, because the hash tiles match the signed checkpoint"
+                                     : "the leaf and its hash tile differ, and neither matches the signed checkpoint"});
       break;  // An altered length prefix shifts all later leaves, so report only the first mismatch.
     }
   }
@@ -213,14 +214,15 @@ void Auditor::compare_leaves_and_tiles() {
          .place = "one of " + std::to_string(report_.size.value) + " leaves",
          .expected = report_.log_root.hex(),
          .found = by_leaves_.range.root().hex(),
-         .cause = "a leaf was altered; the hash tiles that would tell which are not whole in this copy"});
+         .cause = "a leaf was altered, but it cannot be identified because this copy's hash tiles are incomplete"});
   } else if (!leaves_match_root && mismatches_.empty() && leaf_faults_.empty() && by_leaves_.complete) {
     add({.reason = Reason::LOG_INCONSISTENT,
          .link = "checkpoint",
          .place = "root of " + std::to_string(report_.size.value) + " leaves",
          .expected = report_.log_root.hex(),
          .found = by_leaves_.range.root().hex(),
-         .cause = "the signers vouch for another log than this copy holds: leaves and tiles were replaced together"});
+         .cause = "both the leaves and the hash tiles were replaced, so this copy is not the log that the validators "
+                  "signed"});
   }
   // Report the replay's finding only if the leaves are the ones that the checkpoint signs. A violation in a damaged
   // copy is not the signers' fault.
@@ -244,7 +246,7 @@ Result<void> Auditor::check_upper_tiles(const LogHashes& trusted) {
                .place = tile.path() + " hash " + std::to_string(at),
                .expected = expected.hex(),
                .found = found.hex(),
-               .cause = "the tile was altered: the leaves below it give another hash"});
+               .cause = "the tile was altered, because the leaves that it covers produce a different hash"});
         }
       }
     }
@@ -261,7 +263,8 @@ Result<void> Auditor::check_genesis_copy() {
          .place = "genesis.json",
          .expected = "chain id " + genesis_.chain_id.hex(),
          .found = "chain id " + tagged_digest(kGenesisTag, *copy).hex(),
-         .cause = "the copy's genesis document was altered or is another network's; the one given was used"});
+         .cause =
+             "the genesis document in this copy was altered or belongs to another network (the audit did not use it)"});
   }
   return {};
 }
@@ -276,7 +279,8 @@ void Auditor::check_signing_set(const ValidatorSet& signing) {
        .place = "epoch of block " + std::to_string(last->height.value),
        .expected = "signed by the validators " + last->validators.hex(),
        .found = "signed by the validators " + signing.digest().hex(),
-       .cause = "links of epochs were left out: the checkpoint is signed by those of an epoch that is over"});
+       .cause = "proofs of validator changes (epoch links) are missing, and the checkpoint is signed by the validators "
+                "of an earlier epoch"});
 }
 
 Result<AuditReport> Auditor::run() {
@@ -288,9 +292,9 @@ Result<AuditReport> Auditor::run() {
     add({.reason = epochs.error().reason,
          .link = "epochs",
          .place = epochs.error().field,
-         .expected = "each change of the validators finalized by those before it",
+         .expected = "each validator change is finalized by the previous validators",
          .found = epochs.error().to_string(),
-         .cause = "the links were altered, or are another network's than the genesis document's"});
+         .cause = "the proofs of validator changes (epoch links) were altered or belong to another network"});
     return std::move(report_);
   }
   auto verified = check_checkpoint(note, genesis_, *epochs);

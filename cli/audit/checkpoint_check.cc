@@ -19,10 +19,11 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
         .reason = error.reason,
         .link = "checkpoint",
         .place = error.field.empty() ? "signed note" : error.field,
-        .expected = "a note of \"" + origin + "\" signed by at least " + std::to_string(needed) + " of " +
+        .expected = "a checkpoint of \"" + origin + "\" signed by at least " + std::to_string(needed) + " of " +
                     std::to_string(validators.size()) + " validators",
         .found = error.to_string(),
-        .cause = "the checkpoint was altered, is of another network, or the genesis document is not this network's"});
+        .cause =
+            "the checkpoint was altered, or the checkpoint and the genesis document belong to different networks"});
   }
   return std::move(*verified);
 }

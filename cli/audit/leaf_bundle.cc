@@ -21,13 +21,14 @@ LeafBundle split_bundle(std::string_view bytes, std::uint64_t width, bool may_be
         static_cast<std::size_t>(static_cast<unsigned char>(bytes[0])) * 256 + static_cast<unsigned char>(bytes[1]);
     bytes.remove_prefix(kLengthBytes);
     if (bytes.size() < length) {
-      bundle.fault = "a length of " + std::to_string(length) + " runs beyond the end of the bundle";
+      bundle.fault = "a leaf of " + std::to_string(length) + " bytes extends past the end of the bundle";
       return bundle;
     }
     bundle.leaves.push_back(bytes.substr(0, length));
     bytes.remove_prefix(length);
   }
-  if (!bytes.empty() && !may_be_longer) bundle.fault = std::to_string(bytes.size()) + " bytes follow the last leaf";
+  if (!bytes.empty() && !may_be_longer)
+    bundle.fault = std::to_string(bytes.size()) + " extra bytes follow the last leaf";
   return bundle;
 }
 

@@ -47,7 +47,8 @@ Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocume
   if (stored.checkpoint.size > presented.checkpoint.size) {
     return fail(Reason::UNAVAILABLE, presented.log->name(),
                 "the source has only " + std::to_string(presented.checkpoint.size.value) +
-                    " leaves, the folder mirrors " + std::to_string(stored.checkpoint.size.value) + " of the same log");
+                    " leaves, but the mirror already has " + std::to_string(stored.checkpoint.size.value) +
+                    " leaves of the same log");
   }
   return stored.checkpoint.size;
 }
@@ -56,20 +57,24 @@ Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocume
 /// the wrong genesis document would look complete but fail every audit.
 Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, LogSize size, const fs::path& folder) {
   if (const auto there = read_file(folder / "genesis.json"); there && *there != genesis.bytes) {
-    return fail(Reason::BAD_REQUEST, (folder / "genesis.json").string(),
-                "the folder holds another genesis document, and is left as it is");
+    return fail(
+        Reason::BAD_REQUEST, (folder / "genesis.json").string(),
+        "the folder contains a different genesis document, so it was not changed. Choose another folder with --out.");
   }
   if (size.value == 0) return {};
   const TileId first = bundle_at(size, 0);
   TRY_ASSIGN(const auto bundle, fetch_tile(source, first));
   const auto leaves = split_bundle(bundle, first.width, true).leaves;
-  if (leaves.empty()) return fail(Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(), "it holds no leaf");
+  if (leaves.empty())
+    return fail(Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(),
+                "the first entry bundle contains no leaves. Try again, or choose another source with --tiles.");
   const auto header = decode_block_leaf(leaves.front());
   const auto envelope = decode_accepted_leaf(leaves.front());
   const bool others =
       header ? header->chain_id != genesis.chain_id : envelope.has_value() && is_of_other_network(*envelope, genesis);
   if (!others) return {};  // The tile verification detects any other damage to the leaf.
-  return fail(Reason::WRONG_NETWORK, source.name(), "its first leaf is of another network than this genesis document");
+  return fail(Reason::WRONG_NETWORK, source.name(),
+              "this log and the genesis document belong to different networks. Check --tiles and --genesis.");
 }
 
 /// Deletes the partial versions of a full tile ("<full path>.p/<width>"), and returns how many there were.
@@ -124,8 +129,8 @@ class MirrorVerifier {
   [[nodiscard]] Result<void> check_root() const {
     TRY_ASSIGN(const auto root, log_root(checkpoint_.size, tile_nodes(copy_, checkpoint_.size)));
     if (root == checkpoint_.root) return {};
-    return altered("checkpoint",
-                   "the hash tiles give the root " + root.hex() + ", the checkpoint says " + checkpoint_.root.hex());
+    return altered("checkpoint", "the hash tiles produce the root " + root.hex() +
+                                     ", but the checkpoint has the root " + checkpoint_.root.hex());
   }
 
   [[nodiscard]] std::unexpected<Error> altered(const std::string& path, std::string what) const {
@@ -135,7 +140,7 @@ class MirrorVerifier {
   [[nodiscard]] Result<std::string> hashes(const TileId& tile) const {
     auto bytes = fetch_tile(copy_, tile);
     if (bytes && bytes->size() != tile.width * Digest::kSize)
-      return altered(tile.path(), std::to_string(bytes->size()) + " bytes in place of " +
+      return altered(tile.path(), "the tile has " + std::to_string(bytes->size()) + " bytes instead of " +
                                       std::to_string(tile.width * Digest::kSize));
     return bytes;
   }
@@ -148,7 +153,7 @@ class MirrorVerifier {
     const TileId above = tile_at(checkpoint_.size, tile.level + 1, tile.index / kTileWidth);
     TRY_ASSIGN(const auto entries, hashes(above));
     if (hash_at(entries, tile.index % kTileWidth) != row.root())
-      return altered(tile.path(), "its hashes do not give what " + above.path() + " says");
+      return altered(tile.path(), "the hashes in this tile do not match the parent tile " + above.path());
     return {};
   }
 

@@ -26,7 +26,7 @@ using Lengths = std::array<std::uint32_t, 2>;  // record header: the lengths of 
 Result<RecordFile::Location> RecordFile::add(std::string_view key, std::string_view value) {
   const Lengths lengths{static_cast<std::uint32_t>(key.size()), static_cast<std::uint32_t>(value.size())};
   const std::uint64_t units = (sizeof lengths + key.size() + value.size() + kUnitBytes - 1) / kUnitBytes;
-  KIMBERLITE_ASSERT(units <= kUnitCountMax, "the rules let no record become so large");
+  KIMBERLITE_ASSERT(units <= kUnitCountMax, "the ledger rules keep every record below the maximum size");
   std::string bytes(sizeof lengths, '\0');
   std::memcpy(bytes.data(), &lengths, sizeof lengths);
   bytes.reserve(units * kUnitBytes);

@@ -60,7 +60,7 @@ Result<std::optional<Finding>> Replay::validate_leaf(const OpenedLeaf& leaf, con
                  .place = leaf_name(before.size().value),
                  .expected = "an accepted envelope or a block record",
                  .found = leaf.well_formed.error().to_string(),
-                 .cause = "no honest node appends such a leaf: the leaf was altered or its signers are dishonest"};
+                 .cause = "the leaf was altered, or the validators that signed the checkpoint are dishonest"};
 }
 
 Result<std::optional<Finding>> Replay::check_state_roots(std::size_t unverified_max) {
@@ -73,9 +73,9 @@ Result<std::optional<Finding>> Replay::check_state_roots(std::size_t unverified_
       if (sink_ != nullptr) sink_->add_block(std::move(first.block));
       continue;
     }
-    auto finding =
-        block_finding(header.record_index().value, header, "state_root", root.hex(), header.state_root.hex(),
-                      "the nodes that signed the checkpoint derived another state, or this program knows other rules");
+    auto finding = block_finding(header.record_index().value, header, "state_root", root.hex(), header.state_root.hex(),
+                                 "the validators that signed the checkpoint computed a different state, or this "
+                                 "release implements different rules");
     finding.reason = Reason::STATE_ROOT_DIFFERS;
     last_ = std::move(first.last);
     voters_.epoch = first.epoch;
@@ -93,9 +93,9 @@ Result<std::optional<Finding>> Replay::finish() {
   return Finding{.reason = Reason::LOG_INCONSISTENT,
                  .link = "block record",
                  .place = "end of the log",
-                 .expected = "a block record that closes the last envelopes",
-                 .found = std::to_string(pending_.size()) + " envelopes after the last record",
-                 .cause = "the checkpoint does not stand at the end of a block; its signers vouch for half a block"};
+                 .expected = "a block record after the last envelope",
+                 .found = std::to_string(pending_.size()) + " envelopes after the last block record",
+                 .cause = "the validators signed a checkpoint that ends in the middle of a block"};
 }
 
 Result<std::optional<Finding>> Replay::process_envelope(const Result<EnvelopePtr>& opened, std::uint64_t index) {
@@ -110,15 +110,15 @@ Result<std::optional<Finding>> Replay::process_envelope(const Result<EnvelopePtr
   if (!opened) {
     const bool network = opened.error().reason == Reason::WRONG_NETWORK;
     return finding(opened.error().reason,
-                   network ? "chain id " + genesis_.chain_id.hex() : "an envelope that its signer signed",
+                   network ? "chain id " + genesis_.chain_id.hex() : "a well-formed envelope with a valid signature",
                    opened.error().to_string(),
                    network ? "this log belongs to another network, or the genesis document was altered"
-                           : "the nodes that signed the checkpoint accepted what they must refuse");
+                           : "the validators that signed the checkpoint accepted an invalid envelope");
   }
   TRY_ASSIGN(const auto is_new, ids_.add((*opened)->id()));
   if (!is_new) {
-    return finding(Reason::ENVELOPE_REPLAYED, "an id that is not on the log yet", (*opened)->id().hex(),
-                   "the nodes that signed the checkpoint accepted an envelope twice");
+    return finding(Reason::ENVELOPE_REPLAYED, "an envelope id that is not already in the log", (*opened)->id().hex(),
+                   "the validators that signed the checkpoint accepted an envelope twice");
   }
   pending_.push_back({index, *opened});
   ++envelopes_;
@@ -131,9 +131,9 @@ Result<std::optional<Finding>> Replay::process_block(const OpenedLeaf& leaf, con
     return Finding{.reason = header.error().reason,
                    .link = "block record",
                    .place = leaf_name(before.size().value),
-                   .expected = "a well-formed record",
+                   .expected = "a well-formed block record",
                    .found = header.error().to_string(),
-                   .cause = "no honest node proposes such a record"};
+                   .cause = "a dishonest or faulty validator proposed a malformed block record"};
   }
   if (auto finding = check_header(*header, before)) return finding;
   if (auto finding = execute(*header)) return finding;
@@ -164,14 +164,14 @@ std::optional<Finding> Replay::check_header(const BlockHeader& header, const Com
       differ("events_root", before.root().hex(), header.events_root.hex(), dishonest),
       differ("epoch", number(voters_.epoch.value), number(header.epoch.value), dishonest),
       differ("validators", voters_.validators.digest().hex(), header.validators.hex(),
-             "the record names another set of voting nodes than the log up to it"),
+             "the block record names a validator set that does not follow from the preceding log"),
   };
   for (const auto& check : checks)
     if (check) return check;
   const TimeMs earliest{last_ ? last_->time_ms.value + 1 : 0};
   if (header.time_ms < earliest) {
     return block_finding(before.size().value, header, "time_ms", "at least " + std::to_string(earliest.value),
-                         std::to_string(header.time_ms.value), "block time must grow: " + dishonest);
+                         std::to_string(header.time_ms.value), "the block time did not increase, so " + dishonest);
   }
   if (last_ && header.epoch == last_->epoch && header.view <= last_->view) {
     return block_finding(before.size().value, header, "view", "above " + number(last_->view.value),
@@ -180,8 +180,8 @@ std::optional<Finding> Replay::check_header(const BlockHeader& header, const Com
   const auto& validators = voters_.validators.all();
   if (std::none_of(validators.begin(), validators.end(),
                    [&](const Validator& v) { return v.participant == header.proposer; })) {
-    return block_finding(before.size().value, header, "proposer", "a participant with a voting node", header.proposer,
-                         dishonest);
+    return block_finding(before.size().value, header, "proposer", "a participant that runs a validator",
+                         header.proposer, dishonest);
   }
   return std::nullopt;
 }
@@ -192,13 +192,14 @@ std::optional<Finding> Replay::execute(const BlockHeader& header) {
     const auto applied = ledger::apply_envelope(state_, {header.time_ms, header.epoch, header.is_recovery}, *envelope);
     if (!applied) {
       const auto& refusal = applied.error();
-      return Finding{
-          .reason = refusal.reason,
-          .link = "rule",
-          .place = leaf_name(index) + ", envelope " + envelope->id().hex() + " " + refusal.field,
-          .expected = "accepted, as it stands in the log",
-          .found = std::string(reason_name(refusal.reason)) + ": " + refusal.message,
-          .cause = "the nodes that signed the checkpoint broke the rules, or this program knows other rules"};
+      return Finding{.reason = refusal.reason,
+                     .link = "rule",
+                     .place = leaf_name(index) + ", envelope " + envelope->id().hex() + " " + refusal.field,
+                     .expected = "an envelope that the ledger rules accept",
+                     .found = std::string(reason_name(refusal.reason)) + ": " + refusal.message,
+                     .cause =
+                         "the validators that signed the checkpoint broke the ledger rules, or this release implements "
+                         "different rules"};
     }
     state_.apply(applied->changes);
     if (sink_ != nullptr) block.envelopes.push_back(envelope);
@@ -211,7 +212,8 @@ std::optional<Finding> Replay::execute(const BlockHeader& header) {
   if (next != header.next_validators) {
     return block_finding(header.record_index().value, header, "next_validators", next.hex(),
                          header.next_validators.hex(),
-                         "the nodes that signed the checkpoint decided another set than the events before the record");
+                         "the validators that signed the checkpoint chose a next validator set that does not follow "
+                         "from the preceding events");
   }
   voters_ = set;
   return std::nullopt;
@@ -247,7 +249,8 @@ Result<void> Replay::load(std::string last_leaf, ResumeFileReader& resume_file) 
   TRY(resume_file.finish());
   const auto header = decode_block_leaf(last_leaf);
   if (!header || header->state_root != state_.root())
-    return fail(Reason::STATE_ROOT_DIFFERS, "state_root", "its records are not those under the last block's root");
+    return fail(Reason::STATE_ROOT_DIFFERS, "state_root",
+                "the saved records do not match the state root of the last block");
   last_leaf_ = std::move(last_leaf);
   last_digest_ = leaf_hash(last_leaf_);
   last_ = *header;
@@ -263,7 +266,7 @@ std::map<std::string, std::uint64_t> Replay::certificates() const {
     if (!key.starts_with(kCertificatePrefix)) return;
     v1::CertificateRecord record;
     KIMBERLITE_ASSERT(record.ParseFromArray(value.data(), static_cast<int>(value.size())),
-                      "the rules write records that parse");
+                      "every record that the ledger rules write can be parsed");
     ++by_state[record.state()];
   });
   std::map<std::string, std::uint64_t> counts;

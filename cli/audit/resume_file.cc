@@ -67,18 +67,19 @@ Result<void> ResumeFileWriter::finish() {
   stream_.close();
   std::error_code error;
   if (stream_) std::filesystem::rename(new_file_, file_, error);
-  if (!stream_ || error) return fail(Reason::STORE_IO, file_.string(), "cannot be written");
+  if (!stream_ || error) return fail(Reason::STORE_IO, file_.string(), "cannot write the file");
   return {};
 }
 
 Result<ResumeFileReader> ResumeFileReader::open(const std::filesystem::path& file) {
   std::error_code status;
-  if (!std::filesystem::exists(file, status)) return fail(Reason::NOT_FOUND, file.string(), "there is no such file");
+  if (!std::filesystem::exists(file, status)) return fail(Reason::NOT_FOUND, file.string(), "the file does not exist");
   ResumeFileReader reader(file);
   std::string line(kFirstLine.size(), '\0');
   reader.stream_.read(line.data(), static_cast<std::streamsize>(line.size()));
   if (!line.starts_with(kAnyFirstLine))
-    return fail(Reason::BAD_REQUEST, file.string(), "no audit left this file, and it is not overwritten");
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "this file was not written by an audit, so it will not be overwritten. Give --keep another file name.");
   reader.damaged_ = line != kFirstLine;
   return reader;
 }

@@ -15,7 +15,8 @@
 namespace kimberlite::cli {
 
 /// Error message for a resume file that fails its integrity check.
-inline constexpr std::string_view kDamagedFileMessage = "the file was altered or cut, or another release wrote it";
+inline constexpr std::string_view kDamagedFileMessage =
+    "the file was altered, truncated or written by a different release";
 
 class ResumeFileWriter {
  public:

@@ -67,14 +67,16 @@ Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const G
   const auto chain_id = Digest::from_bytes(resume_file.read_string());
   if (!chain_id) return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamagedFileMessage));
   if (*chain_id != genesis.chain_id)
-    return fail(Reason::WRONG_NETWORK, file.string(), "it is of the network with the chain id " + chain_id->hex());
+    return fail(Reason::WRONG_NETWORK, file.string(),
+                "the file belongs to another network, with chain id " + chain_id->hex());
   const std::string note = resume_file.read_string();
   const auto saved = check_checkpoint(note, genesis, epochs);
-  if (!saved) return fail(saved.error().reason, file.string(), "its checkpoint does not hold: " + saved.error().found);
+  if (!saved)
+    return fail(saved.error().reason, file.string(), "the saved checkpoint is invalid: " + saved.error().found);
   const LogSize size = saved->checkpoint.size;
   if (size > presented.checkpoint.size)
     return fail(Reason::PROOF_TRUNCATED, file.string(),
-                "it has " + std::to_string(size.value) + " leaves, and the log that is shown only " +
+                "the file covers " + std::to_string(size.value) + " leaves, but the log being audited has only " +
                     std::to_string(presented.checkpoint.size.value));
   TRY(check_same_log({.note = note, .checkpoint = saved->checkpoint}, presented, file.parent_path()));
   std::vector<Digest> peaks = digests(resume_file);

@@ -31,7 +31,7 @@ int open_scratch() {
 }  // namespace
 
 ScratchFile::ScratchFile() : file_(open_scratch()) {
-  KIMBERLITE_ASSERT(file_ >= 0, "this process may open another file");
+  KIMBERLITE_ASSERT(file_ >= 0, "a temporary file can be opened");
 }
 
 ScratchFile::~ScratchFile() {
@@ -51,7 +51,7 @@ Result<void> ScratchFile::write(std::uint64_t at, std::string_view bytes) {
     if (written < 0 && errno == EINTR) continue;
     if (written <= 0)
       return fail(Reason::STORE_IO, "temporary file",
-                  std::string(std::strerror(errno)).append("; TMPDIR can name a folder with more room"));
+                  std::string(std::strerror(errno)).append(". Set TMPDIR to a folder with more free space."));
     at += static_cast<std::uint64_t>(written);
     bytes.remove_prefix(static_cast<std::size_t>(written));
   }
@@ -62,7 +62,7 @@ void ScratchFile::read(std::uint64_t at, std::span<char> bytes) const {
   while (!bytes.empty()) {
     const ssize_t count = ::pread(file_, bytes.data(), bytes.size(), static_cast<off_t>(at));
     if (count < 0 && errno == EINTR) continue;
-    KIMBERLITE_ASSERT(count > 0, "what this process wrote can be read");
+    KIMBERLITE_ASSERT(count > 0, "data written to the temporary file can be read back");
     at += static_cast<std::uint64_t>(count);
     bytes = bytes.subspan(static_cast<std::size_t>(count));
   }

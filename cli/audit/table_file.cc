@@ -12,7 +12,8 @@ namespace kimberlite::cli {
 Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& file, const GenesisDocument& genesis) {
   std::error_code status;
   if (std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file.string(), "this file exists, and is not overwritten; name another one");
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "the file already exists and will not be overwritten. Choose another file name.");
   TRY_ASSIGN(auto tables, tables::LedgerTables::create_for_bulk_load(file, genesis.chain_id));
   const TimeMs begin{genesis.genesis->genesis_time_ms()};
   TRY(tables.add_genesis(ledger::genesis_state(genesis), begin));
@@ -44,7 +45,8 @@ template <typename Queue>
 Result<Queue> TableFile::dequeue(Queue& queue, Phase phase) {
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [&] { return !queue.empty() || phase_ != phase; });
-  if (phase_ == Phase::kAborted) return fail(Reason::LOG_INCONSISTENT, file_.string(), "the log does not hold");
+  if (phase_ == Phase::kAborted)
+    return fail(Reason::LOG_INCONSISTENT, file_.string(), "the log failed the audit, so the tables were not written");
   bytes_ = 0;
   changed_.notify_all();
   return std::exchange(queue, {});

@@ -29,9 +29,10 @@ Result<void> report_split_view(const ObservedCheckpoint& stored, const ObservedC
   TRY(make_folder(folder));
   TRY_ASSIGN(const auto first, save_checkpoint(stored, folder));
   TRY_ASSIGN(const auto second, save_checkpoint(presented, folder));
-  return fail(
-      Reason::LOG_INCONSISTENT, presented.log->name(),
-      "shows another log than the one that is held here, both signed: " + first.string() + " and " + second.string());
+  return fail(Reason::LOG_INCONSISTENT, presented.log->name(),
+              "this source serves a log that conflicts with the log stored on this machine. The two signed checkpoints "
+              "were saved as " +
+                  first.string() + " and " + second.string());
 }
 
 }  // namespace
@@ -48,7 +49,8 @@ Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedChec
   TRY_ASSIGN(const auto end, log_root(longer.checkpoint.size, nodes));
   if (end != longer.checkpoint.root) {
     return fail(Reason::PROOF_INVALID, longer.log->name(),
-                "its hash tiles give the root " + end.hex() + ", its checkpoint says " + longer.checkpoint.root.hex());
+                "the hash tiles produce the root " + end.hex() + ", but the checkpoint has the root " +
+                    longer.checkpoint.root.hex());
   }
   TRY_ASSIGN(const auto begin, log_root(shorter.checkpoint.size, nodes));
   // The two roots came from separate tile reads, so prove that they belong to one tree. Otherwise a server could frame
@@ -57,7 +59,7 @@ Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedChec
   if (auto one =
           verify_consistency(shorter.checkpoint.size, begin, longer.checkpoint.size, longer.checkpoint.root, proof);
       !one) {
-    return fail(Reason::PROOF_INVALID, longer.log->name(), "its hash tiles do not fit one another");
+    return fail(Reason::PROOF_INVALID, longer.log->name(), "the hash tiles are inconsistent with each other");
   }
   return begin == shorter.checkpoint.root ? Result<void>{} : report_split_view(stored, presented, folder);
 }
