@@ -53,7 +53,7 @@ constexpr std::pair<std::string_view, std::string_view> kFeaturedTables[] = {
     {"certificates", "Certificates"},
     {"flows", "Exports and imports by quarter and partner"},
     {"summary", "Annual summary by participant"},
-    {"published", "Statistics published by participants"},
+    {"published", "Published statistics"},
     {"anomalies", "Anomalies to review (not proof of wrongdoing)"},
     {"trace", "Sources and destinations of a certificate's diamonds"},
     {"history", "History of a certificate"},

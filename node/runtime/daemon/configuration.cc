@@ -29,10 +29,13 @@ const std::vector<Setting>& settings() {
       {"node.libsodium_only", "`false`",
        "If `true`, the node verifies every signature with libsodium instead of its faster built-in code. The results "
        "are the same, but peak throughput is about 30% lower."},
-      {"listen.peer", "required", "Address (host:port) on which the node accepts other nodes, with mutual TLS."},
-      {"listen.grpc", "required", "Address (host:port) of the gRPC API, which the command line uses."},
+      {"listen.peer", "required",
+       "Address (host:port) on which the node accepts connections from other nodes, with mutual TLS."},
+      {"listen.grpc", "required",
+       "Address (host:port) on which the node serves the gRPC API to clients such as `kimberlite`."},
       {"listen.http", "required",
-       "Address (host:port) of the HTTP API, the web console, the log's tiles, metrics and health checks."},
+       "Address (host:port) on which the node serves the HTTP API, the web console, the log, metrics and health "
+       "checks."},
       {"listen.public_address", "none",
        "Public URL of the node's HTTP port, such as `\"https://ledger.example\"`. Always set it if the node is behind "
        "a proxy. The QR codes on printed certificates link to this URL, and are omitted if it is not set."},
@@ -50,7 +53,7 @@ const std::vector<Setting>& settings() {
       {"peer_keys.<participant>", "from the log",
        "Current public key (64 hex digits) of that participant's node. Needed only if this node's log is too old to "
        "contain the key, and the node cannot get it from its peers."},
-      {"log.level", "`info`", "Lowest level of the messages to log: `debug`, `info`, `warn` or `error`."},
+      {"log.level", "`info`", "Minimum severity of the messages to log: `debug`, `info`, `warn` or `error`."},
       {"log.format", "`text`", "Format of log messages: `text`, or `json` for one JSON object per line."},
       {"limits.pool_envelopes_max", "`20000`",
        "Maximum number of envelopes that wait to be included in a block. Further submissions fail with `OVERLOADED`."},
