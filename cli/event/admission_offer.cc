@@ -25,7 +25,9 @@ Result<void> fill_from_offer(const std::string& file, EventArguments& arguments)
   TRY_ASSIGN(const auto offer, read_offer(offer_text, file));
   const v1::GenesisParticipant& own = offer.participants(0);
   if (own.code() != arguments.first)
-    return fail(Reason::BAD_REQUEST, file, "this is the offer of " + own.code() + ", not of " + arguments.first);
+    return fail(Reason::BAD_REQUEST, file,
+                "this offer is from " + own.code() + ", not from " + arguments.first +
+                    ". Check the participant code and the file name.");
   const auto fill = [&](const std::string& flag, std::string value) {
     if (std::string& text = arguments.texts[flag]; text.empty()) text = std::move(value);
   };

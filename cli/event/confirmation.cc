@@ -16,13 +16,13 @@ bool on_terminal() {
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
                       const std::vector<ReferencedRecord>& referenced) {
   for (const ReferencedRecord& record : referenced) print_referenced_record(record, context.err);
-  context.err << "This is what you sign for " << party << ":\n\n";
+  context.err << "You are signing this event for " << party << ":\n\n";
   labelled_fields(all_fields(event)).print(context.err);
   context.err << '\n';
 }
 
 bool confirm_sending(const Context& context) {
-  return prompt_yes_no(context, "What is signed stays on the ledger for ever. Send it?");
+  return prompt_yes_no(context, "Accepted events stay on the ledger permanently. Send now?");
 }
 
 bool prompt_yes_no(const Context& context, const std::string& prompt) {

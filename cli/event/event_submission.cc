@@ -93,7 +93,7 @@ Result<std::string> EventSubmission::chair() {
   v1::ChairRecord record;
   TRY(value);
   if (!value->found() || !record.ParseFromString(value->value()))
-    return fail(Reason::BAD_REQUEST, "--as", "the ledger names no Chair; name the party that signs");
+    return fail(Reason::BAD_REQUEST, "--as", "the ledger has no Chair. Name the signing party with --as.");
   return record.chair();
 }
 
@@ -112,7 +112,7 @@ std::string EventSubmission::exporter(const std::string& number) {
 Result<std::string> EventSubmission::party_for(const EventVerb& verb, const EventArguments& arguments) {
   using Option = v1::EventOption;
   if (!arguments.proposal.motion.empty() && arguments.party.empty())
-    return fail(Reason::BAD_REQUEST, "--as", "name the participant that proposes it");
+    return fail(Reason::BAD_REQUEST, "--as", "a motion needs a proposer. Name the proposing participant with --as.");
   const Option::Signer signer = verb.event->option->signed_by();
   const bool by_importing_office = signer == Option::IMPORTING_BODY && !verb.about_no_certificate;
   if (by_importing_office || (signer == Option::TRADER && is_about_certificate(verb))) {
@@ -125,9 +125,10 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   if (signer == Option::EXPORTING_BODY || signer == Option::ANY_BODY || signer == Option::TRADER) {
     if (std::string known = exporter(arguments.first); !known.empty()) return known;
     return fail(Reason::BAD_REQUEST, arguments.first,
-                "the register gives this prefix to no one; name the party with --as");
+                "the prefix of this number is not assigned to any participant. Check the number, or name the signing "
+                "party with --as.");
   }
-  return fail(Reason::BAD_REQUEST, "--as", "name the party that signs");
+  return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
 }
 
 Result<void> EventSubmission::fetch_ledger_time() {
@@ -145,8 +146,9 @@ Result<void> EventSubmission::fetch_ledger_time() {
 /// the wrong party.
 Error EventSubmission::explain_missing_key(const std::string& party, Error missing) const {
   const std::string held = absl::StrJoin(wallet_.parties(), ", ");
-  if (!held.empty() && !wallet_.has_key(party))
-    missing.message += "; this is " + party + "'s to sign, and the home holds keys of " + held;
+  if (held.empty() || wallet_.has_key(party)) return missing;
+  if (!missing.message.ends_with('.')) missing.message += '.';
+  missing.message += " This event must be signed by " + party + ", but the home folder has keys only for " + held + ".";
   return missing;
 }
 
@@ -179,7 +181,7 @@ void EventSubmission::show_to_signer(const std::string& party, const v1::Event& 
   if (context_.options.json || (!prompts_user_ && is_routine_event(event))) return;
   const auto referenced =
       records_referenced_by(event, [&](const std::string& key) -> Result<std::optional<std::string>> {
-        if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responds");
+        if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responded");
         return submitter_.record(key, party);
       });
   if (!referenced) {
@@ -213,10 +215,10 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (!save_.empty()) {
     TRY(replace_file(save_, envelope.bytes));
     saved_ = true;
-    return fail(Reason::BAD_REQUEST, "", "nothing was sent");
+    return fail(Reason::BAD_REQUEST, "", "the event was not sent.");
   }
   declined_ = prompts_user_ && !confirm_sending(context_);
-  if (declined_) return fail(Reason::BAD_REQUEST, "", "nothing was sent");
+  if (declined_) return fail(Reason::BAD_REQUEST, "", "the event was not sent.");
   const std::string trader_message = unknown_trader_message(party, event);
   auto verdict = submit_deduplicated(envelope, party);
   if (verdict && !verdict->refusal) completion_.note_accepted(event);
@@ -229,10 +231,10 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   }
   if (verdict && verdict->refusal && action_ == "key.replace" &&
       verdict->refusal->reason == reason_name(Reason::UNKNOWN_KEY))
-    verdict->refusal->message = "the ledger names another sealed key of " + party + " than keys/" + party +
-                                "/next.key: `kimberlite ask keys party=" + party +
-                                "` shows the digest of that, `kimberlite keys show` that of a file. The root key can "
-                                "name this one (`kimberlite key seal`)";
+    verdict->refusal->message = "keys/" + party + "/next.key is not the recovery key that is registered for " + party +
+                                ". Compare the digests from `kimberlite query keys party=" + party +
+                                "` and `kimberlite keys show`. If you still have the root key, you can register this "
+                                "file as the recovery key with `kimberlite key set-recovery`.";
   if (verdict && !verdict->refusal && action_ == "key.replace")
     if (auto moved = wallet_.promote_recovery_key(party); !moved) context_.err << moved.error().to_string() << '\n';
   return verdict;
@@ -240,14 +242,16 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
 
 Result<Verdict> EventSubmission::submit_and_wait(const SignedBytes& envelope, const std::string& party) {
   const std::int64_t seconds = context_.timeout_ms() * kSubmitTimeoutFactor / 1000;
-  const SlowResponseNotice wait(context_.err, "not final yet; waiting up to " + std::to_string(seconds) +
-                                                  " s for the other nodes. `kimberlite status` tells who is away");
+  const SlowResponseNotice wait(context_.err,
+                                "The event is not final yet. Waiting up to " + std::to_string(seconds) +
+                                    " s for the other nodes. Run `kimberlite status` to see which nodes are offline.");
   return submitter_.submit(envelope, party);
 }
 
 Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope, const std::string& party) {
   if (const auto before = pending_.find_equivalent(envelope)) {
-    context_.err << "The same was signed before, and had no answer yet. It is sent again as it was, and counts once.\n";
+    context_.err << "You signed this event earlier, but no response arrived. Resending the original envelope, so the "
+                    "event is recorded only once.\n";
     auto verdict = submit_and_wait(*before, party);
     if (!verdict) return verdict;
     pending_.remove(envelope);
@@ -256,7 +260,9 @@ Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
   }
   if (const auto kept = pending_.add(envelope); !kept)
-    context_.err << "warning: " << kept.error().to_string() << ". If no answer comes, ask before you send it again\n";
+    context_.err << "warning: could not save a copy of the envelope. If no response arrives, check the outcome with "
+                    "`kimberlite tx` before you send the event again. "
+                 << kept.error().to_string() << '\n';
   auto verdict = submit_and_wait(envelope, party);
   if (verdict) pending_.remove(envelope);
   return verdict;
@@ -336,7 +342,8 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   v1::Event event = std::move(parsed);
   const auto* actor = object.if_contains("actor");
   const std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
-  if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "name the party that signs");
+  if (party.empty())
+    return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
   TRY(fetch_ledger_time());
   const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());

@@ -22,17 +22,23 @@ std::string command_of(const EventKind& event) {
 
 /// The next step after each event that is not about a certificate.
 constexpr std::pair<std::string_view, std::string_view> kAfterEvents[] = {
-    {"review.invite", "the Chair names the team (kimberlite review team)"},
-    {"review.call", "the participant consents or declines (kimberlite review answer)"},
-    {"review.team", "after the review the team's leader reports (kimberlite review report)"},
+    {"review.invite", "the Chair appoints the review team (kimberlite review team)"},
+    {"review.call", "the participant accepts or declines the review (kimberlite review answer)"},
+    {"review.team", "after the review, the team leader submits the report (kimberlite review report)"},
     {"review.report",
-     "the members sign or dissent (kimberlite review sign), and the participant comments (kimberlite review comment)"},
-    {"review.sign", "once all have spoken, the leader publishes the report (kimberlite review publish)"},
-    {"plan.propose", "the Chair agrees, and the chair of the monitoring group if there is one (kimberlite plan agree)"},
-    {"plan.agree", "the participant says what is done (kimberlite plan progress)"},
-    {"stats.query", "whoever was asked answers (kimberlite stats answer)"},
-    {"motion.open", "participants support it or object (kimberlite motion support or object)"},
-    {"indication.raise", "the chair of the monitoring group weighs it (kimberlite indication weigh)"},
+     "the team members sign the report or dissent (kimberlite review sign), and the reviewed participant comments "
+     "(kimberlite review comment)"},
+    {"review.sign",
+     "when the team and the participant have responded, or the deadline has passed, the team leader publishes the "
+     "report (kimberlite review publish)"},
+    {"plan.propose",
+     "the Chair agrees to the plan, and so does the chair of the monitoring group, if there is one (kimberlite plan "
+     "agree)"},
+    {"plan.agree", "the participant reports its progress (kimberlite plan progress)"},
+    {"stats.query", "the participant that was queried responds (kimberlite stats answer)"},
+    {"motion.open",
+     "participants support the motion or object to it (kimberlite motion support, kimberlite motion object)"},
+    {"indication.raise", "the chair of the monitoring group assesses the indication (kimberlite indication assess)"},
 };
 
 }  // namespace
@@ -46,9 +52,10 @@ std::string next_step(const v1::CertificateRecord& certificate) {
   const guidance::CertificateAssessment assessment = guidance::assess_record(certificate, {});
   std::string text = certificate.number() + ": " + guidance::fill_placeholders(assessment.text, assessment);
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
-  if (certificate.received_ms() != 0 && less > 0) text += " That was " + format_hundredths(less) + " ct short.";
+  if (certificate.received_ms() != 0 && less > 0)
+    text += " The received weight is " + format_hundredths(less) + " ct less than declared.";
   for (const guidance::DueStep& step : guidance::next_steps(certificate))
-    text += " Next: " + step.party + ", " + command_of(*step.event) + " (" + step.event->option->help() + ").";
+    text += " Next for " + step.party + ": " + command_of(*step.event) + " (" + step.event->option->help() + ").";
   return text;
 }
 

@@ -46,7 +46,9 @@ Result<void> check_signed_digests(const EventContent& event, const ReferencedRec
     const v1::FieldOption& option = field_option(field);
     if (option.form() != v1::FieldOption::DIGEST || option.default_() != v1::FieldOption::AS_DECLARED) continue;
     if (const std::string name = json_name(field); text_at(signed_fields, name) != text_at(record, name))
-      return fail(Reason::WRONG_STATE, name, referenced.key + " does not have the digest that this event signs");
+      return fail(Reason::WRONG_STATE, name,
+                  "the digest in this event does not match the digest in " + referenced.key +
+                      ". Review the current record before you sign.");
   }
   return {};
 }
@@ -82,7 +84,7 @@ boost::json::object displayed_fields(const google::protobuf::Message& record) {
 }
 
 void print_referenced_record(const ReferencedRecord& referenced, std::ostream& out) {
-  out << printable(referenced.key) << " on the ledger:\n\n";
+  out << printable(referenced.key) << ", as recorded on the ledger:\n\n";
   record_fields(displayed_fields(*referenced.record)).print(out);
   out << '\n';
 }

@@ -38,7 +38,8 @@ std::string describe_unknown_trader(const ClientConfig& config, std::int64_t tim
   const std::set<std::string> names = traders_of(config, timeout_ms, participant);
   if (names.empty() || names.contains(trader)) return {};
   const std::string meant = nearest_name(trader, names);
-  return participant + " has registered no trader " + trader + (meant.empty() ? "" : "; the nearest name is " + meant);
+  return participant + " has no registered trader named " + trader +
+         (meant.empty() ? "" : " (the closest match is " + meant + ")");
 }
 
 }  // namespace kimberlite::cli

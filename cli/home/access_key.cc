@@ -41,7 +41,7 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
   std::error_code status;
   if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / ("trader-" + holder + ".key");
   if (!std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file.string(), "there is no such key file here");
+    return fail(Reason::BAD_REQUEST, file.string(), "the key file does not exist. Check --read-as and --home.");
   return KeyLocation{party, file};
 }
 

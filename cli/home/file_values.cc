@@ -20,7 +20,7 @@ Result<std::string> resolve_file_value(const google::protobuf::FieldDescriptor& 
   if (!std::filesystem::is_regular_file(text, status)) {
     if (from_hex(text)) return text;
     return fail(Reason::BAD_REQUEST, json_name(field),
-                "there is no file \"" + text + "\"; name the file, or give the 64 hexadecimal digits");
+                "the file \"" + text + "\" does not exist. Give an existing file or 64 hexadecimal digits.");
   }
   if (is_key || option.of_key()) {
     TRY_ASSIGN(const auto key, load_key(text));

@@ -32,11 +32,15 @@ Result<void> write_all(int descriptor, const std::filesystem::path& path, std::s
 
 Result<void> check_file(const std::filesystem::path& path, std::size_t bytes_max) {
   std::error_code status;
-  if (!std::filesystem::exists(path, status)) return fail(Reason::NOT_FOUND, path.string(), "there is no such file");
+  if (!std::filesystem::exists(path, status))
+    return fail(Reason::NOT_FOUND, path.string(), "the file does not exist. Check the path.");
   if (!std::filesystem::is_regular_file(path, status))
-    return fail(Reason::BAD_REQUEST, path.string(), "this is not a regular file");
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "this is not a regular file. Give the path of a file, not of a folder, pipe or device.");
   if (std::filesystem::file_size(path, status) > bytes_max)
-    return fail(Reason::BAD_REQUEST, path.string(), "the file is larger than " + std::to_string(bytes_max) + " bytes");
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "the file is larger than the limit of " + std::to_string(bytes_max) +
+                    " bytes. Check that it is the right file.");
   return {};
 }
 
@@ -59,7 +63,9 @@ Result<std::string> read_standard_input(std::size_t bytes_max) {
     if (got == 0) return bytes;
     bytes.append(buffer.data(), static_cast<std::size_t>(got));
     if (bytes.size() > bytes_max)
-      return fail(Reason::BAD_REQUEST, "standard input", "there are more than " + std::to_string(bytes_max) + " bytes");
+      return fail(Reason::BAD_REQUEST, "standard input",
+                  "the input is larger than the limit of " + std::to_string(bytes_max) +
+                      " bytes. Split it into smaller parts.");
   }
 }
 
@@ -68,7 +74,7 @@ Result<void> write_new_file(const std::filesystem::path& path, std::string_view 
   if (descriptor < 0) {
     if (errno == EEXIST) {
       return fail(Reason::BAD_REQUEST, path.string(),
-                  "the file exists already and is never overwritten; move it away first");
+                  "the file already exists and will not be overwritten. Move it or choose another file name.");
     }
     return io_failure(path, "cannot create", errno);
   }
@@ -83,14 +89,18 @@ Result<void> replace_file(const std::filesystem::path& path, std::string_view by
   std::error_code ignored;
   const auto there = std::filesystem::status(path, ignored);
   if (std::filesystem::exists(there) && !std::filesystem::is_regular_file(there))
-    return fail(Reason::BAD_REQUEST, path.string(), "this is not a regular file, and is not replaced by one");
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "this is not a regular file, so it will not be replaced. Choose another file name.");
   if (std::filesystem::is_symlink(path, ignored)) {
-    if (!std::filesystem::exists(there)) return fail(Reason::BAD_REQUEST, path.string(), "this link leads nowhere");
+    if (!std::filesystem::exists(there))
+      return fail(
+          Reason::BAD_REQUEST, path.string(),
+          "this symbolic link points to a file that does not exist. Remove the link or choose another file name.");
     return replace_file(std::filesystem::canonical(path), bytes);
   }
   if (std::ostringstream warnings; read_stored_key(path, warnings))
     return fail(Reason::BAD_REQUEST, path.string(),
-                "this file holds a key and is never overwritten; name another file");
+                "this file contains a key and will not be overwritten. Choose another file name.");
   const std::filesystem::path beside = path.string() + ".new";
   std::filesystem::remove(beside, ignored);
   TRY(write_new_file(beside, bytes));

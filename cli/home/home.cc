@@ -51,7 +51,7 @@ void read_nodes(const toml::table& file, ClientConfig& config, ConfigErrors& err
       node.tls = (*table)["tls"].value_or(std::string());
       for (const auto& [field, ignored] : *table)
         if (field != "grpc" && field != "http" && field != "tls")
-          errors.add(key + "." + std::string(field.str()), "is not a known key");
+          errors.add(key + "." + std::string(field.str()), "is not a known setting");
     }
     if (node.grpc.empty()) errors.add(key + ".grpc", "must be \"HOST:PORT\"");
     config.nodes.push_back(std::move(node));
@@ -63,7 +63,7 @@ void read_submit(const toml::table& file, ClientConfig& config, ConfigErrors& er
     for (const auto& [party, entry] : *submit) {
       const std::string node = entry.value_or(std::string());
       if (config.find(node) == nullptr)
-        errors.add("submit." + std::string(party.str()), "names \"" + node + "\", which is not under [nodes]");
+        errors.add("submit." + std::string(party.str()), "names \"" + node + "\", which is not listed under [nodes]");
       config.submit.emplace(std::string(party.str()), node);
     }
   }
@@ -105,20 +105,20 @@ Result<ClientConfig> parse_client_config(std::string_view toml_text, const std::
   ConfigErrors errors;
   for (const auto& [key, ignored] : file)
     if (key != "default_node" && key != "nodes" && key != "submit")
-      errors.add(std::string(key.str()), "is not a known key");
+      errors.add(std::string(key.str()), "is not a known setting");
   read_nodes(file, config, errors);
   read_submit(file, config, errors);
   config.default_node = file["default_node"].value_or(std::string());
   if (config.find(config.default_node) == nullptr)
-    errors.add("default_node", "must name one of the nodes, not \"" + config.default_node + "\"");
+    errors.add("default_node", "must name a node listed under [nodes], not \"" + config.default_node + "\"");
   if (errors.any()) return errors.failure(file_name);
   return config;
 }
 
 std::string format_client_config(const ClientConfig& config) {
   std::ostringstream text;
-  text
-      << "# Where the nodes answer, and through which of them each participant submits. Read by `kimberlite --home`.\n";
+  text << "# Settings for the `kimberlite` command. [nodes] lists the addresses of the nodes, and [submit] selects "
+          "the\n# node through which each participant submits events. See manual/reference/files.md.\n";
   text << "default_node = \"" << config.default_node << "\"\n";
   for (const auto& node : config.nodes) {
     text << "\n[nodes." << node.name << "]\ngrpc = \"" << node.grpc << "\"\nhttp = \"" << node.http << "\"\n";
@@ -143,7 +143,8 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
     const bool knows_network = std::filesystem::exists(home_genesis(options), status);
     if (options.node.empty() && !knows_network) {
       return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "the home has no client.toml: give --home DIR of a network, or --node HOST:PORT");
+                  "the home folder has no client.toml. Choose a network's home folder with --home DIR, or a node with "
+                  "--node HOST:PORT.");
     }
     // Default to the local node, on the ports that the Debian package configures.
     const std::string grpc = options.node.empty() ? "127.0.0.1:7200" : options.node;
@@ -200,9 +201,9 @@ Result<GenesisDocument> load_home_genesis(const GlobalOptions& options) {
   const std::filesystem::path file = home_genesis(options);
   std::error_code status;
   if (!std::filesystem::exists(file, status)) {
-    return fail(
-        Reason::BAD_CONFIGURATION, file.string(),
-        "the home has no genesis document: give --home DIR of a network; `verify` and `audit` also take --genesis");
+    return fail(Reason::BAD_CONFIGURATION, file.string(),
+                "the home folder has no genesis document. Choose a network's home folder with --home DIR. For `verify` "
+                "and `audit`, you can use --genesis FILE instead.");
   }
   return load_genesis(file);
 }

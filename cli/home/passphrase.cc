@@ -28,7 +28,7 @@ std::size_t character_count(std::string_view text) {
 
 /// Returns why the text is unacceptable as a new passphrase, or "" if it is acceptable.
 std::string new_passphrase_problem(std::string_view passphrase) {
-  if (!is_utf8(passphrase)) return "it is not UTF-8, so no other machine would open the key";
+  if (!is_utf8(passphrase)) return "it is not valid UTF-8, so it might not unlock the key on another machine";
   if (character_count(passphrase) < kPassphraseCharactersMin)
     return "it has fewer than " + std::to_string(kPassphraseCharactersMin) + " characters";
   return "";
@@ -41,9 +41,10 @@ Result<SecretText> prompt_for_secret(const std::string& prompt, const std::strin
   SecretText text(std::move(typed));
   if (!prompted)
     return fail(Reason::BAD_REQUEST, file,
-                "there is no terminal to ask for its passphrase; name a file that holds the passphrase with "
-                "--passphrase-file");
-  if (text.view().empty()) return fail(Reason::BAD_REQUEST, file, "no passphrase was typed");
+                "this key needs a passphrase or PIN, but there is no terminal to prompt on. Supply it in a file with "
+                "--passphrase-file.");
+  if (text.view().empty())
+    return fail(Reason::BAD_REQUEST, file, "no passphrase or PIN was entered. Run the command again and enter it.");
   return text;
 }
 
@@ -67,12 +68,11 @@ class Passphrases {
   Result<SecretText> pin(const std::string& file, bool last_try) {
     const std::lock_guard lock(mutex_);
     const std::string warning = last_try ? "One more wrong PIN locks this token. " : "";
-    if (source_.empty())
-      return prompt_for_secret(warning + "PIN of the token that " + printable(file) + " names: ", file);
+    if (source_.empty()) return prompt_for_secret(warning + "Hardware token PIN for " + printable(file) + ": ", file);
     if (last_try)
       return fail(Reason::BAD_REQUEST, file,
                   "one more wrong PIN locks the token, so the PIN in " + source_ +
-                      " was not tried. Run the command on a terminal without --passphrase-file, and type the PIN");
+                      " was not tried. Run the command on a terminal without --passphrase-file, and type the PIN.");
     TRY_ASSIGN(const auto text, lines());
     return copy_of(text.substr(0, text.find('\n')));
   }
@@ -83,7 +83,9 @@ class Passphrases {
     TRY_ASSIGN(const auto text, lines());
     const std::string_view last = text.substr(text.rfind('\n') + 1);
     if (const std::string fault = new_passphrase_problem(last); !fault.empty())
-      return fail(Reason::BAD_REQUEST, source_, "the last line is to be the new passphrase, and " + fault);
+      return fail(Reason::BAD_REQUEST, source_,
+                  "the last line cannot be used as the new passphrase, because " + fault +
+                      ". Put a different passphrase on that line.");
     return copy_of(last);
   }
 
@@ -98,36 +100,41 @@ class Passphrases {
   }
 
   static Result<SecretKey> open_from_terminal(const ProtectedKey& key, const std::string& file) {
-    const std::string prompt = "Passphrase of " + printable(file) + ": ";
+    const std::string prompt = "Passphrase for " + printable(file) + ": ";
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
-      TRY_ASSIGN(const auto typed, prompt_for_secret((tries == 0 ? "" : "That does not open it. ") + prompt, file));
+      TRY_ASSIGN(const auto typed, prompt_for_secret((tries == 0 ? "" : "Wrong passphrase. ") + prompt, file));
       if (auto opened = open_protected_key(key, typed.view())) return *std::move(opened);
     }
-    return fail(Reason::BAD_REQUEST, file, "none of these passphrases opens the key");
+    return fail(Reason::BAD_REQUEST, file,
+                "the passphrase was wrong on every attempt. Check the passphrase and run the command again.");
   }
 
   Result<SecretKey> open_from_source(const ProtectedKey& key, const std::string& file) {
     TRY_ASSIGN(const auto text, lines());
     if (auto opened = open_protected_key(key, text.substr(0, text.find('\n')))) return *std::move(opened);
-    return fail(Reason::BAD_REQUEST, file, "the first line of " + source_ + " does not open the key");
+    return fail(
+        Reason::BAD_REQUEST, file,
+        "the first line of " + source_ +
+            " is not the passphrase of this key. Correct that line, or omit --passphrase-file to type the passphrase.");
   }
 
   static Result<SecretText> choose_from_terminal(const std::string& file) {
     std::string before;
     for (int tries = 0; tries < kPassphraseTriesMax; ++tries) {
-      auto typed = prompt_for_secret(before + "New passphrase of " + printable(file) + ", at least " +
-                                         std::to_string(kPassphraseCharactersMin) + " characters: ",
+      auto typed = prompt_for_secret(before + "New passphrase for " + printable(file) + " (at least " +
+                                         std::to_string(kPassphraseCharactersMin) + " characters): ",
                                      file);
       if (!typed) return typed;
       if (const std::string fault = new_passphrase_problem(typed->view()); !fault.empty()) {
-        before = "Another one, please: " + fault + ". ";
+        before = "That passphrase cannot be used, because " + fault + ". ";
         continue;
       }
-      TRY_ASSIGN(const auto again, prompt_for_secret("The same once more: ", file));
+      TRY_ASSIGN(const auto again, prompt_for_secret("Repeat the passphrase: ", file));
       if (again.view() == typed->view()) return typed;
-      before = "These were two different ones. ";
+      before = "The passphrases do not match. ";
     }
-    return fail(Reason::BAD_REQUEST, file, "no new passphrase was chosen, and nothing was changed");
+    return fail(Reason::BAD_REQUEST, file,
+                "no valid new passphrase was entered, so nothing was changed. Run the command again.");
   }
 
   /// Returns the passphrase file's content without the final newline. Caches it, because a pipe can be read only once.
@@ -137,10 +144,10 @@ class Passphrases {
       if (!read)
         return fail(Reason::BAD_REQUEST, "--passphrase-file",
                     source_ + " cannot be read, or has more than two lines of " + std::to_string(kPassphraseBytesMax) +
-                        " bytes");
+                        " bytes each. Check the file's path, permissions and contents.");
       if (read->world_readable)
-        std::cerr << "warning: every account of this machine can read the passphrase in " << source_
-                  << "; take that away with chmod 600\n";
+        std::cerr << "warning: every user of this machine can read the passphrase in " << source_
+                  << ". Restrict access with chmod 600.\n";
       lines_.emplace(normalize_lines(read->text.view()));
     }
     return lines_->view();

@@ -28,16 +28,19 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
     }
   }
   if (!first.empty()) return first;
-  if (party.empty()) return fail(Reason::BAD_REQUEST, "actor", "not set: name the party that signs, here or with --as");
+  if (party.empty())
+    return fail(Reason::BAD_REQUEST, "actor", "no signing party was given. Set the actor field, or use --as.");
   const bool known = std::ranges::any_of(genesis.genesis->participants(),
                                          [&party](const auto& participant) { return participant.code() == party; });
   if (!known) {
     return fail(Reason::BAD_REQUEST, "actor",
-                "the genesis document knows no participant \"" + party +
-                    "\": codes are capital letters, such as BW. One that was admitted later names its body");
+                "the genesis document has no participant \"" + party +
+                    "\". Check the code, which must be in capital letters, such as BW. For a participant that was "
+                    "admitted later, name the signing office with --office.");
   }
   return fail(Reason::BAD_REQUEST, "--body",
-              "the genesis document gives " + party + " no body that may sign this event; name the one that signs");
+              "the genesis document lists no office of " + party +
+                  " that may sign this event. Name the signing office with --office.");
 }
 
 /// Returns whether a participant's delegate key may sign the event in place of its root key. A delegate may act on
@@ -61,7 +64,7 @@ std::string exporter_of(const GenesisDocument& genesis, std::string_view number)
 bool is_routine_event(const v1::Event& event) {
   using Option = v1::EventOption;
   const EventKind* kind = event_kind_named(event_name(event));
-  KIMBERLITE_ASSERT(kind != nullptr, "the event was parsed by this program");
+  KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
   const Option::Signer signer = kind->option->signed_by();
   return signer == Option::EXPORTING_BODY || signer == Option::IMPORTING_BODY || signer == Option::ANY_BODY ||
          signer == Option::TRADER || signer == Option::CLOCK;
@@ -90,7 +93,7 @@ Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& e
 Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& holder) {
   const std::string number = event_certificate_number(event);
   const EventKind* kind = event_kind_named(event_name(event));
-  KIMBERLITE_ASSERT(kind != nullptr, "an event that was read here");
+  KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
   const std::string* stated = event.has_certificate_issue() ? &event.certificate_issue().body()
                               : event.has_receipt_confirm() ? &event.receipt_confirm().body()
                                                             : nullptr;

@@ -34,7 +34,7 @@ std::int32_t local_civil_day() {
 std::string random_nonce() {
   std::string nonce(kNonceBytes, '\0');
   KIMBERLITE_ASSERT(getrandom(nonce.data(), nonce.size(), 0) == static_cast<ssize_t>(nonce.size()),
-                    "randomness is available");
+                    "the system provides random bytes");
   return nonce;
 }
 

@@ -37,18 +37,24 @@ bool is_comment_or_blank(std::string_view line) {
 Result<StoredKey> key_of_line(std::string_view line, const std::string& name) {
   if (line.starts_with(kKeyLinePrefix)) {
     auto key = decode_key(line.substr(kKeyLinePrefix.size()));
-    if (!key) return fail(Reason::BAD_REQUEST, name, "the seed is not canonical base64 of 32 bytes");
+    if (!key)
+      return fail(Reason::BAD_REQUEST, name,
+                  "the key file is damaged, because its seed is not 32 bytes in canonical base64. Restore the file "
+                  "from a backup.");
     return StoredKey{*std::move(key), {}};
   }
   if (line.starts_with(kProtectedKeyLinePrefix)) {
     const auto key = decode_protected_key(line.substr(kProtectedKeyLinePrefix.size()));
-    if (!key) return fail(Reason::BAD_REQUEST, name, "what a passphrase opens is not canonical base64 of 76 bytes");
+    if (!key)
+      return fail(Reason::BAD_REQUEST, name,
+                  "the key file is damaged, because its encrypted key is not 76 bytes in canonical base64. Restore the "
+                  "file from a backup.");
     return StoredKey{*key, {}};
   }
   if (line.starts_with(kTokenLinePrefix)) return StoredKey{std::string(line.substr(kTokenLinePrefix.size())), {}};
   return fail(Reason::BAD_REQUEST, name,
-              "a line is neither a comment nor \"kimberlite-key-v1 SEED\", \"kimberlite-key-passphrase-v1 ...\" or "
-              "\"kimberlite-key-token-v1 URI\"");
+              "each line of a key file must be a comment, \"kimberlite-key-v1 SEED\", \"kimberlite-key-passphrase-v1 "
+              "...\" or \"kimberlite-key-token-v1 URI\". Check that this is a key file.");
 }
 
 /// Returns the key line and the public key comment of a key file. Encrypts the key if `passphrase` is not null.
@@ -84,12 +90,13 @@ Result<StoredKey> parse_key_file(std::string_view text, const std::string& name)
       if (const auto bytes = from_hex(line.substr(kPublicKeyComment.size())))
         commented_public_key = PublicKey::from_bytes(*bytes);
     if (is_comment_or_blank(line)) continue;
-    if (stored) return fail(Reason::BAD_REQUEST, name, "the file holds more than one key");
+    if (stored)
+      return fail(Reason::BAD_REQUEST, name, "the file contains more than one key. Put each key in its own file.");
     auto key = key_of_line(line, name);
     if (!key) return key;
     stored = *std::move(key);
   }
-  if (!stored) return fail(Reason::BAD_REQUEST, name, "the file holds no key");
+  if (!stored) return fail(Reason::BAD_REQUEST, name, "the file contains no key. Check that this is a key file.");
   stored->commented_public_key = commented_public_key;
   return *std::move(stored);
 }
@@ -98,14 +105,15 @@ Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostrea
   if (auto readable = check_file(path, kKeyFileBytesMax); !readable) {
     // Report a missing file as BAD_REQUEST, because NOT_FOUND means that the ledger lacks a record.
     const bool missing = readable.error().reason == Reason::NOT_FOUND;
-    return missing ? fail(Reason::BAD_REQUEST, readable.error().field, "there is no such key file here")
+    return missing ? fail(Reason::BAD_REQUEST, readable.error().field,
+                          "the key file does not exist. Check the path and --home.")
                    : std::unexpected(readable.error());
   }
   const auto file = read_key_text(path, kKeyFileBytesMax);
   if (!file) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
   if (file->world_readable) {
-    warnings << "warning: every account of this machine can read the key in " << path.string()
-             << "; take that away with chmod 600\n";
+    warnings << "warning: every user of this machine can read the key in " << path.string()
+             << ". Restrict access with chmod 600.\n";
   }
   return parse_key_file(file->text.view(), path.string());
 }
@@ -118,8 +126,8 @@ Result<SecretKey> load_key(const std::filesystem::path& path, std::ostream& warn
              : uri != nullptr         ? open_token_key(*uri, path.string())
                                       : Result<SecretKey>(std::get<SecretKey>(std::move(stored.key)));
   if (key && stored.commented_public_key && *stored.commented_public_key != key->public_key())
-    warnings << "warning: " << printable(path.string()) << " notes another public key than it holds, which is "
-             << key->public_key().hex() << '\n';
+    warnings << "warning: the public key comment in " << printable(path.string())
+             << " is wrong. The actual public key is " << key->public_key().hex() << '\n';
   return key;
 }
 
@@ -149,12 +157,14 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   const auto file = std::filesystem::canonical(path, status);  // Rewrite a symlink's target, not the link.
   struct stat old{};
   if (status || ::stat(file.c_str(), &old) != 0)
-    return key_file_io_error(path, "cannot be found", status ? status.value() : errno);
+    return key_file_io_error(path, "cannot find the file", status ? status.value() : errno);
   // Check the file again. While the user typed the passphrase, `key replace` may have moved the recovery key into it.
   // That would be the key's only copy, so it must not be overwritten.
   TRY_ASSIGN(const auto there, load_key(file));
   if (there.public_key() != key.public_key())
-    return fail(Reason::BAD_REQUEST, path.string(), "the file holds another key by now, and stays as it is");
+    return fail(
+        Reason::BAD_REQUEST, path.string(),
+        "the key in this file was replaced while the command ran, so the file was not changed. Run the command again.");
   const auto before = read_key_text(file, kKeyFileBytesMax);
   if (!before) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
   const std::filesystem::path beside = file.string() + ".rewritten";
@@ -170,7 +180,7 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   if ((others && ::chown(beside.c_str(), old.st_uid, old.st_gid) != 0) || ::rename(beside.c_str(), file.c_str()) != 0) {
     const int error = errno;
     ::unlink(beside.c_str());
-    return key_file_io_error(path, "cannot be replaced, and stays as it was", error);
+    return key_file_io_error(path, "cannot replace the file, so it is unchanged", error);
   }
   return {};
 }

@@ -99,10 +99,14 @@ void find_keys_on_token(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* ur
 }
 
 Result<std::shared_ptr<TokenKey>> find_token_key(const std::string& uri) {
-  if (modules() == nullptr) return token_error(uri, "no PKCS#11 module is configured on this machine (p11-kit)");
+  if (modules() == nullptr)
+    return token_error(
+        uri,
+        "no PKCS#11 module is configured on this machine. Install the token's module and register it with p11-kit.");
   const Uri parsed(p11_kit_uri_new(), p11_kit_uri_free);
   if (p11_kit_uri_parse(uri.c_str(), P11_KIT_URI_FOR_ANY, parsed.get()) != P11_KIT_URI_OK)
-    return token_error(uri, "this is no PKCS#11 URI, such as \"pkcs11:token=Ministry;object=root\"");
+    return token_error(uri,
+                       "this is not a valid PKCS#11 URI. Use a URI such as \"pkcs11:token=Ministry;object=root\".");
   std::vector<std::shared_ptr<TokenKey>> found;
   for (CK_FUNCTION_LIST** module = modules(); *module != nullptr; ++module) {
     CK_ULONG count = 0;
@@ -116,9 +120,13 @@ Result<std::shared_ptr<TokenKey>> find_token_key(const std::string& uri) {
     }
   }
   if (found.empty())
-    return token_error(uri, "no token that is there has an Ed25519 key of this name. Is it plugged in?");
-  if (found.size() > 1) return token_error(uri, "it names more than one key: add object= or id=");
-  if (found[0]->public_key == PublicKey{}) return token_error(uri, "the token does not tell the public key");
+    return token_error(
+        uri,
+        "no connected hardware token has an Ed25519 key that matches this URI. Check that the token is plugged in.");
+  if (found.size() > 1) return token_error(uri, "the URI matches more than one key. Add object= or id= to select one.");
+  if (found[0]->public_key == PublicKey{})
+    return token_error(
+        uri, "the hardware token did not return the public key. Check the key with the tool that came with the token.");
   return found[0];
 }
 
@@ -150,9 +158,10 @@ Result<void> log_in(const TokenKey& token, const std::string& uri, const std::st
   };
   CK_TOKEN_INFO info{};
   if (const CK_RV status = token.module->C_GetTokenInfo(token.slot, &info); status != CKR_OK)
-    return token_error(uri, std::string("the token does not report its state: ") + p11_kit_strerror(status));
+    return token_error(uri, std::string("cannot read the state of the hardware token: ") + p11_kit_strerror(status) +
+                                ". Reconnect the token and try again.");
   if ((info.flags & CKF_USER_PIN_LOCKED) != 0)
-    return reject("the token's PIN is locked. Unlock it with the tool that came with the token");
+    return reject("the token's PIN is locked. Unlock it with the tool that came with the token.");
   const std::pair place(token.module, token.slot);
   if (const auto earlier = logins.without_pin.find(place); earlier != logins.without_pin.end())
     return std::unexpected(earlier->second);
@@ -167,9 +176,9 @@ Result<void> log_in(const TokenKey& token, const std::string& uri, const std::st
                                              static_cast<CK_ULONG>(typed.size()));
   const SecretText wiped(std::move(typed));
   if (status == CKR_OK || status == CKR_USER_ALREADY_LOGGED_IN) return {};
-  return reject(
-      std::string("the token refuses the PIN: ") + p11_kit_strerror(status) +
-      ". It was tried once. Check it before you run the command again, because a few wrong PINs lock a token");
+  return reject(std::string("the hardware token rejected the PIN: ") + p11_kit_strerror(status) +
+                ". The PIN was tried only once. Check it before you run the command again, because a few wrong PINs "
+                "lock the token.");
 }
 
 Result<CK_OBJECT_HANDLE> find_private_key(TokenKey& token, const std::string& uri) {
@@ -181,7 +190,10 @@ Result<CK_OBJECT_HANDLE> find_private_key(TokenKey& token, const std::string& ur
   token.module->C_FindObjectsInit(token.session, wanted.data(), wanted.size());
   token.module->C_FindObjects(token.session, &object, 1, &count);
   token.module->C_FindObjectsFinal(token.session);
-  if (count == 0) return token_error(uri, "the token has no secret key with the id of this public one");
+  if (count == 0)
+    return token_error(uri,
+                       "the hardware token has no private key with the same id as this public key. Check the key pair "
+                       "with the tool that came with the token.");
   return object;
 }
 
@@ -195,7 +207,8 @@ Signature sign(const TokenKey& token, CK_OBJECT_HANDLE key, std::string_view mes
     status = token.module->C_Sign(token.session, reinterpret_cast<unsigned char*>(bytes.data()),
                                   static_cast<CK_ULONG>(bytes.size()), signature.bytes.data(), &size);
   if (status != CKR_OK || !verify_signature(token.public_key, message, signature))
-    throw std::runtime_error(std::string("the token did not sign: ") + p11_kit_strerror(status));
+    throw std::runtime_error(std::string("the hardware token did not produce a valid signature: ") +
+                             p11_kit_strerror(status));
   return signature;
 }
 

@@ -60,7 +60,7 @@ Result<void> Wallet::promote_recovery_key(const std::string& party) {
   }
   if (!status) std::filesystem::rename(folder / "next.key", folder / key_file, status);
   cache_.clear();
-  return status ? fail(Reason::STORE_IO, (folder / "next.key").string(), "cannot be renamed: " + status.message())
+  return status ? fail(Reason::STORE_IO, (folder / "next.key").string(), "cannot rename the file: " + status.message())
                 : Result<void>();
 }
 
@@ -75,9 +75,13 @@ Result<Signer> Wallet::only_key_of_kind(const std::string& party, const std::str
   for (const auto& [name, key] : cache_)
     if (name.starts_with(party + "/")) note(name.substr(party.size() + 1));
   if (names.size() == 1) return signer(party, *names.begin());
+  const std::string noun = kind == "body" ? "office" : kind;
+  const std::string option = kind == "trader" ? "--trader" : "--office";
   return fail(Reason::BAD_REQUEST, "--body",
-              names.empty() ? "the home has no key of a " + kind + " of " + party
-                            : "the home has keys of more than one " + kind + " of " + party + ": name who signs");
+              names.empty() ? "the home folder has no " + noun + " key for " + party +
+                                  ". Choose the home folder that contains the key with --home."
+                            : "the home folder has more than one " + noun + " key for " + party +
+                                  ". Name the signer with " + option + ".");
 }
 
 Result<Signer> Wallet::key_from_file(const std::string& party, const std::string& file) {
