@@ -58,14 +58,14 @@ std::optional<std::string> genesis_difference(const registers::ImportLine& line,
     entry =
         entry_of(genesis.lots(), [&](const auto& l) { return l.lot() == named("lot") && l.holder() == line.actor; });
   } else {
-    return "the genesis document has no such record as " + line.action;
+    return "a genesis document cannot contain " + line.action + " records";
   }
-  if (!entry.found) return "it is not in the genesis document";
+  if (!entry.found) return "this record is not in the genesis document";
   for (const auto& [key, value] : line.fields) {
     if (key == "seq" || key == "t" || key == "actor" || key == "action" || key == "expect" || key == "reason") continue;
     const std::string here = words_at(entry.fields, document_key(key));
     if (here != json_text(value)) {
-      return std::string(key) + " is \"" + here + "\" in the genesis document, \"" + json_text(value) +
+      return std::string(key) + " is \"" + here + "\" in the genesis document, but \"" + json_text(value) +
              "\" in the file";
     }
   }

@@ -51,15 +51,16 @@ json::object ImportCheck::to_json() const {
 }
 
 void ImportCheck::print(std::ostream& out) const {
-  out << format_count(can_be_sent) << (can_be_sent == 1 ? " line" : " lines") << " can be sent\n";
+  out << format_count(can_be_sent) << (can_be_sent == 1 ? " row" : " rows") << " can be sent\n";
   if (left_out > 0) {
     out << format_count(left_out)
-        << " are of events that this program does not know, or lack a key here, and are left out\n";
+        << " will be skipped, because the event is unknown to this release or the signing key is not in the home "
+           "folder\n";
   }
   if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);
   print_line_warnings(lines_with_warnings, out);
   if (faults.empty()) return;
-  if (!lines_with_warnings.empty()) out << "\nThese cannot be sent:\n";
+  if (!lines_with_warnings.empty()) out << "\nRows that cannot be sent:\n";
   Table table{{">line", "event", "reason", "field", "message"}};
   for (const auto& fault : faults)
     table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message});
@@ -76,7 +77,7 @@ ImportCheck summarize_dry_run(ImportReport report) {
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
       fault.reason = reason_name(Reason::BAD_REQUEST);
     if (fault.outcome == LineOutcome::kAccepted)
-      fault.message = "the ledger would accept it; expected: " + fault.expected;
+      fault.message = "the ledger would accept this row, but the file expects \"" + fault.expected + "\"";
   }
   return check;
 }
@@ -89,8 +90,8 @@ ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& opt
     std::optional<Error> fault =
         is_event ? shape_fault(line, options.default_actor)
                  : Error{Reason::BAD_REQUEST, "action",
-                         line.action.empty() ? "the line names no event"
-                                             : "there is no such event; see `kimberlite help events`"};
+                         line.action.empty() ? "the row does not name an event"
+                                             : "this event is unknown. Run `kimberlite help events` for a list."};
     const bool is_sound = !fault;
     if (is_sound && choice != nullptr) fault = key_fault(*choice, line, options.default_actor);
     if (!fault)

@@ -43,7 +43,26 @@ json::object counts_to_json(const std::map<std::string, std::uint64_t>& counts) 
 }
 
 void print_omitted_count(std::size_t lines, std::ostream& out) {
-  if (lines > kLinesShown) out << "and " << format_count(lines - kLinesShown) << " more; --json lists all\n";
+  if (lines > kLinesShown) out << "and " << format_count(lines - kLinesShown) << " more (use --json to list all)\n";
+}
+
+/// Prints a table of the failed lines. It has a column for the expected outcome only if `with_expectations` is true.
+void print_failed_lines(const std::vector<LineResult>& failed, bool with_expectations, std::ostream& out) {
+  if (failed.empty()) return;
+  out << (with_expectations ? "\nRows whose result is not the one that the file expects:\n"
+                            : "\nRows that were not accepted:\n");
+  std::vector<std::string> headers{">line", "event", "number"};
+  if (with_expectations) headers.emplace_back("expected");
+  headers.insert(headers.end(), {"result", "message"});
+  Table table(std::move(headers));
+  for (const LineResult& result : failed | std::views::take(kLinesShown)) {
+    std::vector<std::string> cells{std::to_string(result.line), result.action, result.subject};
+    if (with_expectations) cells.push_back(result.expected);
+    cells.insert(cells.end(), {outcome_text(result), result.text()});
+    table.add(std::move(cells));
+  }
+  table.print(out);
+  print_omitted_count(failed.size(), out);
 }
 
 }  // namespace
@@ -61,8 +80,8 @@ json::array line_warnings_to_json(const std::vector<LineResult>& lines_with_warn
 
 void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out) {
   if (lines_with_warnings.empty()) return;
-  out << "\nLook at these lines once more:\n";
-  Table table({">line", "event", "number", "what looks odd"});
+  out << "\nCheck these rows, which have unusual values:\n";
+  Table table({">line", "event", "number", "warning"});
   for (const LineResult& result : lines_with_warnings | std::views::take(kLinesShown)) {
     std::vector<std::string> texts;
     for (const guidance::EventWarning& warning : result.warnings) texts.push_back(warning.text);
@@ -73,11 +92,12 @@ void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std
 }
 
 std::string time_mismatch_notice(std::uint64_t lines) {
-  return format_count(lines) + (lines == 1 ? " line says" : " lines say") +
-         " with t when it happened. The ledger's clock does not go back: it records when it takes an event.\n"
-         "A certificate without issue_date is dated by t. To try a file of the past, make a replay network that "
-         "begins\n"
-         "before it: `kimberlite network new --clock replay --begin DATE`.\n";
+  return format_count(lines) + (lines == 1 ? " row has" : " rows have") +
+         " a time (field t) that differs from the ledger's clock. The ledger records the time at which it\n"
+         "accepts an event, and uses t only to date a certificate that has no issue_date. To replay past events at "
+         "their\n"
+         "original times, create a network that begins before them: `kimberlite network new --clock replay --begin "
+         "DATE`.\n";
 }
 
 void ImportReport::add(LineResult result) {
@@ -144,35 +164,29 @@ json::object ImportReport::to_json() const {
 void ImportReport::print(std::ostream& out) const {
   FieldList fields;
   const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : format_count(number); };
-  fields.add("accepted", format_count(accepted));
-  fields.add("refused", format_count(refused));
-  fields.add("in the genesis document", count(in_genesis));
-  fields.add("of these from an earlier run", count(resumed));
-  fields.add("of these entered by somebody else before", count(on_ledger));
-  fields.add("importers' acknowledgements", count(acknowledgements));
+  fields.add("rows accepted", format_count(accepted));
+  fields.add("rows refused", format_count(refused));
+  fields.add("rows already in the genesis document", count(in_genesis));
+  fields.add("of these, sent by an earlier run", count(resumed));
+  fields.add("of these, already on the ledger", count(on_ledger));
+  fields.add("importer acknowledgements added", count(acknowledgements));
   fields.add("clock advances", count(clock_advances));
   fields.add("submitted through another node", count(failovers));
-  for (const auto& [action, number] : not_understood) fields.add("not understood: " + action, format_count(number));
-  for (const auto& [party, number] : without_key) fields.add("no key of " + party, format_count(number));
-  fields.add("left out of these", count(left_out));
-  fields.add("verdicts as expected",
-             format_count(lines - left_out - differing.size()) + " of " + format_count(lines - left_out));
+  for (const auto& [action, number] : not_understood)
+    fields.add("rows with the unknown event " + action, format_count(number));
+  for (const auto& [party, number] : without_key)
+    fields.add("rows without a signing key for " + party, format_count(number));
+  fields.add("of these, skipped", count(left_out));
+  if (has_expectations) {
+    fields.add("rows with the expected result",
+               format_count(lines - left_out - differing.size()) + " of " + format_count(lines - left_out));
+  }
   fields.add("time", tenths(seconds) + " s");
   fields.print(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);
-  if (!differing.empty()) {
-    out << "\nLines that differ from what was expected:\n";
-    Table table({">line", "event", "number", "expected", "got", "message"});
-    for (const auto& result : differing) {
-      if (&result - differing.data() >= static_cast<std::ptrdiff_t>(kLinesShown)) break;
-      table.add({std::to_string(result.line), result.action, result.subject, result.expected, outcome_text(result),
-                 result.text()});
-    }
-    table.print(out);
-    print_omitted_count(differing.size(), out);
-  }
+  print_failed_lines(differing, has_expectations, out);
   print_line_warnings(lines_with_warnings, out);
-  if (!finished) out << "\nNot all lines were done: run the same command again, it submits only what is missing.\n";
+  if (!finished) out << "\nThe import did not finish. Run the same command again to submit only the remaining rows.\n";
 }
 
 }  // namespace kimberlite::cli

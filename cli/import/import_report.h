@@ -65,7 +65,8 @@ struct ImportReport {
   std::vector<LineResult> lines_with_warnings;  ///< accepted lines with unusual values
   std::uint64_t lines{};
   double seconds{};
-  bool finished = false;  ///< false if the import stopped before the last line
+  bool has_expectations = false;  ///< whether the file states expected outcomes; print() mentions them only then
+  bool finished = false;          ///< false if the import stopped before the last line
 
   void add(LineResult result);
   [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis; }

@@ -84,6 +84,7 @@ std::string Importer::nonce(std::uint64_t line, std::string_view step) const {
 
 ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint64_t)>& progress) {
   file_ = file.digest;
+  report_.has_expectations = file.has_expectations;
   progress_ = progress;
   start_ = std::chrono::steady_clock::now();
   const auto stop_at_error = [this](const Result<void>& result) {
@@ -140,7 +141,7 @@ LineResult Importer::result_without_sending(const registers::ImportLine& line) c
   } else if (!is_genesis_line(line)) {
     result.outcome = LineOutcome::kNotUnderstood;
     result.field = "action";
-    result.message = "there is no such event; see `kimberlite help events`";
+    result.message = "this event is unknown. Run `kimberlite help events` for a list.";
   } else if (const auto difference = genesis_difference(line, *genesis_.genesis)) {
     result.outcome = LineOutcome::kRefused;
     result.reason = reason_name(Reason::NOT_FOUND);
@@ -301,7 +302,9 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
     result.field = json_field_path(verdict.refusal->field);
     result.message = verdict.refusal->message;
     if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_assigned_id(event))
-      result.message += ": an import said the same before. If this is more, give the line an id of its own (column id)";
+      result.message += std::string(result.message.ends_with('.') ? "" : ".") +
+                        " An identical row was imported before. If this row is a separate event, give it a new id in "
+                        "the column \"id\".";
   } else {
     accepted_.insert(duplicate_key(result));
   }

@@ -133,14 +133,14 @@ Result<void> ImportJournal::lock() {
   const int descriptor = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kMode);
   if (descriptor < 0) {
     return fail(Reason::STORE_IO, path_.string(),
-                std::string("the import's journal cannot be written: ") + std::strerror(errno));
+                std::string("cannot write the import journal: ") + std::strerror(errno));
   }
   lock_.reset(new int(descriptor));
   if (::flock(descriptor, LOCK_EX | LOCK_NB) == 0) return {};
   if (errno == EWOULDBLOCK)
-    return fail(Reason::BAD_REQUEST, path_.string(), "another process imports this file; wait for it, or end it");
-  return fail(Reason::STORE_IO, path_.string(),
-              std::string("the import's journal cannot be locked: ") + std::strerror(errno));
+    return fail(Reason::BAD_REQUEST, path_.string(),
+                "another process is importing this file. Wait for that process to finish, or stop it.");
+  return fail(Reason::STORE_IO, path_.string(), std::string("cannot lock the import journal: ") + std::strerror(errno));
 }
 
 Result<void> ImportJournal::read(const std::string& text, const Digest& file, const Digest& chain_id) {
@@ -159,8 +159,9 @@ Result<void> ImportJournal::read(const std::string& text, const Digest& file, co
     rest.remove_prefix(end + 1);
     if (first) {
       if (row != header(file, chain_id)) {
-        return fail(Reason::BAD_REQUEST, path_.string(),
-                    "this journal belongs to another file or network; move it away");
+        return fail(
+            Reason::BAD_REQUEST, path_.string(),
+            "this import journal belongs to another file or network. Move it out of the folder, then import again.");
       }
       first = false;
       continue;
@@ -174,7 +175,8 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
   json::error_code error;
   const auto value = json::parse(row, error);
   if (error || !value.is_object())
-    return fail(Reason::BAD_REQUEST, path.string(), "a record in the journal was altered; move it away");
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "a record in this import journal is damaged. Move the journal out of the folder, then import again.");
   const auto& record = value.get_object();
   const ImportStep step = text_at(record, "step") == "event" ? ImportStep::kEvent : ImportStep::kAcknowledgement;
   Entry& entry = entries[{number_at(record, "line"), step}];
@@ -216,7 +218,7 @@ Result<void> ImportJournal::flush() {
 }
 
 Result<void> ImportJournal::check_stream() const {
-  if (!out_) return fail(Reason::STORE_IO, path_.string(), "the import's journal cannot be written");
+  if (!out_) return fail(Reason::STORE_IO, path_.string(), "cannot write the import journal");
   return {};
 }
 

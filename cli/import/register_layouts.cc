@@ -99,8 +99,9 @@ ExitCode write_template(const Context& context, const std::string& file) {
     return ExitCode::kOk;
   }
   if (auto written = write_new_file(file, text); !written) return context.report(written.error());
-  context.err << "wrote " << file << ": fill in a row for each certificate, save it as CSV, then `kimberlite import "
-              << "--check " << file << "`\n";
+  context.err << "Wrote " << file
+              << ". Fill in one row for each certificate, save the file as CSV, then run `kimberlite import --check "
+              << file << "`.\n";
   return ExitCode::kOk;
 }
 

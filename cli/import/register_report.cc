@@ -48,10 +48,10 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
 /// Prints the skipped rows grouped by reason, such as "2 cancelled (line 5, 9)".
 void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ostream& out) {
   const std::map<std::string_view, std::string_view> words{{"cancelled", "cancelled"},
-                                                           {"total", "sums"},
-                                                           {"heading", "names of columns again"},
-                                                           {"note", "notes"},
-                                                           {"number", "with nothing but a certificate's number"}};
+                                                           {"total", "with totals"},
+                                                           {"heading", "with repeated column headings"},
+                                                           {"note", "with notes"},
+                                                           {"number", "with only a certificate number"}};
   std::map<std::string_view, std::vector<std::uint64_t>> lines;
   for (const auto& [line, why] : left_out) lines[why].push_back(line);
   std::vector<std::string> groups;
@@ -60,19 +60,19 @@ void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ost
     groups.push_back(format_count(these.size()) + " " + std::string(words.at(why)) + " (line " +
                      absl::StrJoin(shown, ", ") + (these.size() > kRowsShown ? ", ...)" : ")"));
   }
-  if (!groups.empty()) out << "Rows that are left out: " << absl::StrJoin(groups, "; ") << '\n';
+  if (!groups.empty()) out << "Skipped rows: " << absl::StrJoin(groups, "; ") << '\n';
 }
 
 }  // namespace
 
 void print_columns(const registers::RegisterReading& reading, std::ostream& out) {
-  out << "This sheet is a register: each row is one " << reading.map.event << ", read so:\n";
-  Table table({"column", "field", "for example"});
+  out << "Each row of this register becomes one " << reading.map.event << " event. The columns are read as follows:\n";
+  Table table({"column", "field", "example"});
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
     const auto& [name, key] = reading.map.columns[at];
-    table.add({name, key.empty() ? "(not read)" : key, reading.examples[at]});
+    table.add({name, key.empty() ? "(ignored)" : key, reading.examples[at]});
   }
-  for (const auto& [key, value] : reading.map.defaults) table.add({"(where it is left out)", key, value});
+  for (const auto& [key, value] : reading.map.defaults) table.add({"(default value)", key, value});
   for (const std::string& key : reading.map.missing()) table.add({"(no column)", key, ""});
   table.print(out);
 }
@@ -91,19 +91,19 @@ void print_totals(const ImportFile& file, std::ostream& out) {
     out << ", " << format_date(totals.days->first);
     if (totals.days->second != totals.days->first) out << " to " << format_date(totals.days->second);
   }
-  out << (totals.matching_totals > 0 ? ". The register's own sums agree.\n" : "\n");
+  out << (totals.matching_totals > 0 ? ". The totals in the register match its rows.\n" : "\n");
   print_left_out(reading.skipped, out);
   print_register_warnings(file.lines, out);
 }
 
 void print_questions(const registers::RegisterReading& reading, const std::filesystem::path& file, std::ostream& out) {
   if (reading.questions.empty()) return;
-  out << "\nWhat only you can tell" << (file.empty() ? "" : ", in " + file.string()) << ":\n";
+  out << "\nAnswer these questions" << (file.empty() ? "" : " by editing " + file.string()) << ":\n";
   for (const registers::Question& question : reading.questions) {
     std::string answers;
     for (const std::string& choice : question.choices) answers += (answers.empty() ? "\"" : " or \"") + choice + "\"";
     if (question.part == "sheet") {
-      out << "  " << question.text << " Name it: --sheet " << answers << '\n';
+      out << "  " << question.text << " Choose one with --sheet " << answers << '\n';
       continue;
     }
     out << "  [" << question.part << "] \"" << question.name << "\" = " << (answers.empty() ? "\"...\"" : answers)

@@ -58,8 +58,8 @@ std::optional<std::string> quorum_warning(const ValidatorChange& change, const v
                      std::to_string(change.after.quorum_size()) + ".";
   if (!offline.empty()) text += " Offline now: " + absl::StrJoin(offline, ", ") + ".";
   if (!new_keys.empty())
-    text += " Offline until its node runs with the new key: " + absl::StrJoin(new_keys, ", ") + ".";
-  return printable(text + " Nothing becomes final until enough of them are online.");
+    text += " Offline until the node runs with its new key: " + absl::StrJoin(new_keys, ", ") + ".";
+  return printable(text + " No event becomes final until enough validators are online.");
 }
 
 }  // namespace kimberlite::cli

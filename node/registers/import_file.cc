@@ -96,6 +96,7 @@ std::string_view not_ndjson_message(std::string_view text) {
 
 void read_events(ImportFile& file, const ParticipantNames& participants, bool of_sheet) {
   for (ImportLine& line : file.lines) read_line_metadata(line);
+  file.has_expectations = std::ranges::any_of(file.lines, [](const ImportLine& line) { return !line.expect.empty(); });
   const Notations notations = notations_of(file.lines);
   FilledFieldSets field_sets;
   for (ImportLine& line : file.lines) {
@@ -146,7 +147,8 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   file.sheet = table->sheet;
   file.sheets = table->sheets;
   const std::string encoding = table->encoding;
-  if (is_published_statistics(*table)) table = as_event_sheet(std::move(*table));
+  const bool is_statistics = is_published_statistics(*table);
+  if (is_statistics) table = as_event_sheet(std::move(*table));
   if (!has_event_column(table->names)) {
     TRY(read_register(file, *std::move(table), options));
     if (!encoding.empty()) file.notices.insert("The file is read as " + encoding);
@@ -156,6 +158,7 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   file.lines = std::move(sheet.lines);
   file.unread = std::move(sheet.unread);
   read_events(file, options.participants, true);
+  if (is_statistics) file.has_expectations = false;  // as_event_sheet() added the `expect` column.
   return {};
 }
 

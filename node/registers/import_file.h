@@ -62,6 +62,7 @@ struct ImportFile {
   std::optional<RegisterReading> register_read;  ///< set only if the file is a register
   std::string sheet;                             ///< workbooks only: name of the sheet that was read
   std::vector<std::string> sheets;               ///< workbooks only: names of all visible sheets
+  bool has_expectations = false;                 ///< whether the file itself gives any line an `expect` value
 };
 
 /// Parses an import file. An error in a single line is stored in that line's `fault`. Fails with BAD_REQUEST or
