@@ -49,14 +49,18 @@ std::vector<std::filesystem::path> sorted_entries(const std::filesystem::path& f
 /// Returns a summary of the envelope's events for the log, such as "receipt.confirm BW-0002601".
 Result<std::string> describe_envelope(std::string_view payload, const std::optional<Digest>& chain_id) {
   const auto unknown = [] {
-    return fail(Reason::BAD_REQUEST, "envelope", "it holds something that this release cannot name");
+    return fail(
+        Reason::BAD_REQUEST, "envelope",
+        "the envelope is malformed or contains an event that this release does not support, so it was not signed");
   };
   v1::Envelope envelope;
   if (!envelope.ParseFromArray(payload.data(), static_cast<int>(payload.size())) || envelope.events().empty())
     return unknown();
   // The browser got the chain id from a node, which may serve a different network.
   if (chain_id && envelope.chain_id() != chain_id->view())
-    return fail(Reason::WRONG_NETWORK, "envelope", "this node serves another network than the home is for");
+    return fail(Reason::WRONG_NETWORK, "envelope",
+                "the node and the home folder belong to different networks. Restart `kimberlite console` with the "
+                "correct --home or --node.");
   std::vector<std::string> description;
   for (const v1::Event& event : envelope.events()) {
     const auto content = open_event(event);
@@ -89,10 +93,10 @@ Result<ConsoleKeys> ConsoleKeys::open(const std::filesystem::path& keys, bool ro
   if (!console_keys.entries_.empty()) return console_keys;
   return fail(Reason::BAD_REQUEST, keys.string(),
               console_keys.unopened_root_keys_.empty()
-                  ? "there is no key of an office, a trader or an observer here; name the folder that holds keys/ with "
-                    "--home"
-                  : "there are only root keys here. For daily work register a key of an office with `kimberlite key "
-                    "register`; --root-keys opens these");
+                  ? "this folder has no office, trader or observer keys. Choose the home folder that contains keys/ "
+                    "with --home."
+                  : "this folder has only root keys. For daily work, register an office key with `kimberlite key "
+                    "register`. To sign with the root keys, add --root-keys.");
 }
 
 boost::json::array ConsoleKeys::list() const {
@@ -106,7 +110,10 @@ boost::json::array ConsoleKeys::list() const {
 Result<const ConsoleKeys::Entry*> ConsoleKeys::find(std::string_view public_key) const {
   const auto entry =
       std::ranges::find_if(entries_, [&](const Entry& one) { return one.key.public_key().hex() == public_key; });
-  if (entry == entries_.end()) return fail(Reason::UNKNOWN_KEY, "key", "this desk does not have the key");
+  if (entry == entries_.end())
+    return fail(Reason::UNKNOWN_KEY, "key",
+                "the local console does not have this key. Put the key file in the home folder and restart `kimberlite "
+                "console`.");
   return &*entry;
 }
 
@@ -119,7 +126,7 @@ Result<Digest> ConsoleKeys::draft_secret(std::string_view public_key) const {
   const auto* made =
       HMAC(EVP_sha256(), seed.view().data(), static_cast<int>(seed.view().size()),
            reinterpret_cast<const unsigned char*>(kDraftsTag.data()), kDraftsTag.size(), secret.bytes.data(), nullptr);
-  KIMBERLITE_ASSERT(made != nullptr, "OpenSSL computes an HMAC");
+  KIMBERLITE_ASSERT(made != nullptr, "OpenSSL can compute an HMAC");
   return secret;
 }
 
@@ -135,7 +142,7 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
         << '\n'
         << std::flush;
   } else if (tag != kAccessTokenTag) {
-    return fail(Reason::BAD_REQUEST, "message", "it is neither an envelope nor a pass to read");
+    return fail(Reason::BAD_REQUEST, "message", "the local console signs only envelopes and access tokens");
   }
   return entry.key.sign(message);
 }

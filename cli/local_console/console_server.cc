@@ -77,14 +77,15 @@ ConsoleResponse error_response(const ConsoleRequest& request, http::status statu
 
 /// Builds the response to a request whose session secret is missing or belongs to an earlier run.
 ConsoleResponse unauthenticated_response(const ConsoleRequest& request) {
-  return error_response(
-      request, http::status::forbidden,
-      {Reason::BAD_REQUEST, "X-Kimberlite-Desk", "this desk was started anew, and asks for its code"});
+  return error_response(request, http::status::forbidden,
+                        {Reason::BAD_REQUEST, "X-Kimberlite-Desk",
+                         "this browser is not signed in, or the local console was restarted. Enter the login code "
+                         "shown in the terminal."});
 }
 ConsoleResponse too_large_response(const ConsoleRequest& request, std::size_t bytes_max) {
   return error_response(
       request, http::status::payload_too_large,
-      {Reason::BAD_REQUEST, "body", "at most " + std::to_string(bytes_max) + " bytes can be sent at once"});
+      {Reason::BAD_REQUEST, "body", "the request is larger than the limit of " + std::to_string(bytes_max) + " bytes"});
 }
 
 bool is_get_or_head(const ConsoleRequest& request) {
@@ -105,10 +106,11 @@ class ConsoleServer {
     if (error)
       return fail(Reason::BAD_REQUEST, "--port",
                   "port " + std::to_string(options_.port) + " cannot be used: " + error.message() +
-                      "; --port 0 takes any that is free");
+                      ". Choose another port, or use --port 0 to pick a free one.");
     host_ = "127.0.0.1:" + std::to_string(acceptor_.local_endpoint(error).port());
-    log_ << "Your desk is at\n\n  " << address() << "\n\nIt asks each browser once for this code: " << code_.text()
-         << "\nIts pages sign with the keys of this home, and only here. Close it with Ctrl-C.\n"
+    log_ << "The local console is running at\n\n  " << address() << "\n\nTo sign in, enter this code: " << code_.text()
+         << "\nThe console signs with the keys in the home folder, and only this machine can reach it. Press Ctrl-C to "
+            "stop.\n"
          << std::flush;
     install_signal_handlers();
     if (options_.opens_browser) open_browser();
@@ -126,7 +128,7 @@ class ConsoleServer {
     const auto opened = page ? page->open() : std::unexpected(page.error());
     if (!opened) {
       log_ << "The browser could not be opened (" << opened.error().field << ": " << opened.error().message
-           << "): open the address yourself.\n"
+           << "). Open the address above in your browser.\n"
            << std::flush;
       return;
     }
@@ -182,8 +184,9 @@ class ConsoleServer {
     const int socket = browser.socket().native_handle();
     const bool is_log_stream = path_of(request) == "/v1/log";
     if (is_log_stream && !streams_.try_acquire(socket)) {
-      browser.write(error_response(request, http::status::service_unavailable,
-                                   {Reason::UNAVAILABLE, "path", "as many tabs as can follow the log do so already"}));
+      browser.write(
+          error_response(request, http::status::service_unavailable,
+                         {Reason::UNAVAILABLE, "path", "too many browser tabs are already receiving live updates"}));
       return;
     }
     if (const auto relayed = relay(selector_, request, browser); !relayed)
@@ -229,7 +232,7 @@ class ConsoleServer {
     // Serve the schema locally. The browser encodes events with it, so a malicious node's schema could mislabel what is
     // signed.
     if (path == "/v1/schema") return json_response(http::status::ok, schema_to_json());
-    auto page = console::page_at(path, "<p>These pages need JavaScript.</p>");
+    auto page = console::page_at(path, "<p>The web console needs JavaScript.</p>");
     if (!page) return std::nullopt;
     if (const auto end = page->body.find("</head>"); page->content_type.starts_with("text/html"))
       page->body.insert(end, "<meta name=\"kimberlite-desk\">\n");
@@ -246,7 +249,9 @@ class ConsoleServer {
     if (request[http::field::host] == host_) return std::nullopt;
     if (!is_get_or_head(request) || request[http::field::host] != "localhost" + host_.substr(host_.find(':')))
       return error_response(request, http::status::forbidden,
-                            {Reason::BAD_REQUEST, "Host", "open the address that `kimberlite desk` printed"});
+                            {Reason::BAD_REQUEST, "Host",
+                             "the local console is not available under this host name. Open the address that "
+                             "`kimberlite console` printed."});
     ConsoleResponse response = make_response(http::status::temporary_redirect, "text/plain", "");
     response.set(http::field::location, "http://" + host_ + std::string(request.target()));
     return response;
@@ -266,7 +271,8 @@ class ConsoleServer {
                     : error_response(request, http::status::bad_request, secret.error());
     }
     if (!path.starts_with(kSign) || !posts)
-      return error_response(request, http::status::not_found, {Reason::NOT_FOUND, "path", "there is nothing here"});
+      return error_response(request, http::status::not_found,
+                            {Reason::NOT_FOUND, "path", "the local console has no such path"});
     const auto signature = keys_.sign(path.substr(kSign.size()), request.body(), log_);
     return signature ? json_response(http::status::ok, {{"signature", to_hex(signature->view())}})
                      : error_response(request, http::status::bad_request, signature.error());
@@ -283,13 +289,14 @@ class ConsoleServer {
       boost::asio::post(io_, [this] { page_.reset(); });
     } else if (code_.redeem(request.body())) {
       code_ = LoginCode();
-      log_ << "A browser has opened this desk. If it was not yours, press Ctrl-C. Another one needs the code "
+      log_ << "A browser has signed in. If it was not yours, press Ctrl-C. To sign in another browser, use the code "
            << code_.text() << '\n'
            << std::flush;
     } else {
       return error_response(
           request, http::status::forbidden,
-          {Reason::BAD_REQUEST, "code", "this code was used, or is too old; the desk shows a new one"});
+          {Reason::BAD_REQUEST, "code",
+           "this login code is wrong, expired or already used. Enter the latest code shown in the terminal."});
     }
     return json_response(http::status::ok, {{"secret", secret_}});
   }

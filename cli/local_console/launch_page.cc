@@ -21,7 +21,8 @@ constexpr const char* kFile = "open.html";
 std::string redirect_page(const std::string& address) {
   return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<title>Kimberlite</title>\n"
          "<meta http-equiv=\"refresh\" content=\"0; url=" +
-         address + "\">\n</head>\n<body><p><a href=\"" + address + "\">Open the desk</a></p></body>\n</html>\n";
+         address + "\">\n</head>\n<body><p><a href=\"" + address +
+         "\">Open the local console</a></p></body>\n</html>\n";
 }
 
 }  // namespace

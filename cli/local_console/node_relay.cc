@@ -47,9 +47,9 @@ ConsoleRequest make_upstream_request(const HttpAuthority& node, const ConsoleReq
 }
 
 std::unexpected<Error> unreadable(const std::string& why) {
-  return fail(
-      Reason::UNAVAILABLE, "node",
-      "the node gave no answer that can be read (" + why + "). Tell whoever runs it; --node chooses another one");
+  return fail(Reason::UNAVAILABLE, "node",
+              "the node sent no readable response (" + why +
+                  "). Contact the node's operator, or choose another node with --node.");
 }
 
 /// Reads the headers of the final response, skipping interim (1xx) responses.
@@ -66,7 +66,7 @@ Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, 
     if (error) return unreadable(error.message());
     if (parser->get().result_int() / 100 != 1) return {};
   }
-  return unreadable("it never comes to its answer");
+  return unreadable("too many interim responses");
 }
 
 void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
@@ -110,7 +110,7 @@ Result<bool> relay_to_node(NodeConnection& node, const HttpAuthority& name, cons
 Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t first, const ConsoleRequest& request,
                                       BrowserConnection& browser, const std::function<bool()>& may_retry,
                                       const std::function<bool()>& superseded) {
-  Error why{Reason::UNAVAILABLE, "node", "no node is known"};
+  Error why{Reason::UNAVAILABLE, "node", "no node has a valid HTTP address. Set one in client.toml or with --http."};
   for (std::size_t step = 0; step < nodes.addresses.size(); ++step) {
     const NodeAddress& address = nodes.addresses[(first + step) % nodes.addresses.size()];
     const auto server = parse_http_authority(address.http);

@@ -49,8 +49,9 @@ std::string_view header_value(const http::response_header<>& response, http::fie
 
 std::unexpected<Error> not_relayed(const std::string& what) {
   return fail(Reason::UNAVAILABLE, "node",
-              "the node answers with " + what +
-                  ", which a desk does not pass on. Tell whoever runs the node; --node chooses another one");
+              "the node responded with " + what +
+                  ", which the local console does not forward to the browser. Contact the node's operator, or choose "
+                  "another node with --node.");
 }
 
 bool is_valid_retry_after(std::string_view text) {
@@ -69,8 +70,8 @@ Result<ConsoleResponseHead> head_for_browser(const http::response_header<>& resp
   const auto* const kind = std::ranges::find_if(
       kContentKinds, [&](const ContentKind& one) { return boost::beast::iequals(one.received, media_type); });
   if (kind == std::end(kContentKinds))
-    return not_relayed(type.empty() ? "something that it does not name"
-                                    : "\"" + printable(utf8_prefix(type, kShownBytesMax)) + "\"");
+    return not_relayed(type.empty() ? "an unspecified content type"
+                                    : "the content type \"" + printable(utf8_prefix(type, kShownBytesMax)) + "\"");
   const std::string_view encoding = header_value(response, http::field::content_encoding);
   const bool compressed = boost::beast::iequals(encoding, "gzip");
   if (!compressed && !encoding.empty() && !boost::beast::iequals(encoding, "identity"))

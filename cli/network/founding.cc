@@ -22,7 +22,10 @@ std::unexpected<Error> invalid_offer(const std::string& file, std::string messag
 
 /// Checks that the offer contains exactly one participant, and otherwise only that participant's prefixes and lots.
 Result<void> check_part(const v1::Genesis& part, const std::string& file) {
-  if (part.participants_size() != 1) return invalid_offer(file, "an offer is of one participant");
+  if (part.participants_size() != 1)
+    return invalid_offer(file,
+                         "an offer must contain exactly one participant. Ask the participant to create it again with "
+                         "`kimberlite offer`.");
   const std::string& code = part.participants(0).code();
   v1::Genesis others = part;
   others.clear_participants();
@@ -31,7 +34,9 @@ Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   const bool own = std::ranges::all_of(part.prefixes(), [&](const auto& one) { return one.participant() == code; }) &&
                    std::ranges::all_of(part.lots(), [&](const auto& one) { return one.holder() == code; });
   if (!own || others.ByteSizeLong() > 0)
-    return invalid_offer(file, "it offers more than the participant " + code + " with its prefixes and lots");
+    return invalid_offer(
+        file, "the offer may contain only the participant " + code +
+                  " and its prefixes and lots. Ask the participant to create it again with `kimberlite offer`.");
   return {};
 }
 
@@ -60,18 +65,25 @@ std::string format_offer(const v1::Genesis& part, const SecretKey& root) {
 
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   const auto note = parse_note(without_byte_order_mark(text));
-  if (!note) return invalid_offer(file, "this is no offer as `kimberlite offer` writes it: " + note.error().message);
+  if (!note)
+    return invalid_offer(file, "this file is not a signed offer (" + note.error().message +
+                                   "). Use a file written by `kimberlite offer`.");
   v1::Genesis part;
   const auto read = google::protobuf::util::JsonStringToMessage(note->text, &part);
-  if (!read.ok()) return invalid_offer(file, "this is no offer as `kimberlite offer` writes it: " + read.ToString());
+  if (!read.ok())
+    return invalid_offer(
+        file, "this file is not a signed offer (" + read.ToString() + "). Use a file written by `kimberlite offer`.");
   TRY(check_part(part, file));
   const v1::GenesisParticipant& participant = part.participants(0);
   const auto root = PublicKey::from_bytes(participant.root_key());
-  if (!root) return invalid_offer(file, "it names no root key");
+  if (!root)
+    return invalid_offer(file,
+                         "the offer has no root key. Ask the participant to create it again with `kimberlite offer`.");
   const auto signers = verify_note(*note, {{.name = participant.code(), .key = *root}});
   if (!signers || signers->empty())
     return fail(Reason::PROOF_INVALID, file,
-                "it is not as the root key of " + participant.code() + " signed it: have it sent again");
+                "the offer was altered, or was not signed by the root key of " + participant.code() +
+                    ". Ask the participant to send it again.");
   return part;
 }
 
@@ -90,7 +102,9 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
   std::map<std::string, const v1::Genesis*> by_code;
   for (const v1::Genesis& offer : offers)
     if (const std::string& code = offer.participants(0).code(); !by_code.emplace(code, &offer).second)
-      return fail(Reason::BAD_REQUEST, code, "there are two offers of this participant: ask it which one counts");
+      return fail(Reason::BAD_REQUEST, code,
+                  "there are two offers from this participant. Ask the participant which one is current, and remove "
+                  "the other.");
   v1::Genesis genesis = *wanted.genesis;
   for (const auto& [code, offer] : by_code) add_offer_to(genesis, *offer);
   return parse_genesis(format_genesis(genesis));

@@ -92,7 +92,7 @@ void print_marked_fields(const v1::Genesis& genesis, const std::vector<FieldDiff
     });
     fields.add((differs ? "* " : "  ") + field.path, field.value);
   }
-  out << "Every field of the document (* marks what differs from the default):\n\n";
+  out << "All fields of the genesis document (* marks a value that differs from the default):\n\n";
   fields.print(out);
 }
 
@@ -109,13 +109,15 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   FieldList fields;
   fields.add("network", genesis.network_name());
   fields.add("begins", format_time(TimeMs{genesis.genesis_time_ms()}));
-  fields.add("rules", std::to_string(std::max(genesis.rules(), kFirstRulesVersion)));
-  fields.add("log", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "everybody reads it" : "for members");
-  fields.add("chair", genesis.chair().chair() +
-                          (genesis.chair().vice_chair().empty() ? "" : ", then " + genesis.chair().vice_chair()));
+  fields.add("rules version", std::to_string(std::max(genesis.rules(), kFirstRulesVersion)));
+  fields.add("read access", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "public" : "members only");
+  fields.add("chair",
+             genesis.chair().chair() +
+                 (genesis.chair().vice_chair().empty() ? "" : " (Vice-Chair: " + genesis.chair().vice_chair() + ")"));
   fields.print(out);
   out << '\n';
-  Table table({"code", "name", "role", ">states", "node", "offices", ">traders", ">stock ct", "root key"});
+  Table table(
+      {"code", "name", "role", ">member states", "node address", "offices", ">traders", ">stock (ct)", "root key"});
   for (const auto& participant : genesis.participants()) {
     std::vector<std::string> offices;
     for (const auto& office : participant.bodies()) offices.push_back(office.holder());
@@ -165,7 +167,8 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
                               : "\nThese fields differ from the defaults:\n\n");
   print_differences(differences, "default", out);
   out << "\nfingerprint  " << grouped_fingerprint(document.chain_id)
-      << "\nRead it out to the others: only the same document has the same fingerprint.\n";
+      << "\nCompare this fingerprint with the other founders, for example by phone. It matches only if the documents "
+         "are identical.\n";
 }
 
 }  // namespace kimberlite::cli

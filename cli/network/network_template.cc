@@ -98,7 +98,8 @@ class ParticipantReader {
     auto* offices = table_.if_contains("bodies");
     if (offices == nullptr) return {};
     if (!offices->is_array())
-      return fail(Reason::BAD_CONFIGURATION, path_ + ".bodies", "expected a list of {code, exporting, importing}");
+      return fail(Reason::BAD_CONFIGURATION, path_ + ".bodies",
+                  "must be a list of {code, exporting, importing} tables");
     for (auto& office : offices->get_array()) {
       if (auto* entry = office.if_object()) {
         if (auto name = extract_key(*entry, "code")) (*entry)["holder"] = std::move(*name);
@@ -112,13 +113,13 @@ class ParticipantReader {
     json::array list;
     if (traders && traders->is_int64()) {
       if (traders->get_int64() < 0 || traders->get_int64() > kTradersMax)
-        return fail(Reason::FIELD_OUT_OF_RANGE, path_ + ".traders", "a count from 0 to 99");
+        return fail(Reason::FIELD_OUT_OF_RANGE, path_ + ".traders", "the number of traders must be from 0 to 99");
       for (std::size_t number = 1; number <= static_cast<std::size_t>(traders->get_int64()); ++number)
         list.push_back(holder(trader_name(code_, number)));
     } else if (traders && traders->is_array()) {
       for (const auto& name : traders->get_array()) list.push_back(holder(json_text(name)));
     } else if (traders) {
-      return fail(Reason::BAD_CONFIGURATION, path_ + ".traders", "expected a count or a list of names");
+      return fail(Reason::BAD_CONFIGURATION, path_ + ".traders", "must be a number or a list of trader names");
     }
     table_["traders"] = std::move(list);
     return {};
@@ -250,7 +251,8 @@ Result<NetworkTemplate> read_network(const json::object& document) {
     result.genesis->set_rules(kDefaultRulesVersion);
   } else if (result.genesis->rules() > ledger::newest_supported_rules_version()) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
-                "this release knows rules up to number " + std::to_string(ledger::newest_supported_rules_version()));
+                "the newest rules version that this release supports is " +
+                    std::to_string(ledger::newest_supported_rules_version()));
   } else if (result.genesis->rules() == kFirstRulesVersion) {
     result.genesis->clear_rules();  // Leave version 1 unset, to match releases that had no rules versions.
   }
@@ -267,14 +269,15 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
   TRY_ASSIGN(auto document, read_tables(toml_text, file));
   const auto participants = extract_key(document, "participants");
   if (!participants || !participants->is_array())
-    return fail(Reason::BAD_CONFIGURATION, "participants", "a template needs [[participants]]");
+    return fail(Reason::BAD_CONFIGURATION, "participants",
+                "the template has no participants. Add a [[participants]] table for each one.");
   auto result = read_network(document);
   if (!result) return result;
   const bool own_prefixes = !document.contains("prefixes");
   for (std::size_t index = 0; index < participants->get_array().size(); ++index) {
     const std::string path = "participants[" + std::to_string(index) + "]";
     const auto* table = participants->get_array()[index].if_object();
-    if (table == nullptr) return fail(Reason::BAD_CONFIGURATION, path, "expected a table");
+    if (table == nullptr) return fail(Reason::BAD_CONFIGURATION, path, "must be a table");
     TRY(ParticipantReader(*table, path).read(*result->genesis, result->validators, own_prefixes));
   }
   return result;
@@ -283,11 +286,13 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
 Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, const std::string& file) {
   TRY_ASSIGN(const auto document, read_tables(toml_text, file));
   if (document.contains("participants"))
-    return fail(Reason::BAD_CONFIGURATION, "participants", "these come by their own offers: leave them out here");
+    return fail(Reason::BAD_CONFIGURATION, "participants",
+                "a founding template must not list participants, because they come from the signed offers. Remove them "
+                "from the template.");
   if (!document.contains("genesis_time"))
     return fail(Reason::MISSING_FIELD, "genesis_time",
-                "name the day on which the network begins, such as 2027-01-01: then everybody who gathers the same "
-                "offers gets the same document");
+                "a founding template needs a start date, so that the same offers always produce the same genesis "
+                "document. Add a line such as genesis_time = 2027-01-01 to the template.");
   auto result = read_network(document);
   if (result && !document.contains("clock")) result->genesis->set_clock(v1::CLOCK_WALL);
   return result;
@@ -301,7 +306,7 @@ v1::Genesis founding_defaults() {
 }
 
 NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std::optional<TimeMs> begin) {
-  KIMBERLITE_ASSERT(nodes >= 1 && nodes <= kSimpleNodesMax, "the caller checked the number of nodes");
+  KIMBERLITE_ASSERT(nodes >= 1 && nodes <= kSimpleNodesMax, "the number of nodes is in the supported range");
   constexpr std::size_t kByzantineMin = 4;
   constexpr std::uint32_t kSimpleTerm = 2007;
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};

@@ -96,7 +96,7 @@ std::string localhost_name(const std::string& code, const std::string& http) {
 
 std::string node_toml(const std::string& code, const std::string& peer, const NodeAddress& node) {
   std::ostringstream text;
-  text << "# Configuration of the voting node of " << code << ". Paths are relative to this file's folder.\n"
+  text << "# Settings for the validator node of " << code << ". Paths are relative to this file's folder.\n"
        << "[node]\nparticipant = \"" << code << "\"\nkey_file = \"node.key\"\ndata_dir = \"data\"\n"
        << "genesis_file = \"../../genesis.json\"\n\n"
        << "[listen]\npeer = \"" << peer << "\"\ngrpc = \"" << node.grpc << "\"\nhttp = \"" << node.http << "\"\n"
@@ -111,7 +111,7 @@ Result<void> check_folder(const std::filesystem::path& folder) {
   if (std::filesystem::exists(folder, status) &&
       (!std::filesystem::is_directory(folder, status) || !std::filesystem::is_empty(folder, status))) {
     return fail(Reason::BAD_REQUEST, folder.string(),
-                "the folder is not empty; a network's keys are never overwritten, choose another --out");
+                "the folder is not empty, and existing keys are never overwritten. Choose a new or empty folder.");
   }
   return {};
 }
@@ -127,7 +127,8 @@ Result<void> write_nodes(const NewNetwork& network, const NewKeys& keys, const s
     std::error_code status;
     std::filesystem::create_symlink("../../nodes/" + file, folder / "keys" / file, status);
     if (status)
-      return fail(Reason::STORE_IO, (folder / "keys" / file).string(), "cannot be linked: " + status.message());
+      return fail(Reason::STORE_IO, (folder / "keys" / file).string(),
+                  "cannot create the symbolic link: " + status.message());
     const std::string text =
         node_toml(participant.code(), participant.node_address(), *network.client.find(participant.code()));
     TRY(write_new_file(node_folder / "kimberlited.toml", text));

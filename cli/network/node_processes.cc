@@ -19,7 +19,7 @@ constexpr const char* kProgram = "kimberlited";
 /// Runs in the forked child and executes the node. It must not allocate memory before exec.
 [[noreturn]] void exec_node(const char* configuration, int log, pid_t parent) {
   constexpr int kNotStarted = 127;
-  constexpr std::string_view kMissing = "kimberlited cannot be started: is its folder in PATH?\n";
+  constexpr std::string_view kMissing = "Cannot start kimberlited. Check that its folder is in PATH.\n";
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -53,7 +53,10 @@ Result<void> NodeProcesses::start(const std::string& node, const std::filesystem
   if (process == 0) exec_node(configuration.c_str(), log, parent);
   const int error = errno;
   close(log);
-  if (process < 0) return fail(Reason::UNAVAILABLE, node, std::string("no process: ") + std::strerror(error));
+  if (process < 0)
+    return fail(Reason::UNAVAILABLE, node,
+                std::string("cannot start the node's process: ") + std::strerror(error) +
+                    ". Check this machine's free memory and process limit.");
   children_[node] = {process, file};
   return {};
 }
@@ -64,7 +67,9 @@ Result<void> NodeProcesses::check() {
     const std::filesystem::path log = child.log;
     const std::string name = node;
     children_.erase(name);
-    return fail(Reason::UNAVAILABLE, name, "this node has ended. The end of " + log.string() + ": " + last_line(log));
+    return fail(Reason::UNAVAILABLE, name,
+                "the node has exited, and its last log line is \"" + last_line(log) + "\". See " + log.string() +
+                    " for details.");
   }
   return {};
 }

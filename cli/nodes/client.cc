@@ -91,8 +91,8 @@ struct NodeClient::Stubs {
                         const NodeAddress& address) {
     if (const std::size_t bytes = request.ByteSizeLong(); bytes > kRequestBytesMax) {
       return fail(Reason::BAD_REQUEST, "request",
-                  "it has " + std::to_string(bytes) + " bytes, a node takes at most " +
-                      std::to_string(kRequestBytesMax) + ": shorten it");
+                  "the request has " + std::to_string(bytes) + " bytes, but a node accepts at most " +
+                      std::to_string(kRequestBytesMax) + ". Shorten the request.");
     }
     grpc::ClientContext context;
     if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(attach_access_token(context, address, timeout_ms));
@@ -147,13 +147,13 @@ void NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms
                         std::function<void(Result<v1::SubmitResponse>)> completion) {
   if (signed_bytes.size() > kEnvelopeBytesMax) {
     return completion(fail(Reason::ENVELOPE_TOO_LARGE, "envelope",
-                           "it has " + std::to_string(signed_bytes.size()) + " bytes, at most " +
+                           "the envelope has " + std::to_string(signed_bytes.size()) + " bytes, but at most " +
                                std::to_string(kEnvelopeBytesMax) +
-                               " are allowed: shorten the texts and lists of a single event"));
+                               " are allowed. Shorten the texts and lists in the event."));
   }
   v1::SubmitRequest request;
   if (!request.mutable_envelope()->ParseFromString(signed_bytes))
-    return completion(fail(Reason::MALFORMED, "envelope", "these bytes are not a signed envelope"));
+    return completion(fail(Reason::MALFORMED, "envelope", "the data is not a signed envelope"));
   const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
     stubs_->ledger->async()->Submit(context, sent_request, response, std::move(done));
   };
@@ -234,8 +234,9 @@ Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Dig
   if (result && chain_id && result->chain_id() != chain_id->view()) {
     return fail(Reason::WRONG_NETWORK, address_.grpc,
                 "this node serves the network with chain id " + to_hex(result->chain_id()) +
-                    ", the genesis document of the home makes " + chain_id->hex() +
-                    "; if it was saved anew, get it again, for every byte of it counts");
+                    ", but the genesis document in the home folder has chain id " + chain_id->hex() +
+                    ". Check --home and --node. If genesis.json was edited or reformatted, restore the original, "
+                    "because changing any byte changes the chain id.");
   }
   return result;
 }

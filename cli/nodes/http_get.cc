@@ -84,7 +84,10 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
     connection_.reset();
     return fail(Reason::UNAVAILABLE, url, what);
   };
-  if (!server_) return fail(Reason::UNAVAILABLE, url, "this is not HOST:PORT; an IPv6 address is written [::1]:7301");
+  if (!server_)
+    return fail(
+        Reason::UNAVAILABLE, url,
+        "the address is not in the form HOST:PORT. Correct it, and put an IPv6 address in brackets, as in [::1]:7301.");
   if (!connection_) {
     connection_ = std::make_unique<NodeConnection>();
     if (const auto opened = connection_->open(*server_, tls_, timeout_ms_); !opened)
@@ -101,11 +104,11 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
   boost::system::error_code error;
   connection_->expires_after(timeout_ms_);
   http::write(*connection_, request, error);
-  if (error) return unavailable("cannot send: " + error.message());
+  if (error) return unavailable("cannot send the request: " + error.message());
   http::response<http::string_body> response;
   beast::flat_buffer buffer;
   for (int interim = 0; response.result_int() / 100 == 1 || interim == 0; ++interim) {
-    if (interim > kHttpInterimResponsesMax) return unavailable("no answer but interim ones");
+    if (interim > kHttpInterimResponsesMax) return unavailable("the server sent only interim (1xx) responses");
     http::response_parser<http::buffer_body> parser;
     parser.body_limit(on_chunk ? boost::none : boost::optional<std::uint64_t>(kHttpBodyBytesMax));
     connection_->expires_after(timeout_ms_);
@@ -124,7 +127,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
       else
         response.body().append(piece, bytes);
     }
-    if (error) return unavailable("no answer: " + error.message());
+    if (error) return unavailable("no response: " + error.message());
   }
   if (!response.keep_alive()) connection_.reset();
   const auto stale_header = response.find(std::string(tables::kStaleHeader));
@@ -138,10 +141,10 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
   if (response.result() == http::status::ok) return std::move(response.body());
   if (auto refusal = parse_error_body(response.body())) return std::unexpected(*std::move(refusal));
   if (response.result() == http::status::not_found || response.result() == http::status::gone)
-    return fail(Reason::NOT_FOUND, url, "the node has nothing there");
+    return fail(Reason::NOT_FOUND, url, "the server has no resource at this URL");
   // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   constexpr std::size_t kExcerptBytesMax = 200;
-  std::string message = "the node answered " + std::to_string(response.result_int());
+  std::string message = "the server responded with HTTP status " + std::to_string(response.result_int());
   std::string_view excerpt = utf8_prefix(response.body(), kExcerptBytesMax);
   while (!excerpt.empty() && static_cast<unsigned char>(excerpt.back()) <= ' ') excerpt.remove_suffix(1);
   if (!excerpt.empty()) message += ": " + printable(excerpt);

@@ -43,7 +43,8 @@ Result<void> NodeConnection::open(const HttpAuthority& server, const std::string
   if (error) return fail(Reason::UNAVAILABLE, server.to_string(), "cannot connect: " + error.message());
   expires_after(timeout_ms);
   if (!tls.empty()) error = start_tls(server.host, tls);
-  if (error) return fail(Reason::UNAVAILABLE, server.to_string(), "no TLS: " + error.message());
+  if (error)
+    return fail(Reason::UNAVAILABLE, server.to_string(), "cannot establish a TLS connection: " + error.message());
   return {};
 }
 

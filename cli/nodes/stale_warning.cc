@@ -9,7 +9,8 @@ namespace kimberlite::cli {
 
 void warn_if_stale(const Context& context, std::string_view why) {
   if (!why.empty())
-    context.err << "NOTE: this may be old, ask another node (--node HOST:PORT): " << printable(why) << '\n';
+    context.err << "NOTE: this data may be out of date (try another node with --node HOST:PORT): " << printable(why)
+                << '\n';
 }
 
 std::string node_stale_reason(const Context& context, const ClientConfig& config) {

@@ -29,8 +29,9 @@ bool is_transient(Reason reason) {
 
 Error no_verdict(const Digest& id, const Error& last_error) {
   return {Reason::UNAVAILABLE, last_error.field,
-          "envelope " + id.hex() + " has no final verdict yet (" + last_error.message + "); `kimberlite tx " +
-              id.hex() + "` tells what became of it, and `kimberlite status` what the network waits for"};
+          "envelope " + id.hex() + " has not been accepted or refused yet (" + last_error.message +
+              "). Run `kimberlite tx " + id.hex() +
+              "` to check its outcome, and `kimberlite status` to check the network."};
 }
 
 }  // namespace
@@ -101,9 +102,9 @@ void Submitter::handle_status(Node& node, const Result<v1::GetStatusResponse>& s
     } else if (unusable(each)) {
       each.continuation(node.ready);
     } else if (each.height > node.height) {
-      each.continuation(
-          fail(Reason::UNAVAILABLE, node.client->address().grpc,
-               "the node stands at height " + std::to_string(node.height) + ", behind " + std::to_string(each.height)));
+      each.continuation(fail(Reason::UNAVAILABLE, node.client->address().grpc,
+                             "the node is at block height " + std::to_string(node.height) +
+                                 " and has not caught up to height " + std::to_string(each.height)));
     } else {
       each.continuation({});
     }

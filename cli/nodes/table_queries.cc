@@ -40,7 +40,8 @@ template <typename Response, typename Request>
 Result<Response> request_from_nodes(const Context& context, const Request& request,
                                     const std::function<bool(const Response&)>& is_stale = {}) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  Error problem{Reason::BAD_REQUEST, "--http", "name the node's HTTP address, or a file of tables with --tables"};
+  Error problem{Reason::BAD_REQUEST, "--http",
+                "no node has an HTTP address. Give one with --http, or query an SQLite file with --tables."};
   std::optional<Response> stale;
   for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
@@ -117,7 +118,8 @@ Result<void> check_party(const Context& context, const std::string& code, const 
                query_tables(context, {.table = table, .conditions = {{"key", code}}, .limit = 1}, file));
     if (!found.rows.empty()) return {};
   }
-  return fail(Reason::NOT_FOUND, "PARTICIPANT", code + " is not on the roll: `kimberlite ask participants`");
+  return fail(Reason::NOT_FOUND, "PARTICIPANT",
+              code + " is not a known participant or observer. Run `kimberlite query participants` for a list.");
 }
 
 bool tables_are_building(const Error& refusal) {

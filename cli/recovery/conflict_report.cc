@@ -20,7 +20,8 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
                                  const v1::EpochChain& epochs) {
   const auto& links = epochs.links();
   if (certificate.epoch() == 0 || std::cmp_greater(certificate.epoch() - 1, links.size()))
-    return fail(Reason::PROOF_INVALID, "epoch", "the node's links do not reach the certificate's epoch");
+    return fail(Reason::PROOF_INVALID, "epoch",
+                "the node's proofs of validator changes do not reach the epoch of the finalization certificate");
   TRY_ASSIGN(const auto known,
              verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1)));
   const ValidatorSet& voters = known.sets.back();
@@ -33,11 +34,13 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
 
 Result<void> verify_sides(const v1::RecoveryConflict& conflict, const GenesisDocument& genesis,
                           const v1::EpochChain& epochs) {
-  if (conflict.recovery().rescue().empty()) return fail(Reason::PROOF_INVALID, "recovery", "no root keys signed it");
+  if (conflict.recovery().rescue().empty())
+    return fail(Reason::PROOF_INVALID, "recovery", "the recovery is not signed by root keys");
   if (!conflict.has_finalization())
-    return fail(Reason::PROOF_TRUNCATED, "finalization", "the node has no certificate of its final block");
+    return fail(Reason::PROOF_TRUNCATED, "finalization",
+                "the node has no finalization certificate for its final block");
   if (conflict.finalization().block() == conflict.recovery().block())
-    return fail(Reason::PROOF_INVALID, "finalization", "both sides are the same block");
+    return fail(Reason::PROOF_INVALID, "finalization", "the recovery and the final block are the same block");
   TRY(verify_finalization(conflict.recovery(), genesis, epochs));
   return verify_finalization(conflict.finalization(), genesis, epochs);
 }
@@ -61,13 +64,14 @@ void print_conflicts(std::ostream& out, std::span<const ReportedConflict> confli
     out << "\nThe node of " << reported.node << " reports a disaster recovery that conflicts with a final block:\n";
     FieldList fields;
     fields.add("epoch", std::to_string(reported.conflict.recovery().epoch()));
-    fields.add("recovery", to_hex(reported.conflict.recovery().block()));
+    fields.add("recovery block", to_hex(reported.conflict.recovery().block()));
     fields.add("signed by", absl::StrJoin(reported.signers, ", "));
     fields.add("final block", to_hex(reported.conflict.finalization().block()));
-    fields.add("certificates", reported.fault.empty() ? "both are valid" : "NOT VALID: " + reported.fault);
+    fields.add("finalization certificates", reported.fault.empty() ? "both are valid" : "NOT VALID: " + reported.fault);
     fields.print(out);
   }
-  if (!conflicts.empty()) out << "\nFollow \"A recovery conflicts with a final block\" in manual/rescue.md.\n";
+  if (!conflicts.empty())
+    out << "\nFollow \"A recovery conflicts with a final block\" in manual/operations/disaster-recovery.md.\n";
 }
 
 boost::json::object conflict_to_json(const ReportedConflict& reported) {

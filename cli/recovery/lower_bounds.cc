@@ -49,8 +49,8 @@ class HomeSearch {
     for (const auto& entry : fs::directory_iterator(folder, fs::directory_options::skip_permission_denied, ignored)) {
       if (++entries_seen_ > kHomeSearchEntriesMax)
         return fail(Reason::BAD_REQUEST, "--home",
-                    "it has more than " + std::to_string(kHomeSearchEntriesMax) +
-                        " files to search for proofs. Use a folder that holds only this network's files");
+                    "the home folder has more than " + std::to_string(kHomeSearchEntriesMax) +
+                        " files to search for proofs. Use a folder that contains only this network's files.");
       entries.push_back(entry);
     }
     std::ranges::sort(entries);
@@ -126,7 +126,8 @@ class HashSources {
     const LogSize size = claimed_log_size(*note);
     readers_.emplace_back([size, tiles = tile_nodes(**source, size)](unsigned level, std::uint64_t index) {
       const bool within = index < (size.value >> level);
-      return within ? tiles(level, index) : fail(Reason::NOT_FOUND, "", "this log is too short");
+      return within ? tiles(level, index)
+                    : fail(Reason::NOT_FOUND, "", "this copy of the log is too short to contain the hash");
     });
     sources_.push_back(*std::move(source));
   }

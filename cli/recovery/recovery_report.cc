@@ -43,9 +43,9 @@ std::vector<Result<EnvelopePtr>> verified_envelopes(const v1::RescueProposal& pr
 }
 
 void print_statements(std::ostream& out, const RecoveryPlan& plan) {
-  out << "\nStatements (" << recovery_threshold(plan.voters().size()) << " of " << plan.voters().size()
+  out << "\nRecovery statements (" << recovery_threshold(plan.voters().size()) << " of " << plan.voters().size()
       << " are needed). Check that the heights and times match the outage:\n";
-  Table table({"node", ">final block", "time of that block", "statement made", "note"});
+  Table table({"node", ">final block", "time of that block", "time of statement", "note"});
   for (const RecoveryStatement& statement : plan.statements) {
     std::vector<std::string> notes;
     if (statement.new_key) notes.emplace_back("declares that its key never voted");
@@ -67,14 +67,14 @@ void print_block_events(std::ostream& out, const v1::RescueProposal& proposal, c
       continue;
     }
     for (const v1::Event& event : (*envelope)->envelope().events()) {
-      out << "\nThe block has this event of " << printable((*envelope)->envelope().participant()) << ":\n";
+      out << "\nThe block contains this event from " << printable((*envelope)->envelope().participant()) << ":\n";
       labelled_fields(all_fields(event)).print(out);
     }
   }
 }
 
 void print_next_validators(std::ostream& out, const RecoveryPlan& plan) {
-  out << "\nValidators afterwards:\n";
+  out << "\nValidators after the recovery:\n";
   Table table({"code", "node key", "node"});
   for (const Validator& validator : plan.next.all())
     table.add(
@@ -97,12 +97,12 @@ void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const
   fields.add("fingerprint", plan.block.hex());
   fields.add("root keys that signed", (plan.signed_by.empty() ? "none" : absl::StrJoin(plan.signed_by, ", ")) + "; " +
                                           std::to_string(plan.voters().quorum_size()) + " of " +
-                                          std::to_string(plan.voters().size()) + " must");
+                                          std::to_string(plan.voters().size()) + " must sign");
   fields.print(out);
   if (!plan.last.is_recovery)
-    out << "\nThe validators made this block before they were lost, and it may be final at some of them. It names none "
-           "of the new nodes.\nRecovery needs a second round, for the next epoch. Signing once in each round is "
-           "safe.\n";
+    out << "\nThe validators made this block before they were lost, and it may be final on some of them. It does not "
+           "add the new nodes.\n"
+           "Recovery needs a second round, for the next epoch. Signing once in each round is safe.\n";
   print_statements(out, plan);
   print_block_events(out, proposal, plan);
   print_next_validators(out, plan);
@@ -110,13 +110,13 @@ void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const
 
 void print_bounds(std::ostream& out, std::span<const LowerBound> bounds) {
   if (bounds.empty()) {
-    out << "\nWARNING: this home has no proof, checkpoint or mirror, so only the statements show that no final block "
-           "is "
-           "lost.\nIf you have one elsewhere, give it with --proof, --checkpoint or --mirror.\n";
+    out << "\nWARNING: the home folder has no proof, checkpoint or mirror, so only the recovery statements show that "
+           "no final block is lost.\n"
+           "If you have one elsewhere, give it with --proof, --checkpoint or --mirror.\n";
     return;
   }
-  out << "\nThe recovery keeps these logs, checked by hash:\n";
-  Table table({">entries", "shown by"});
+  out << "\nThe recovery keeps all log entries that these files cover (verified by hash):\n";
+  Table table({">entries", "proof, checkpoint or mirror"});
   for (const LowerBound& bound : bounds.first(std::min(bounds.size(), kBoundsListedMax)))
     table.add({format_count(bound.checkpoint.size.value), bound.source});
   table.print(out);

@@ -31,8 +31,10 @@ Result<std::string> read_checked(const std::filesystem::path& file, const Recove
   const std::string earlier = lines.back().substr(0, lines.back().find(' '));
   if (earlier == plan.block.hex() || earlier == superseded) return text;
   return fail(Reason::RECOVERY_ALREADY_SIGNED, "FILE",
-              "this home has signed another proposal for epoch " + std::to_string(plan.last.epoch.value) +
-                  ". If all signers agree that nobody will carry that one out, add --supersede " + earlier);
+              "a different proposal was already signed in this home folder for epoch " +
+                  std::to_string(plan.last.epoch.value) +
+                  ". Signing two proposals for one epoch can fork the log. Add --supersede " + earlier +
+                  " only if all signers agree that the earlier proposal will never be carried out.");
 }
 
 }  // namespace

@@ -29,19 +29,22 @@ struct ExitCodeRow {
 };
 
 inline constexpr std::array kExitCodes{
-    ExitCodeRow{ExitCode::kOk, "ok", "Done, and what was asked holds."},
-    ExitCodeRow{ExitCode::kRefused, "refused", "A rule of the ledger refused the event; nothing was changed."},
-    ExitCodeRow{ExitCode::kUsage, "usage", "Wrong usage, bad input or a local file at fault; nothing was sent."},
+    ExitCodeRow{ExitCode::kOk, "ok", "The command succeeded."},
+    ExitCodeRow{ExitCode::kRefused, "refused",
+                "The ledger refused the event because it breaks a rule. Nothing was changed."},
+    ExitCodeRow{ExitCode::kUsage, "usage", "The command line, the input or a local file is invalid. Nothing was sent."},
     ExitCodeRow{ExitCode::kUnreachable, "unreachable",
-                "No node answered in time. With an envelope id printed: `kimberlite tx ID` tells what became of it."},
+                "No node responded in time. If an envelope id was printed, check its outcome with `kimberlite tx ID`."},
     ExitCodeRow{ExitCode::kVerificationFailed, "verification-failed",
-                "A proof, a checkpoint or a copy of the log does not hold; the failing link is named."},
-    ExitCodeRow{ExitCode::kPartlyDone, "partly-done", "Some was done; run the same command again for the rest."},
+                "A proof, a checkpoint or a copy of the log is invalid. The error names the check that failed."},
+    ExitCodeRow{ExitCode::kPartlyDone, "partly-done",
+                "The command completed only part of its work. Run it again to do the rest."},
     ExitCodeRow{ExitCode::kVerdictsDiffer, "verdicts-differ",
-                "Not every line got its expected verdict (\"accepted\" where it names none)."},
-    ExitCodeRow{ExitCode::kNotFound, "not-found", "The ledger holds nothing under that number, key or id."},
+                "An imported row was not accepted or, if the row has an `expect` value, had a different result."},
+    ExitCodeRow{ExitCode::kNotFound, "not-found", "The ledger has no record with that number, key or id."},
     ExitCodeRow{ExitCode::kStalled, "stands-still",
-                "All nodes answer, and nothing can become final: `kimberlite status` names whom they wait for."},
+                "All nodes respond, but the network cannot finalize blocks. Run `kimberlite status` to see which "
+                "validators it is waiting for."},
 };
 
 /// Returns the exit code for a failure with this reason.

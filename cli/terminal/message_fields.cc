@@ -21,7 +21,8 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
 constexpr std::string_view kUnreadableKey = "unreadable";
-constexpr std::string_view kUnreadableText = "it holds data that this release cannot decode; upgrade before you sign";
+constexpr std::string_view kUnreadableText =
+    "contains data that this release cannot decode; upgrade kimberlite before you sign";
 constexpr std::string_view kNotSetText = "(not set)";
 constexpr std::string_view kNoEntryText = "(none)";
 

@@ -24,8 +24,8 @@ std::optional<std::uint64_t> decimal(std::string_view text) {
 }
 
 std::string check_nonempty_utf8(const std::string& text) {
-  if (text.empty()) return "the value is empty; leave the option out, or give it one";
-  return is_utf8(text) ? "" : "the value is not UTF-8";
+  if (text.empty()) return "the value is empty. Give a value, or omit the option.";
+  return is_utf8(text) ? "" : "the value is not valid UTF-8";
 }
 
 }  // namespace
@@ -38,13 +38,13 @@ void check_all_values(CLI::App& app) {
 std::string check_whole_number(const std::string& text, std::uint64_t least) {
   const auto value = decimal(text);
   if (value && *value >= least) return "";
-  return "\"" + text + "\" is not a whole number from " + std::to_string(least) + " on, such as 100";
+  return "\"" + text + "\" is not a whole number of at least " + std::to_string(least) + ", such as 100";
 }
 
 std::string normalize_host_port(std::string& text) {
   const auto address = parse_host_port(text, {});
   if (!address) return address.error().message;
-  if (address->port == 0) return quoted_excerpt(text) + " has port 0: write host:port with a port from 1 to 65535";
+  if (address->port == 0) return quoted_excerpt(text) + " has port 0. Use HOST:PORT with a port from 1 to 65535.";
   text = address->to_string();
   return "";
 }

@@ -40,7 +40,7 @@ Table::Table(std::vector<std::string> headers) : headers_(std::move(headers)) {
 }
 
 void Table::add(std::vector<std::string> cells) {
-  KIMBERLITE_ASSERT(cells.size() == headers_.size(), "one cell a column");
+  KIMBERLITE_ASSERT(cells.size() == headers_.size(), "a row has one cell for each column");
   for (std::string& cell : cells) cell = printable(cell);
   rows_.push_back(std::move(cells));
 }
