@@ -47,12 +47,13 @@ void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std:
   const std::int64_t price = figures.value_cents * 100 / figures.weight_centicarats;
   if (usual->carat_cents > 0 &&
       (price > kPriceFactor * usual->carat_cents || price * kPriceFactor < usual->carat_cents))
-    warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}}, "A carat costs US$ ",
-                                    " here, usual are ", ". Is every decimal point in its place?"));
+    warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}},
+                                    "The price per carat is US$ ", ", but the usual price is US$ ",
+                                    ". Check the decimal points in the weight and the value."));
   if (usual->weight_centicarats > 0 && figures.weight_centicarats >= kWeightFactor * usual->weight_centicarats)
-    warnings.push_back(make_warning("weight",
-                                    {{"carats", figures.weight_centicarats}, {"usual", usual->weight_centicarats}}, "",
-                                    " ct, usual are ", " ct. Is the decimal point in its place?"));
+    warnings.push_back(
+        make_warning("weight", {{"carats", figures.weight_centicarats}, {"usual", usual->weight_centicarats}},
+                     "The weight is ", " ct, but the usual weight is ", " ct. Check the decimal point."));
 }
 
 /// Adds warnings if the received figures differ from the declared ones. For a supplement (goods that arrive later), the
@@ -65,11 +66,13 @@ void add_differences(const StateReader& state, const Receipt& receipt, std::vect
   const std::int64_t received = receipt.weight_centicarats() + (kAdds ? certificate->received_centicarats() : 0);
   const std::int64_t less = certificate->weight_centicarats() - received;
   if (less == 0) return;
-  warnings.push_back(less > 0 ? make_warning("less", {{"less", less}}, "That is ", " ct less than declared.")
-                              : make_warning("more", {{"more", -less}}, "That is ", " ct more than declared."));
+  warnings.push_back(
+      less > 0 ? make_warning("less", {{"less", less}}, "The received weight is ", " ct less than declared.")
+               : make_warning("more", {{"more", -less}}, "The received weight is ", " ct more than declared."));
   if (!kAdds && receipt.value_cents() == certificate->value_cents())
     warnings.push_back(
-        make_warning("value", {{"usd", receipt.value_cents()}}, "The value is still the declared one, US$ ", "."));
+        make_warning("value", {{"usd", receipt.value_cents()}},
+                     "The weight differs, but the received value still equals the declared value of US$ ", "."));
 }
 
 }  // namespace

@@ -54,13 +54,14 @@ Result<Columns> event_columns(const std::vector<std::string>& names) {
     }
     const bool known = known_keys().contains(key);
     if (known && std::ranges::find(columns.keys, key) != columns.keys.end())
-      return fail(Reason::BAD_REQUEST, "header", "the column \"" + key + "\" stands twice");
+      return fail(Reason::BAD_REQUEST, "header",
+                  "the column \"" + key + "\" appears twice. Remove or rename one of the two columns.");
     columns.keys.push_back(known ? key : std::string());
     if (known || name.empty()) continue;
     if (const std::string suggestion = nearest_name(key, known_keys()); !suggestion.empty()) {
       return fail(Reason::BAD_REQUEST, "header",
-                  std::string("no event has a field \"").append(name).append("\": is it \"").append(suggestion) +
-                      "\"? Name the column so, or quite differently if it is not to be read");
+                  std::string("no event has a field \"").append(name).append("\". Did you mean \"").append(suggestion) +
+                      "\"? Correct the heading or, to have the column ignored, give it a clearly different name.");
     }
     columns.unread.push_back(name);
   }

@@ -65,7 +65,8 @@ class Parser {
     while (true) {
       const std::size_t quote = rest_.find('"');
       if (quote == std::string_view::npos)
-        return fail(Reason::BAD_REQUEST, "line " + std::to_string(begun), "a quote that begins here never ends");
+        return fail(Reason::BAD_REQUEST, "line " + std::to_string(begun),
+                    "a quoted cell begins on this line and is never closed. Add the closing quotation mark.");
       for (const char c : rest_.substr(0, quote)) line_ += c == '\n' ? 1 : 0;
       cell += rest_.substr(0, quote);
       rest_.remove_prefix(quote + 1);
@@ -75,7 +76,9 @@ class Parser {
     }
     while (separator_ != ' ' && rest_.starts_with(' ')) rest_.remove_prefix(1);
     if (!rest_.empty() && !rest_.starts_with(separator_) && !rest_.starts_with('\n') && !rest_.starts_with("\r\n"))
-      return fail(Reason::BAD_REQUEST, "line " + std::to_string(line_), "text follows a closing quote");
+      return fail(Reason::BAD_REQUEST, "line " + std::to_string(line_),
+                  "a cell has text after its closing quotation mark. Put the whole cell in quotation marks, and double "
+                  "each quotation mark inside it.");
     return {};
   }
 

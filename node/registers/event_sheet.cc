@@ -41,18 +41,19 @@ ImportLine line_of_row(const std::vector<std::string>& keys, Row row) {
 
 Error not_utf8_error(const std::string& field) {
   return {Reason::NOT_UTF8, field,
-          "the cell is not UTF-8; save the file as \"CSV UTF-8\", or say in what it is written, such as --encoding "
-          "windows-1252"};
+          "the cell is not valid UTF-8. Save the file as \"CSV UTF-8\", or name its encoding, as in --encoding "
+          "windows-1252."};
 }
 
 std::optional<Error> check_row_width(Row& row, std::size_t names) {
   while (row.cells.size() > names && trimmed(row.cells.back()).empty()) row.cells.pop_back();
   if (row.cells.size() == names) return std::nullopt;
   return Error{Reason::BAD_REQUEST, "row",
-               std::to_string(row.cells.size()) + " cells under " + std::to_string(names) + " headers" +
-                   (row.cells.size() > names
-                        ? ": if a cell has a comma in it, put it into quotes, or save with semicolons between the cells"
-                        : ": the row is cut short")};
+               "the row has " + std::to_string(row.cells.size()) + " cells, but there are " + std::to_string(names) +
+                   " column headings" +
+                   (row.cells.size() > names ? ". If a cell contains a comma, put the cell in quotation marks, or save "
+                                               "the file with semicolons as separators."
+                                             : ". Add the missing cells.")};
 }
 
 Result<EventSheet> read_event_sheet(Table table) {

@@ -72,11 +72,11 @@ std::string failed_rows(std::string_view bytes, const ReadingOptions& options, c
     TableSource source = options.source;
     source.sheet = file.sheet;
     auto table = read_table(bytes, source);
-    KIMBERLITE_ASSERT(table.has_value(), "the import read this sheet");
+    KIMBERLITE_ASSERT(table.has_value(), "a sheet that was imported can be read again");
     return failed_sheet(*std::move(table), file, by_line);
   }
   const auto text = text_of_file(bytes, options.source.encoding, options.source.name);
-  KIMBERLITE_ASSERT(text.has_value(), "the import read this text");
+  KIMBERLITE_ASSERT(text.has_value(), "a text file that was imported can be read again");
   return failed_objects(*text, by_line);
 }
 

@@ -13,12 +13,12 @@ namespace kimberlite::registers {
 namespace {
 
 constexpr std::string_view kPicture =
-    "this is a picture or a scan, not a table: ask for the workbook from which it was printed";
-constexpr std::string_view kPacked = "this is a compressed archive: unpack it, and use the file in it";
-constexpr std::string_view kDatabase = "this is a database: export the table as .xlsx or CSV";
+    "this file is a picture or a scan, not a spreadsheet. Use the original spreadsheet file.";
+constexpr std::string_view kPacked = "this file is a compressed archive. Extract it and use the file inside.";
+constexpr std::string_view kDatabase = "this file is a database. Export the table as .xlsx or CSV.";
 constexpr std::string_view kLockFile =
-    "this is no table but the lock file of one that is open in another program: choose the file without \"~\" in its "
-    "name";
+    "this is the lock file of a spreadsheet that is open in another program. Choose the file without \"~\" in its "
+    "name.";
 
 struct MagicBytes {
   std::size_t at;
@@ -27,8 +27,8 @@ struct MagicBytes {
 };
 
 constexpr std::array kMagicBytes{
-    MagicBytes{0, "%PDF-", "this is a PDF, not a table: ask for the workbook from which it was printed"},
-    MagicBytes{0, "{\\rtf", "this is a text of a word processor (.rtf): copy its table into a workbook"},
+    MagicBytes{0, "%PDF-", "this file is a PDF, not a spreadsheet. Use the original spreadsheet file."},
+    MagicBytes{0, "{\\rtf", "this file is a word processor document (.rtf). Copy its table into a spreadsheet."},
     MagicBytes{0, "\xFF\xD8\xFF", kPicture},
     MagicBytes{0, "\x89PNG", kPicture},
     MagicBytes{0, "GIF8", kPicture},
@@ -60,10 +60,11 @@ bool has_part(std::string_view container, std::string_view name) {
 
 std::string_view compound_file_message(std::string_view container) {
   if (has_part(container, "EncryptedPackage"))
-    return "this workbook is protected by a password: open it, take the password away (File > Info > Protect "
-           "Workbook), save it and use that file";
-  if (has_part(container, "WordDocument")) return "this is a document of Word (.doc): copy its table into a workbook";
-  return "this is a workbook of Excel before 2007 (.xls): open it and save it as .xlsx";
+    return "this workbook is protected by a password. Open it, remove the password (File > Info > Protect Workbook) "
+           "and save it again.";
+  if (has_part(container, "WordDocument"))
+    return "this file is a Word document (.doc). Copy its table into a spreadsheet.";
+  return "this workbook is in the old Excel 97-2003 format (.xls). Open it and save it as .xlsx.";
 }
 
 /// Returns an error message if the file is HTML or XML, and an empty string otherwise.
@@ -73,14 +74,14 @@ std::string_view markup_message(std::string_view bytes) {
   const std::string begin = absl::AsciiStrToLower({text.data(), text.size()});
   if (!begin.starts_with('<')) return {};
   if (begin.contains("schemas-microsoft-com:office:spreadsheet") && begin.starts_with("<?xml"))
-    return "this is a workbook as XML of Excel 2003: open it and save it as .xlsx";
+    return "this workbook is in the Excel 2003 XML format. Open it and save it as .xlsx.";
   if (begin.contains("opendocument"))
-    return "this is a workbook as one file of XML (.fods): open it and save it as .ods";
+    return "this workbook is in the flat OpenDocument XML format (.fods). Open it and save it as .ods.";
   for (const std::string_view tag : {"<html", "<!doctype html", "<table", "<head", "<meta", "<style", "<div"})
     if (begin.contains(tag))
-      return "this is a web page (HTML), even if it is called .xls: open it in Excel or LibreOffice and save it as "
-             ".xlsx";
-  return begin.starts_with("<?xml") ? "this is XML, not a table: ask for a workbook or CSV" : "";
+      return "this file is a web page (HTML), even if its name ends in .xls. Open it in Excel or LibreOffice and save "
+             "it as .xlsx.";
+  return begin.starts_with("<?xml") ? "this file is XML, not a spreadsheet. Use an .xlsx, .ods or CSV file." : "";
 }
 
 bool is_lock_file(std::string_view bytes, std::string_view name) {

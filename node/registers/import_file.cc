@@ -51,10 +51,9 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
     ImportLine line;
     line.number = line.last = number;
     if (!is_utf8(row)) {
-      line.fault =
-          Error{Reason::NOT_UTF8, "json",
-                "the line is not UTF-8; save the file as UTF-8, or say in what it is written, such as --encoding "
-                "windows-1252"};
+      line.fault = Error{
+          Reason::NOT_UTF8, "json",
+          "the line is not valid UTF-8. Save the file as UTF-8, or name its encoding, as in --encoding windows-1252."};
     } else if (auto object = parse_object(row, "json")) {
       line.fields = std::move(*object);
     } else {
@@ -90,8 +89,10 @@ bool has_object_line(std::string_view text) {
 std::string_view not_ndjson_message(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (text[first] == '[' || text[first] == '{')
-    return "put each event on a line of its own, {...}, without brackets or commas around them";
-  return "no line is a JSON object; for CSV the name ends in .csv, or give --format csv";
+    return "no line of the file is a complete JSON object. Put each event on its own line, as {...}, without enclosing "
+           "brackets or commas between events.";
+  return "no line of the file is a JSON object. If the file is CSV, give it a name that ends in .csv, or use --format "
+         "csv.";
 }
 
 void read_events(ImportFile& file, const ParticipantNames& participants, bool of_sheet) {
@@ -110,7 +111,8 @@ void read_events(ImportFile& file, const ParticipantNames& participants, bool of
 Question sheet_question(const Table& table) {
   std::vector<std::string> choices = table.other_candidates;
   choices.insert(choices.begin(), table.sheet);
-  return {"sheet", "", "several_sheets", {}, "several sheets hold certificates: which one is meant?", choices, true};
+  return {"sheet", "",  "several_sheets", {}, "Several sheets contain certificates. Which sheet do you want to import?",
+          choices, true};
 }
 
 Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& options) {
@@ -137,7 +139,7 @@ Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& 
   reading.totals = std::move(rows.totals);
   file.lines = std::move(rows.lines);
   file.notices = std::move(rows.notices);
-  file.digest = sha256(file.digest.view(), format_register_map(reading.map));
+  file.digest = sha256(file.digest.view(), register_map_digest_input(reading.map));
   return {};
 }
 
@@ -179,7 +181,8 @@ ImportFormat format_of(std::string_view file_name, std::string_view bytes) {
 Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& options) {
   if (bytes.size() > kFileBytesMax) {
     return fail(Reason::BAD_REQUEST, "file",
-                "more than " + std::to_string(kFileBytesMax / (1024 * 1024)) + " MB; split the file");
+                "the file is larger than " + std::to_string(kFileBytesMax / (1024 * 1024)) +
+                    " MB. Split it into smaller files.");
   }
   ImportFile file{.digest = sha256(bytes)};
   if (options.format == ImportFormat::kSheet) {
@@ -192,9 +195,11 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     read_events(file, options.participants, false);
   }
   const bool waits = file.register_read && file.register_read->has_blocking_questions();
-  if (file.lines.empty() && !waits) return fail(Reason::BAD_REQUEST, "file", "there is no event in it");
+  if (file.lines.empty() && !waits)
+    return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import. Check that it is the right file.");
   if (file.lines.size() > kImportLinesMax)
-    return fail(Reason::BAD_REQUEST, "file", "more than " + std::to_string(kImportLinesMax) + " lines; split the file");
+    return fail(Reason::BAD_REQUEST, "file",
+                "the file has more than " + std::to_string(kImportLinesMax) + " rows. Split it into smaller files.");
   return file;
 }
 

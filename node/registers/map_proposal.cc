@@ -176,8 +176,8 @@ class Proposer {
       return;
     }
     for (ProposedColumn* column : candidates)
-      ask(*column, "two_columns", {{"field", key}}, "several columns may be \"" + key + "\": which one is it?",
-          {key, ""});
+      ask(*column, "two_columns", {{"field", key}},
+          "Several columns could be the field \"" + key + "\". Is this column the right one?", {key, ""});
     std::erase(unassigned_, &field);
   }
 
@@ -222,8 +222,9 @@ class Proposer {
       for (const std::string& key : column.meaning.keys) {
         if (column.settled || field_named(key) == nullptr) continue;
         ask(column, "other_unit", {{"unit", column.meaning.other_unit}, {"field", key}},
-            "the column is in " + column.meaning.other_unit + ", and \"" + key +
-                "\" is not: leave it out and add one that is, or say that it is after all",
+            "The heading suggests that this column is in " + column.meaning.other_unit + ", but the field \"" + key +
+                "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
+                "unit is already right.",
             {"", key});
       }
     }
@@ -252,14 +253,16 @@ class Proposer {
       const auto ask_which = [&](std::string_view why, std::string_view what, std::vector<std::string> choices) {
         if (choices.empty() || column.settled) return;
         choices.emplace_back("");
-        ask(column, why, {}, "the column holds " + std::string(what) + ", and nobody reads it: what is it?",
+        ask(column, why, {},
+            "This column contains " + std::string(what) +
+                ", but its heading was not recognized. Which field is it, if any?",
             std::move(choices));
       };
-      ask_which("unread_days", "days", wanted(column, is_day));
+      ask_which("unread_days", "dates", wanted(column, is_day));
       ask_which("unread_amounts", "amounts", wanted(column, is_amount));
       ask_which("unread_countries", "countries", wanted(column, is_country));
       if (!column.settled && column.cells.any_cancelled())
-        ask(column, "unread_cancelled", {}, "some rows say here that they were cancelled: shall they be left out?",
+        ask(column, "unread_cancelled", {}, "This column marks some rows as cancelled. Should those rows be skipped?",
             {std::string(kCancelledKey), ""});
     }
   }
@@ -352,10 +355,10 @@ Result<MapProposal> propose_register_map(const std::vector<std::string>& names, 
     return std::ranges::find(question.choices, kNumberKey) != question.choices.end();
   });
   if (std::ranges::none_of(best.map.columns, is_number) && !asked) {
-    return fail(
-        Reason::BAD_REQUEST, "header",
-        "no column \"event\" names the events, and none holds certificates' numbers, such as BW-0002601; "
-        "`kimberlite help import` tells the columns, `kimberlite import --template FILE` writes an empty register");
+    return fail(Reason::BAD_REQUEST, "header",
+                "the sheet has neither an \"event\" column nor a column of certificate numbers, such as BW-0002601. "
+                "Run `kimberlite help import` to see the columns, or `kimberlite import --template FILE` to create an "
+                "empty register.");
   }
   return best;
 }

@@ -91,8 +91,9 @@ void RegisterColumns::ask_about_swapped_dates(std::size_t column, std::vector<Qu
                        label,
                        "turned_days",
                        {},
-                       "some days are texts such as 31/12/2026, and others are days of the spreadsheet, which may have "
-                       "taken the day for the month: were all typed with the day first?",
+                       "Some dates in this column are text, such as 31/12/2026. The spreadsheet converted the others, "
+                       "and may have swapped day and month. If all were typed with the day first, choose 31/12/2026. "
+                       "To keep the converted dates, choose 2026-12-31.",
                        {"31/12/2026", "2026-12-31"},
                        true});
 }
@@ -108,7 +109,8 @@ void RegisterColumns::ask_about_notation(std::size_t column, const std::string& 
        label,
        is_day ? "either_day" : "either_amount",
        {{"text", example}},
-       "\"" + example + "\" may mean two " + (is_day ? "days" : "amounts") + ": how does this column write them?",
+       "\"" + example + "\" can be read as two different " + (is_day ? "dates" : "amounts") +
+           ". Which format does this column use?",
        is_day ? std::vector<std::string>{"31/12/2026", "12/31/2026"} : std::vector<std::string>{"1234.56", "1234,56"},
        false});
 }

@@ -21,15 +21,54 @@ namespace json = boost::json;
 constexpr std::size_t kNamesDigestShown = 16;
 constexpr std::array<std::string_view, 5> kNotations{"1234.56", "1234,56", "31/12/2026", "12/31/2026", "2026-12-31"};
 
+/// The fixed comments of a map in TOML form.
+struct MapComments {
+  std::string_view before_event;  ///< the file's header, up to the name of the event
+  std::string_view after_event;
+  std::string_view columns;
+  std::string_view defaults;
+  std::string_view values;
+  std::string_view notation;
+  std::string_view empty;
+};
+
+/// The comments in the file that the user edits.
+constexpr MapComments kFileComments{
+    .before_event =
+        "Column mapping for `kimberlite import`. It applies to every sheet with these column headings.\n"
+        "# To correct the mapping, edit this file and run the import again.\n\n"
+        "# The event that each row becomes. Run `kimberlite help ",
+    .after_event = "` to see its fields.",
+    .columns =
+        "Each line maps a column heading to a field of the event. Use \"\" to ignore a column, and replace\n"
+        "# every \"?\" with your answer. Use \"cancelled\" for a column that marks cancelled rows, which are skipped.",
+    .defaults = "Default values, used when a cell is empty or the sheet has no column for the field.",
+    .values = "Translations of your own codes, such as \"ANTW\" = \"EC\".",
+    .notation = "The number or date format of a column: \"1234.56\", \"1234,56\", \"31/12/2026\" or \"12/31/2026\".",
+    .empty = "The meaning of empty cells in a column: \"above\" (repeat the cell above) or \"none\" (no value)."};
+
+/// Never shown, and never to be reworded: these bytes are hashed into the digest that identifies an import's journal.
+constexpr MapComments kDigestComments{
+    .before_event =
+        "How `kimberlite import` reads sheets with these columns. Correct it here, then import again.\n"
+        "# A row is this event; `kimberlite help ",
+    .after_event = "` tells its fields.",
+    .columns =
+        "Name of the column = field of the event. \"\" is not read, and \"?\" waits for your answer. "
+        "\"cancelled\" is\n# a column that says which certificates were cancelled: they are left out.",
+    .defaults = "What a row means that leaves a field out, or has no column for it.",
+    .values = "Codes of your own, and what they mean: \"ANTW\" = \"EC\"",
+    .notation =
+        "How a column writes what may mean two things: \"1234.56\" or \"1234,56\", \"31/12/2026\" or \"12/31/2026\".",
+    .empty = "What empty cells of a column mean: \"above\" (as the row above) or \"none\"."};
+
 /// Returns the comment above a section of the TOML file. A section without a comment is omitted unless it has answers
 /// or questions.
-std::string_view note_on(std::string_view part) {
-  if (part == "default") return "What a row means that leaves a field out, or has no column for it.";
-  if (part == "values") return "Codes of your own, and what they mean: \"ANTW\" = \"EC\"";
-  if (part == "notation")
-    return "How a column writes what may mean two things: \"1234.56\" or \"1234,56\", \"31/12/2026\" or "
-           "\"12/31/2026\".";
-  if (part == "empty") return "What empty cells of a column mean: \"above\" (as the row above) or \"none\".";
+std::string_view note_on(std::string_view part, const MapComments& comments) {
+  if (part == "default") return comments.defaults;
+  if (part == "values") return comments.values;
+  if (part == "notation") return comments.notation;
+  if (part == "empty") return comments.empty;
   return "";
 }
 
@@ -69,7 +108,7 @@ std::string answer_line(const Question& question) {
 /// Returns all errors in the map, each with its section and key, or an empty string if the map is valid.
 std::string faults_of(const RegisterMap& map) {
   const EventKind* event = event_kind_named(map.event);
-  if (event == nullptr) return "event is none: see `kimberlite help events`";
+  if (event == nullptr) return "event must be one of the names that `kimberlite help events` lists";
   std::vector<std::string> faults;
   const auto fault = [&](std::string_view part, const std::string& name, const std::string& what) {
     faults.push_back(std::string(part) + ".\"" + name + "\": " + what);
@@ -82,14 +121,14 @@ std::string faults_of(const RegisterMap& map) {
   for (const auto& [name, field] : map.columns) {
     if (field.empty() || field == kUndecidedKey || field == kCancelledKey) continue;
     check_field("columns", name, field);
-    if (!taken.insert(field).second) fault("columns", name, "\"" + field + "\" stands twice");
+    if (!taken.insert(field).second) fault("columns", name, "\"" + field + "\" is assigned to more than one column");
   }
   for (const auto& [field, value] : map.defaults) check_field("default", field, field);
   for (const auto& [name, sample] : map.notation)
     if (std::ranges::find(kNotations, sample) == kNotations.end())
-      fault("notation", name, "write 1234.56, 1234,56, 31/12/2026 or 12/31/2026");
+      fault("notation", name, "must be \"1234.56\", \"1234,56\", \"31/12/2026\", \"12/31/2026\" or \"2026-12-31\"");
   for (const auto& [name, meaning] : map.empty)
-    if (meaning != "above" && meaning != "none") fault("empty", name, "write above or none");
+    if (meaning != "above" && meaning != "none") fault("empty", name, "must be \"above\" or \"none\"");
   return absl::StrJoin(faults, "; ");
 }
 
@@ -116,14 +155,13 @@ std::string RegisterMap::key_of(const std::string& column) const {
   return found == columns.end() ? std::string() : found->second;
 }
 
-std::string format_register_map(const RegisterMap& map, std::span<const Question> questions) {
+namespace {
+
+std::string map_to_toml(const RegisterMap& map, std::span<const Question> questions, const MapComments& comments) {
   const EventKind* event = event_kind_named(map.event);
   std::ostringstream text;
-  text << "# How `kimberlite import` reads sheets with these columns. Correct it here, then import again.\n"
-       << "# A row is this event; `kimberlite help " << map.event
-       << "` tells its fields.\nevent = " << quoted(map.event)
-       << "\n\n# Name of the column = field of the event. \"\" is not read, and \"?\" waits for your answer. "
-          "\"cancelled\" is\n# a column that says which certificates were cancelled: they are left out.\n[columns]\n";
+  text << "# " << comments.before_event << map.event << comments.after_event << "\nevent = " << quoted(map.event)
+       << "\n\n# " << comments.columns << "\n[columns]\n";
   for (const auto& [name, key] : map.columns) {
     text << quoted(name) << " = " << quoted(key);
     const auto asked = std::ranges::find_if(
@@ -132,7 +170,7 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
     text << '\n';
   }
   for (const auto& [part, answers] : kAnswerParts) {
-    const std::string_view note = note_on(part);
+    const std::string_view note = note_on(part, comments);
     const bool is_asked = std::ranges::find(questions, part, &Question::part) != questions.end();
     if (note.empty() && (map.*answers).empty() && !is_asked) continue;
     text << '\n' << (note.empty() ? "" : "# ") << note << (note.empty() ? "[" : "\n[") << part << "]\n";
@@ -143,6 +181,16 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
     for (const std::string& key : map.missing()) text << "# " << key << " = \"\"  # " << help_of(*event, key) << '\n';
   }
   return text.str();
+}
+
+}  // namespace
+
+std::string format_register_map(const RegisterMap& map, std::span<const Question> questions) {
+  return map_to_toml(map, questions, kFileComments);
+}
+
+std::string register_map_digest_input(const RegisterMap& map) {
+  return map_to_toml(map, {}, kDigestComments);
 }
 
 Result<RegisterMap> parse_register_map(std::string_view toml_text, const std::string& file) {
@@ -194,10 +242,11 @@ Result<RegisterMap> register_map_from_json(const json::object& object) {
   const auto read = [&](std::string_view part, const auto& take) -> Result<void> {
     const json::value* entries = object.if_contains(part);
     if (entries == nullptr) return {};
-    if (!entries->is_object()) return fail(Reason::BAD_REQUEST, "map." + std::string(part), "an object of texts");
+    if (!entries->is_object())
+      return fail(Reason::BAD_REQUEST, "map." + std::string(part), "must be an object whose values are strings");
     for (const auto& [name, value] : entries->get_object()) {
       if (!value.is_string())
-        return fail(Reason::BAD_REQUEST, "map." + std::string(part) + "." + std::string(name), "a text");
+        return fail(Reason::BAD_REQUEST, "map." + std::string(part) + "." + std::string(name), "must be a string");
       take(std::string(name), std::string(value.get_string()));
     }
     return {};

@@ -56,6 +56,8 @@ inline constexpr std::array<std::pair<std::string_view, RegisterMap::Answers Reg
 
 /// Formats the map as TOML, with comments on missing fields and open questions.
 std::string format_register_map(const RegisterMap& map, std::span<const Question> questions = {});
+/// Returns the bytes that represent the map in the digest of an imported register.
+std::string register_map_digest_input(const RegisterMap& map);
 /// Parses a map from TOML. Fails with BAD_CONFIGURATION, which lists every error with its key.
 Result<RegisterMap> parse_register_map(std::string_view toml, const std::string& file);
 

@@ -83,13 +83,14 @@ class RegisterReader {
       const bool matters = option.default_() == v1::FieldOption::OFFICE_DAY ||
                            option.default_() == v1::FieldOption::VALIDITY || (option.optional() && option.asked());
       if (!matters || !has_empty_below_full(at)) continue;
-      result_.questions.push_back({"empty",
-                                   label,
-                                   "empty_cells",
-                                   {},
-                                   "some cells are empty: do they mean what stands above them, or nothing?",
-                                   {"above", "none"},
-                                   true});
+      result_.questions.push_back(
+          {"empty",
+           label,
+           "empty_cells",
+           {},
+           "Some cells in this column are empty. Do they repeat the value above, or have no value?",
+           {"above", "none"},
+           true});
     }
   }
 
@@ -157,8 +158,9 @@ class RegisterReader {
     if (joins) return join_rows(result_.lines.back(), std::move(line), event_, field_sets_);
     last_number_ = std::move(number);
     if (!shared.empty()) {
-      const Error fault{Reason::BAD_AMOUNT, shared,
-                        "one cell is merged over several certificates: write in each row what is of its certificate"};
+      const Error fault{
+          Reason::BAD_AMOUNT, shared,
+          "one cell is merged across several certificates. Unmerge it and enter each certificate's own amount."};
       for (ImportLine* one : {&line, result_.lines.empty() ? &line : &result_.lines.back()}) {
         one->fault = fault;
         one->event = nullptr;
@@ -186,7 +188,7 @@ class RegisterReader {
     for (const auto& [key, value] : map_.defaults)
       if (!line.fields.contains(key)) line.fields[key] = value;
     if (!line.fault && !line.fields.contains(kNumberKey) && !continues)
-      line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate's number"};
+      line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate number"};
     read_line_metadata(line);
     if (!line.fault) read_event(line);
     return line;
@@ -217,18 +219,20 @@ class RegisterReader {
                    : !is_trader || is_holder_code(normalize_code(option, cell)))
       return std::nullopt;
     if (unknown_.size() < kUnknownCodesMax && unknown_.insert(cell).second) {
-      result_.questions.push_back({"values",
-                                   cell,
-                                   is_country ? "unknown_country" : "unknown_code",
-                                   {{"field", column.key}},
-                                   "\"" + cell + "\" stands for " + column.key + ": what does it mean?",
-                                   {},
-                                   false});
+      result_.questions.push_back(
+          {"values",
+           cell,
+           is_country ? "unknown_country" : "unknown_code",
+           {{"field", column.key}},
+           "\"" + cell + "\" is not a valid value for " + column.key + ". Which code does it stand for?",
+           {},
+           false});
     }
     return Error{
         Reason::FIELD_OUT_OF_RANGE, column.key,
-        quoted_excerpt(cell) + (is_country ? " is neither a country's name nor its code: write one of them"
-                                           : " is no code of capital letters and digits, such as BW-TRADER-01")};
+        quoted_excerpt(cell) +
+            (is_country ? " is not a known country name or code. Use a name such as Botswana or a code such as BW."
+                        : " is not a valid code. Use capital letters, digits and hyphens, as in BW-TRADER-01.")};
   }
 
   Table& table_;

@@ -87,9 +87,9 @@ void RegisterSums::compare(const Row& row, std::vector<Question>& questions) {
                              cell,
                              "total_differs",
                              {{"line", row.line}, {"field", json_name(field)}, {"total", cell}, {"sum", sum}},
-                             absl::StrCat("line ", row.line, " says that all ", json_name(field), " are ", cell,
-                                          ", and the rows above it have ", sum,
-                                          ": look for a row that is missing or wrong, or say that the sum differs"),
+                             absl::StrCat("The total of ", json_name(field), " on line ", row.line, " is ", cell,
+                                          ", but the rows above it add up to ", sum,
+                                          ". Look for a missing or wrong row, or answer \"differs\" to import anyway."),
                              {"differs"},
                              true});
       }

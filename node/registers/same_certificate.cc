@@ -46,11 +46,11 @@ class RowJoiner {
   std::optional<std::pair<std::string, std::string>> run() {
     const auto& type = *into_.GetDescriptor();
     if (goods_ != nullptr && entries(more_) == 0)
-      return std::pair(json_name(*goods_), std::string("names no goods. If it is a sum, write Total beside it"));
+      return std::pair(json_name(*goods_), std::string("lists no goods. If that row is a total, write Total in it."));
     if (has_same_amounts())
       return std::pair(json_name(*goods_),
-                       std::string("says the same carats and dollars: of all the goods, or of each kind? "
-                                   "Write them in one row, as CODE:CARATS:USD"));
+                       std::string("repeats the carats and value, which could be the total or the amount for each HS "
+                                   "code. Put all goods in one row, each as CODE:CARATS:USD."));
     for (int index = 0; index < type.field_count(); ++index) {
       const FieldDescriptor* field = type.field(index);
       if (field->is_repeated() || !has(more_, *field)) continue;
@@ -58,10 +58,13 @@ class RowJoiner {
       const bool same = number(into_, *field) == number(more_, *field) &&
                         message_to_json(into_)[json_name(*field)] == message_to_json(more_)[json_name(*field)];
       if (is_count(*field) && same)
+        return std::pair(
+            json_name(*field),
+            std::string("repeats the number of parcels, which could mean the same parcels or additional ones. Enter "
+                        "the total in the first row, and leave the cell in the second row empty."));
+      if (!same && !is_count(*field) && !is_amount(*field))
         return std::pair(json_name(*field),
-                         std::string("says the same number of parcels: the same ones, or others? Write "
-                                     "all of them into the first row, and leave the other empty"));
-      if (!same && !is_count(*field) && !is_amount(*field)) return std::pair(json_name(*field), std::string("differs"));
+                         std::string("has a different value in this field. Use the same value in both rows."));
     }
     add_all(type);
     return std::nullopt;
@@ -126,7 +129,8 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, Fille
   first.last = next.last;
   if (first.fault) return;
   if (next.fault) {
-    next.fault->message = "line " + std::to_string(next.number) + ", of the same certificate: " + next.fault->message;
+    next.fault->message =
+        "line " + std::to_string(next.number) + " (part of the same certificate): " + next.fault->message;
     return refuse(first, *std::move(next.fault));
   }
   const auto content = open_event(*first.event);
@@ -134,8 +138,9 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, Fille
   const std::unique_ptr<Message> joined(content->message->New());
   joined->CopyFrom(*content->message);
   if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event)).run()) {
-    return refuse(first, {Reason::BAD_REQUEST, contradiction->first,
-                          lines_of(first, next) + " are one certificate, and the second " + contradiction->second});
+    return refuse(first,
+                  {Reason::BAD_REQUEST, contradiction->first,
+                   lines_of(first, next) + " belong to one certificate, but the second " + contradiction->second});
   }
   first.event = std::make_shared<v1::Event>(make_event(*joined));
   field_sets.join(first, next);
@@ -147,7 +152,9 @@ void reject_duplicate_numbers(std::vector<ImportLine>& lines) {
     const std::string number = line.event ? event_certificate_number(*line.event) : std::string();
     const auto [before, is_new] = seen.emplace(number, &line);
     if (number.empty() || is_new) continue;
-    const Error fault{Reason::BAD_REQUEST, "number", lines_of(*before->second, line) + " have the same number"};
+    const Error fault{
+        Reason::BAD_REQUEST, "number",
+        lines_of(*before->second, line) + " have the same certificate number. Correct or remove one of them."};
     refuse(*before->second, fault);
     refuse(line, fault);
   }

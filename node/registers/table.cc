@@ -107,21 +107,22 @@ Header find_header(const std::vector<Row>& rows) {
 }
 
 Result<Table> table_of(std::vector<Row> rows, const Header& header) {
-  if (header.filled == 0) return fail(Reason::BAD_REQUEST, "file", "there is no header row");
+  if (header.filled == 0)
+    return fail(Reason::BAD_REQUEST, "file",
+                "the file has no row of column headings. Add the headings as the first row.");
   if (header.lost) {
     return fail(Reason::BAD_REQUEST, "line " + std::to_string(*header.lost),
-                "this row stands above the names of the columns, in line " + std::to_string(rows[header.row].line) +
-                    ", and would be left out; put the names into the first row");
+                "this row would be skipped, because it is above the column headings on line " +
+                    std::to_string(rows[header.row].line) + ". Move the headings to the first row.");
   }
   Table table;
   const auto names = rows.begin() + static_cast<std::ptrdiff_t>(header.row);
   table.line = names->line;
   for (const auto& cell : names->cells) {
     if (!is_utf8(cell)) {
-      return fail(
-          Reason::NOT_UTF8, "header",
-          "the names of the columns are not UTF-8; save the file as \"CSV UTF-8\", or say in what it is written, "
-          "such as --encoding windows-1252");
+      return fail(Reason::NOT_UTF8, "header",
+                  "the column headings are not valid UTF-8. Save the file as \"CSV UTF-8\", or name its encoding, as "
+                  "in --encoding windows-1252.");
     }
     table.names.emplace_back(trimmed(cell));
   }
@@ -149,7 +150,8 @@ Result<Table> table_of_text(std::string_view text) {
   // A file with broken quotes may fail under its real separator, but parse as a single column under another one. Report
   // the quoting error in that case.
   if (!header || (fault && !header->has_event_column && header->filled < 2))
-    return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "there is no header row"}));
+    return std::unexpected(fault.value_or(Error{
+        Reason::BAD_REQUEST, "file", "the file has no row of column headings. Add the headings as the first row."}));
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
   auto table = table_of(std::move(rows), *header);
   if (table) table->separator = separator;
@@ -190,8 +192,9 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   }
   if (!chosen) {
     return fail(Reason::BAD_REQUEST, "sheet",
-                wanted.empty() ? "the workbook has no sheet with anything in it"
-                               : "there is no sheet \"" + wanted + "\"; there are " + in_quotes(names));
+                wanted.empty()
+                    ? "all sheets of this workbook are empty. Check that it is the right file."
+                    : "the workbook has no sheet \"" + wanted + "\". Choose one of " + in_quotes(names) + ".");
   }
   const std::string text = text_in_one_column(sheets[*chosen]);
   auto table = text.empty() ? table_of(std::move(sheets[*chosen].rows), header) : table_of_text(text);

@@ -18,11 +18,12 @@ struct OtherDocument {
 };
 
 constexpr std::array kOtherDocuments{
-    OtherDocument{"xl/workbook.bin", "this is a binary workbook (.xlsb): open it and save it as .xlsx"},
-    OtherDocument{"word/document.xml", "this is a document of Word: copy its table into a workbook"},
-    OtherDocument{"ppt/presentation.xml", "this is a presentation: copy its table into a workbook"},
+    OtherDocument{"xl/workbook.bin",
+                  "this workbook is in the binary Excel format (.xlsb). Open it and save it as .xlsx."},
+    OtherDocument{"word/document.xml", "this file is a Word document. Copy its table into a spreadsheet."},
+    OtherDocument{"ppt/presentation.xml", "this file is a presentation. Copy its table into a spreadsheet."},
     OtherDocument{".iwa",
-                  "this is a document of Apple's Numbers or Pages: export it as .xlsx (File > Export To > Excel)"},
+                  "this file is an Apple Numbers or Pages document. Export it as .xlsx (File > Export To > Excel)."},
 };
 
 /// Returns the error for a ZIP archive that is not a workbook. It names a spreadsheet inside the archive, if there is
@@ -30,8 +31,9 @@ constexpr std::array kOtherDocuments{
 Error no_workbook(const WorkbookArchive& archive) {
   for (const std::string_view ending : {".xlsx", ".xlsm", ".ods", ".xls", ".csv", ".tsv", ".txt"})
     if (const std::string name = archive.part_ending(ending); !name.empty())
-      return workbook_fault("this is an archive with \"" + name + "\" in it: unpack it, and use that file");
-  return workbook_fault("this is an archive (.zip) without a workbook in it");
+      return workbook_fault("this file is a ZIP archive that contains \"" + name +
+                            "\". Extract that file and use it instead.");
+  return workbook_fault("this file is a ZIP archive that contains no spreadsheet. Use an .xlsx, .ods or CSV file.");
 }
 
 }  // namespace
@@ -42,15 +44,17 @@ bool is_archive(std::string_view bytes) {
 
 Result<std::vector<Grid>> read_workbook(std::string_view bytes) {
   if (bytes.size() > kFileBytesMax)
-    return std::unexpected(workbook_fault("this file has more than " + std::to_string(kFileBytesMax / (1024 * 1024)) +
-                                          " megabytes: copy the rows that you need into a new workbook"));
+    return std::unexpected(workbook_fault("this file is larger than " + std::to_string(kFileBytesMax / (1024 * 1024)) +
+                                          " MB. Copy the rows that you need into a new workbook."));
   TRY_ASSIGN(auto archive, WorkbookArchive::open(bytes));
   for (const auto& [part_ends, message] : kOtherDocuments)
     if (!archive.part_ending(part_ends).empty()) return std::unexpected(workbook_fault(std::string(message)));
   const bool is_ods = archive.has("content.xml");
   if (!is_ods && !archive.has("_rels/.rels")) return std::unexpected(no_workbook(archive));
   auto sheets = is_ods ? read_ods(archive) : read_xlsx(archive);
-  if (sheets && sheets->empty()) return std::unexpected(workbook_fault("all sheets of this workbook are hidden"));
+  if (sheets && sheets->empty())
+    return std::unexpected(
+        workbook_fault("all sheets of this workbook are hidden. Unhide the sheet that you want to import."));
   return sheets;
 }
 

@@ -94,11 +94,12 @@ ReadOutcome read_response(int output, Clock::time_point deadline, std::string& r
 }
 
 std::unexpected<Error> limit_exceeded(const std::string& what) {
-  return fail(Reason::BAD_REQUEST, "file", "the file takes more than " + what + ": split it, or save the sheet as CSV");
+  return fail(Reason::BAD_REQUEST, "file",
+              "the file needs more than " + what + ". Split it into smaller files, or save the sheet as CSV.");
 }
 
 std::unexpected<Error> spawn_failed() {
-  return fail(Reason::UNAVAILABLE, "file", "this machine starts no further process that could read the file");
+  return fail(Reason::UNAVAILABLE, "file", "cannot start a process to read the file. Try again in a moment.");
 }
 
 // ------------------------------------------------------------------ child process
@@ -137,7 +138,7 @@ Result<ReaderSlot> acquire_reader_slot() {
   static std::counting_semaphore<kReadersMax> slots(kReadersMax);
   if (slots.try_acquire()) return ReaderSlot(nullptr, [](void*) { slots.release(); });
   return fail(Reason::UNAVAILABLE, "file",
-              std::to_string(kReadersMax) + " other files are being read: try again in a moment");
+              std::to_string(kReadersMax) + " other files are already being read. Try again in a moment.");
 }
 
 Result<std::string> run_reader_process(std::string_view request, const ReaderLimits& limits) {
@@ -163,8 +164,8 @@ Result<std::string> run_reader_process(std::string_view request, const ReaderLim
   if (end == ReadOutcome::kTimedOut || (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU))
     return limit_exceeded(std::to_string(limits.time.count()) + " seconds to read");
   if (end == ReadOutcome::kTooLong)
-    return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to show");
-  if (status != 0) return limit_exceeded(std::to_string(limits.memory_mb) + " MB to read, or is damaged");
+    return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to display");
+  if (status != 0) return limit_exceeded(std::to_string(limits.memory_mb) + " MB of memory to read, or is damaged");
   return response;
 }
 

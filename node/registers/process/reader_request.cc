@@ -104,7 +104,8 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
                          .event = text_at(request, "event"),
                          .party = text_at(request, "party")};
   if (!options.event.empty() && event_kind_named(options.event) == nullptr)
-    return fail(Reason::BAD_REQUEST, "event", "there is no event \"" + options.event + "\"");
+    return fail(Reason::BAD_REQUEST, "event",
+                "the event \"" + options.event + "\" is unknown. Use an event name such as \"cert.issue\".");
   if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());

@@ -17,7 +17,7 @@ constexpr int kPieceBytes = 64 * 1024;
 constexpr std::size_t kParserBytesMax = std::size_t{4} * 1024 * 1024;
 
 constexpr std::string_view kDamaged =
-    "this workbook is damaged: open it in the program that wrote it, save it again and use that file";
+    "this workbook is damaged. Open it in the program that created it, and save it again.";
 
 std::string_view without_prefix(std::string_view name) {
   return name.substr(name.find(':') + 1);
@@ -48,8 +48,8 @@ constexpr XML_Memory_Handling_Suite kParserMemory{allocate_for_parser, resize_fo
 
 Error too_large() {
   return workbook_fault("this workbook unpacks to more than " + std::to_string(kUnpackedBytesMax / (1024 * 1024)) +
-                        " megabytes or " + std::to_string(kElementsMax) +
-                        " elements: copy the rows that you need into a new one");
+                        " MB or " + std::to_string(kElementsMax) +
+                        " XML elements. Copy the rows that you need into a new workbook.");
 }
 
 /// The context of expat's callbacks while one part is parsed.
@@ -92,7 +92,9 @@ void forward_text(void* data, const char* text, int size) {
 void refuse_document_type(void* data, const char* /*name*/, const char* /*system*/, const char* /*known_as*/,
                           int /*has_internal_subset*/) {
   PartReading& reading = PartReading::of(data);
-  reading.fault = workbook_fault("this workbook has a document type in a part, as none should");
+  reading.fault = workbook_fault(
+      "this workbook contains an XML DOCTYPE declaration, which is not allowed. Copy the rows that you need into a new "
+      "workbook.");
   reading.stop_after_fault();
 }
 
@@ -106,7 +108,7 @@ struct ClosePart {
 
 Error part_fault(int code) {
   const bool locked = code == ZIP_ER_NOPASSWD || code == ZIP_ER_WRONGPASSWD || code == ZIP_ER_ENCRNOTSUPP;
-  return workbook_fault(locked ? "this archive is protected by a password: unpack it, and use the file in it"
+  return workbook_fault(locked ? "this archive is protected by a password. Extract it and use the file inside."
                                : std::string(kDamaged));
 }
 
@@ -124,8 +126,8 @@ std::string_view PartAttributes::operator[](std::string_view name) const {
 
 Result<void> add_text(std::string& text, std::string_view more) {
   if (text.size() + more.size() > kCellBytesMax)
-    return std::unexpected(
-        workbook_fault("a cell of this workbook has more than " + std::to_string(kCellBytesMax) + " letters"));
+    return std::unexpected(workbook_fault("a cell of this workbook has more than " + std::to_string(kCellBytesMax) +
+                                          " bytes of text. Shorten that cell."));
   text += more;
   return {};
 }
@@ -147,7 +149,8 @@ Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
   for (std::size_t at = bytes.find(kFileEntry); at != std::string_view::npos; at = bytes.find(kFileEntry, at + 1))
     if (++parts > kPartsMax)
       return std::unexpected(
-          workbook_fault("this archive has more than " + std::to_string(kPartsMax) + " files: it is no workbook"));
+          workbook_fault("this archive has more than " + std::to_string(kPartsMax) +
+                         " files, which is too many for a workbook. Use an .xlsx, .ods or CSV file."));
   zip_error_t error{};
   zip_source_t* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, &error);
   zip_t* archive = source == nullptr ? nullptr : zip_open_from_source(source, ZIP_RDONLY, &error);

@@ -17,7 +17,7 @@ bool spend_budget(std::size_t& left, std::size_t amount) {
 
 Result<void> budget_exceeded() {
   return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kRowsMax) +
-                                        " rows, or too much text: divide it into several"));
+                                        " rows, or too much text. Split it into smaller workbooks."));
 }
 
 }  // namespace
@@ -38,7 +38,9 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
   if (value.text.find_first_not_of(" \t\r\n") == std::string::npos) return {};
   const std::uint64_t last = grid_.rows.empty() ? 0 : grid_.rows.back().line;
   if (line < std::max<std::uint64_t>(last, 1) || line > kLinesMax || column >= kColumnsMax)
-    return std::unexpected(workbook_fault("this workbook is damaged: a cell stands where no sheet has one"));
+    return std::unexpected(
+        workbook_fault("this workbook is damaged, because a cell has an invalid position. Open it in the program that "
+                       "created it, and save it again."));
   if (line != last) {
     if (!spend_budget(budget_.rows, 1)) return budget_exceeded();
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();

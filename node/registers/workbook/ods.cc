@@ -21,7 +21,7 @@ class Manifest : public PartReader {
   void on_open(std::string_view element, const PartAttributes& /*attributes*/) override {
     if (element == "encryption-data")
       check(std::unexpected(
-          workbook_fault("this workbook is protected by a password: open it, save it without one, and use that file")));
+          workbook_fault("this workbook is protected by a password. Open it and save it again without a password.")));
   }
 };
 
@@ -233,8 +233,8 @@ Result<std::vector<Grid>> read_ods(WorkbookArchive& archive) {
   OdsContent content(styles);
   TRY(archive.read("content.xml", content));
   if (!content.has_sheets())
-    return std::unexpected(
-        workbook_fault("this is a text or another document without sheets: copy its table into a workbook"));
+    return std::unexpected(workbook_fault(
+        "this file is a text document or another document without sheets. Copy its table into a spreadsheet."));
   return std::move(content.grids);
 }
 

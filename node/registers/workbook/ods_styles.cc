@@ -28,7 +28,7 @@ int digits_in(std::string_view attribute, int otherwise) {
 void OdsStyles::on_open(std::string_view element, const PartAttributes& attributes) {
   if (formats_.size() + cells_.size() + hidden_.size() > kOdsStylesMax)
     return check(std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kOdsStylesMax) +
-                                                " styles: copy the rows that you need into a new one")));
+                                                " styles. Copy the rows that you need into a new workbook.")));
   if (element == "style") {
     style_ = attributes["name"];
     if (attributes["family"] == "table-cell")

@@ -23,7 +23,7 @@ constexpr std::size_t kListMax = 100'000;
 Result<void> check_list(std::size_t size) {
   if (size < kListMax) return {};
   return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kListMax) +
-                                        " sheets or styles: copy the rows that you need into a new one"));
+                                        " sheets or styles. Copy the rows that you need into a new workbook."));
 }
 
 /// Reads a .rels part, which lists the parts that another part refers to.
@@ -166,7 +166,7 @@ class SharedStrings : public PartReader {
     all_ += text_.take();
     ends_.push_back(static_cast<std::uint32_t>(all_.size()));
     if (all_.size() > GridBudget{}.text_bytes || ends_.size() > GridBudget{}.cells)
-      check(std::unexpected(workbook_fault("this workbook has too much text: divide it into several")));
+      check(std::unexpected(workbook_fault("this workbook has too much text. Split it into smaller workbooks.")));
   }
 
   [[nodiscard]] std::optional<std::string_view> at(std::size_t number) const {
@@ -265,7 +265,10 @@ class SheetCells : public PartReader {
     if (value.empty()) return CellValue{};
     if (cell.type == "s") {
       const auto text = context_.texts.at(number_in(value, SIZE_MAX));
-      if (!text) return std::unexpected(workbook_fault("this workbook is damaged: a cell's text is missing"));
+      if (!text)
+        return std::unexpected(
+            workbook_fault("this workbook is damaged, because the text of a cell is missing. Open it in the program "
+                           "that created it, and save it again."));
       return CellValue{.text = std::string(*text)};
     }
     if (cell.type == "b") return CellValue{.text = value == "0" ? "FALSE" : "TRUE"};
