@@ -145,6 +145,10 @@ Result<EnvelopePtr> unsigned_envelope(const std::string& payload, std::string_vi
   return std::make_shared<const OpenedEnvelope>(std::string(), Digest{}, *signer, std::move(envelope));
 }
 
+bool is_dry_run_path(std::string_view path) {
+  return path == kDryRunPath || path == kDryRunAliasPath;
+}
+
 ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request) {
   const auto query = tables::parse_query(request.target);
   if (!query) return error_response(query.error());
@@ -206,7 +210,7 @@ ApiResponse handle_qr_code(const ApiRequest& request) {
 }  // namespace
 
 bool accepts_post(std::string_view path) {
-  return path == kEnvelopePath || path == kEnvelopesPath || path == kDryRunPath || path == kCompletePath ||
+  return path == kEnvelopePath || path == kEnvelopesPath || is_dry_run_path(path) || path == kCompletePath ||
          path == kRegisterPath || path == kNotesPath;
 }
 
@@ -217,7 +221,7 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
   if (path == "/v1/status")
     return respond_blocking(
         backend.status, [](const auto& status) { return json_response(message_to_json(status, all_fields(status))); });
-  if (path == kDryRunPath && request.is_post) return handle_dry_run(backend, request);
+  if (is_dry_run_path(path) && request.is_post) return handle_dry_run(backend, request);
   if (path == kCompletePath && request.is_post) return handle_completion(backend, request);
   if (path == kRegisterPath && request.is_post) return handle_register(backend, request);
   if (path == kEnvelopesPath && request.is_post) return handle_envelopes(backend, request);

@@ -5,7 +5,7 @@
 // - POST /v1/envelope: submits a serialised signed envelope and returns the outcome.
 // - GET /v1/envelope/ID: the outcome of an earlier submission.
 // - POST /v1/envelopes: submits {"envelopes": [BASE64, ...]} and returns the outcomes in the same order.
-// - POST /v1/trial?key=HEX: dry-runs an envelope payload as if the key had signed it. Appends nothing.
+// - POST /v1/dry-run?key=HEX: dry-runs an envelope payload as if the key had signed it. Appends nothing.
 // - POST /v1/complete: fills in the missing fields of events (http_completion.h).
 // - POST /v1/register: converts an office's spreadsheet to events (http_register.h).
 // - GET /v1/actions?record=KEY&key=HEX: the events that the key may sign on a record now (http_guidance.h).
@@ -26,7 +26,9 @@ namespace kimberlite::api {
 inline constexpr std::string_view kEnvelopePath = "/v1/envelope";
 inline constexpr std::string_view kEnvelopesPath = "/v1/envelopes";
 /// The path that dry-runs an unsigned envelope payload.
-inline constexpr std::string_view kDryRunPath = "/v1/trial";
+inline constexpr std::string_view kDryRunPath = "/v1/dry-run";
+/// A deprecated alias of kDryRunPath. Older releases serve only this path.
+inline constexpr std::string_view kDryRunAliasPath = "/v1/trial";
 
 /// Returns true if `path` accepts POST requests.
 bool accepts_post(std::string_view path);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kimberlite/v1/service.pb.h"
+#include "node/api/http/http_ledger.h"
 #include "proto/base/release.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
@@ -50,7 +51,9 @@ constexpr std::array kOperations{
     Operation{"get", "/v1/log",
               "Stream log entries as server-sent events, from the given index or else from the end of the log", "from",
               "", "text/event-stream"},
-    Operation{"post", "/v1/trial", "What the ledger would say to an Envelope", "key!", kAnyBytes, kAnyJson},
+    Operation{"post", kDryRunPath, "Check whether the ledger would accept an unsigned Envelope, without storing it",
+              "key!", kAnyBytes, kAnyJson},
+    Operation{"post", kDryRunAliasPath, "Deprecated alias of /v1/dry-run", "key!", kAnyBytes, kAnyJson},
     Operation{"get", "/v1/actions", "List the next steps for a record, and the events that a key may sign on it",
               "record! key", "", kAnyJson},
     Operation{"post", "/v1/complete", "Fill in the default values of events before they are signed", "", "Typed",
@@ -192,6 +195,7 @@ json::object operation_to_json(const Operation& operation) {
                                                           {"content", content("Refusal")}}}}}};
   if (!operation.request_type.empty())
     object["requestBody"] = json::object{{"required", true}, {"content", content(operation.request_type)}};
+  if (operation.path == kDryRunAliasPath) object["deprecated"] = true;
   return object;
 }
 

@@ -249,6 +249,7 @@ export class Ledger {
   /// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws
   /// Refusal.
   async dryRun(events: Fields[]): Promise<{accepted: boolean, records: Record<string, Fields>}> {
+    // Use the alias of /v1/dry-run, because the local console may relay this request to a node of an older release.
     const response =
         await this.request(`/v1/trial?key=${this.key?.publicKey}`, (await this.payloads([events]))[0]) as Fields;
     if (response['accepted'] !== true) throw refusalFrom(response as unknown as RefusalJson);
