@@ -73,7 +73,8 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   note = note.without_connection();
   if (why.reason == Reason::UNKNOWN_KEY) note.key_error = why.message;
   note.disconnect_reason = why.message;
-  log_event(Level::kInfo, "peer_disconnected", {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
+  log_event(Level::kInfo, "peer_disconnected",
+            {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
   // Report the disconnection to consensus only if the validator had been connected, so that consensus keeps waiting the
   // full timeout for validators that it has not reached yet. This protects a node whose vote journal was lost or rolled
   // back: peers need that time to send the key's earlier votes, which a quick new vote could contradict.
@@ -114,7 +115,7 @@ void Core::punish(std::size_t peer, const Error& why) {
   // More frames from the peer may already be queued. Log and disconnect only once.
   if (std::exchange(peer_info_[peer].punished, true)) return;
   log_event(Level::kWarn, "peer_message_refused",
-            {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
+            {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
   connections_.network().punish(peer, why);
 }
 

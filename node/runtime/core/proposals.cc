@@ -156,7 +156,8 @@ void Proposals::try_verify(const Key& key) {
   auto block = as_proposed ? parts_.execution.execute(entry.record_leaf, std::move(envelopes))
                            : std::unexpected(as_proposed.error());
   if (!block) {
-    log_event(Level::kWarn, "proposal_refused", {{"participant", proposer}, {"reason", block.error().to_string()}});
+    log_event(Level::kWarn, "proposal_refused",
+              {{"participant", proposer}, {"reason", describe_peer_error(block.error())}});
     parts_.metrics.peer_message_refused(reason_name(block.error().reason));
     respond_to_verify(entry, false);
     return;

@@ -129,7 +129,7 @@ class SnapshotBootstrap {
 
   void punish(std::size_t peer, const Error& why) {
     log_event(Level::kWarn, "peer_message_refused",
-              {{"participant", membership_.name_of(peer)}, {"why", why.to_string()}});
+              {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
     network_->punish(peer, why);
   }
 

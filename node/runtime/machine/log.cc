@@ -183,4 +183,9 @@ void log_event(Level level, std::string_view event, LogFields fields) {
   logger()->log(to_spdlog(level), line);
 }
 
+std::string describe_peer_error(Error error) {
+  if (!error.message.ends_with('.')) error.message += '.';
+  return error.to_string();
+}
+
 }  // namespace kimberlite::runtime

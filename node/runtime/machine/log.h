@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "proto/base/error.h"
+
 namespace kimberlite::runtime {
 
 enum class Level : std::uint8_t { kDebug, kInfo, kWarn, kError };
@@ -40,5 +42,8 @@ void start_daemon_log();
 std::uint64_t log_lines_dropped();
 /// Writes one event, e.g. log_event(Level::kInfo, "catch_up_done", {{"height", 12}}).
 void log_event(Level level, std::string_view event, LogFields fields = {});
+/// Formats an error that a peer or its connection caused. Omits the reason's general remedy, which is advice for a
+/// client and does not apply to this node's operator.
+std::string describe_peer_error(Error error);
 
 }  // namespace kimberlite::runtime

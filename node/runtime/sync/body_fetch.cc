@@ -140,7 +140,9 @@ bool BodyFetch::try_execute(const Digest& digest) {
 // timer.
 void BodyFetch::refuse(const Digest& digest, std::size_t peer, const Error& why) {
   log_event(Level::kWarn, "body_refused",
-            {{"participant", parts_.membership.name_of(peer)}, {"block", digest.hex()}, {"reason", why.to_string()}});
+            {{"participant", parts_.membership.name_of(peer)},
+             {"block", digest.hex()},
+             {"reason", describe_peer_error(why)}});
   Fetch& fetch = fetches_.at(digest);
   fetch.body.reset();
   if (last_peer_ == peer) last_peer_.reset();

@@ -58,7 +58,7 @@ void ValidatorDiscovery::fetch_epoch_chain(const std::string& address) {
       });
   const Result<void>& outcome = response ? walked : response;
   if (!outcome) {
-    log_event(Level::kDebug, "keys_not_found", {{"address", address}, {"why", outcome.error().to_string()}});
+    log_event(Level::kDebug, "keys_not_found", {{"address", address}, {"why", describe_peer_error(outcome.error())}});
     return;
   }
   found_(known);
