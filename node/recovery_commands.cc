@@ -106,7 +106,7 @@ std::string describe(const runtime::Statement& statement) {
 bool operator_confirms(const runtime::Statement& statement) {
   std::cerr << describe(statement)
             << "\nWARNING: a recovery statement cannot be undone. "
-               " This node will stop voting until the epoch ends.\n"
+               "This node will stop voting until the epoch ends.\n"
                "Continue only if the network has permanently lost its quorum, and this node's disk was not\n"
                "restored from a backup.\nMake the recovery statement? [y/N] "
             << std::flush;

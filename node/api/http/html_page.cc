@@ -25,26 +25,26 @@ constexpr std::string_view kStyle =
 constexpr std::string_view kEndpoints = R"(<table>
 <tr><td><a href="/checkpoint">/checkpoint</a></td><td>The newest published checkpoint, signed by the participants' nodes
 (C2SP tlog-checkpoint)</td></tr>
-<tr><td><a href="/log-keys">/log-keys</a></td><td>The public keys that sign checkpoints, for
-log clients (C2SP verifier
-keys)</td></tr>
-<tr><td><a href="/log-policy">/log-policy</a></td><td>The signatures that a checkpoint needs, for
-log clients and witnesses (C2SP
-tlog-policy)</td></tr>
-<tr><td>/tile/&lt;L&gt;/&lt;N&gt;[.p/&lt;W&gt;]</td><td>Hashes of the log, such as /tile/0/x001/234 (C2SP tlog-tiles)</td></tr>
+<tr><td><a href="/log-keys">/log-keys</a></td><td>The public keys that sign checkpoints, for log clients
+(C2SP verifier keys)</td></tr>
+<tr><td><a href="/log-policy">/log-policy</a></td><td>The signatures that a checkpoint needs, for log clients and
+witnesses (C2SP tlog-policy)</td></tr>
+<tr><td>/tile/&lt;L&gt;/&lt;N&gt;[.p/&lt;W&gt;]</td><td>Hashes of the log, such as /tile/0/x001/234
+(C2SP tlog-tiles)</td></tr>
 <tr><td>/tile/entries/&lt;N&gt;[.p/&lt;W&gt;]</td><td>Entries of the log</td></tr>
 <tr><td><a href="/v1/">/v1/</a></td><td>The ledger as tables that you can query. For example,
 <a href="/v1/today?format=csv">/v1/today?format=csv</a> lists pending duties</td></tr>
 <tr><td><a href="/epochs">/epochs</a></td><td>Proof of each change of validators, from the genesis document
 to the current validators</td></tr>
-<tr><td><a href="/genesis">/genesis</a></td><td>The genesis document, with the founding participants and their keys</td></tr>
+<tr><td><a href="/genesis">/genesis</a></td><td>The genesis document, with the founding participants and their
+keys</td></tr>
 <tr><td><a href="/readyz">/readyz</a></td><td>Readiness check: whether this node is making progress, and
 if not, why</td></tr>
 <tr><td><a href="/livez">/livez</a></td><td>Liveness check: whether the process responds</td></tr>
 <tr><td><a href="/metrics">/metrics</a></td><td>Metrics in the Prometheus text format</td></tr>
 </table>
-<p>You do not have to trust this node. <code>kimberlite audit</code> and <code>kimberlite verify</code> check its data against the
-participants' keys.</p>
+<p>You do not have to trust this node. <code>kimberlite audit</code> and <code>kimberlite verify</code> check its data
+against the participants' keys.</p>
 )";
 
 /// The most commonly queried tables, with their titles.
