@@ -39,7 +39,7 @@ struct Configuration {
   std::size_t snapshot_every_blocks{};  ///< 0 disables snapshots
 };
 
-/// The documentation of one configuration key. Literal values are in backticks, as in deploy/OPERATE.md.
+/// The documentation of one configuration key. Its texts are Markdown, with literal values in backticks.
 struct Setting {
   std::string_view key;
   std::string_view fallback;  ///< the default: a value in backticks, or a description
