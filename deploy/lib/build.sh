@@ -22,8 +22,8 @@ build() {
   fi
   if [ "$status" -ne 0 ]; then
     [ -t 1 ] || { grep -E 'FAILED|error|Error' -A 12 "$log" || tail -n 20 "$log"; } | tail -n 60 >&2
-    [ ! -s "$log" ] || die "the build ($preset) failed" "the whole output is in $log; run the same command again after mending it"
-    die "the build ($preset) failed" "run the same command again after mending it"
+    [ ! -s "$log" ] || die "the $preset build failed" "fix the error and run the command again; the build log is $log"
+    die "the $preset build failed" "fix the error shown above and run the command again"
   fi
-  say "built ($preset) in $(span $(($(now_s) - begin)))"
+  say "the $preset build finished in $(span $(($(now_s) - begin)))"
 }

@@ -61,20 +61,20 @@ wait_ready() {
   while ! node_ready "$dir" "$node"; do
     if ! node_pid "$dir" "$node" >/dev/null; then
       show_log "$dir" "$node"
-      die "the node of $node ended instead of getting ready" "its last words are above"
+      die "node $node exited before it became ready" "see the end of its log above"
     fi
     if [ "$(now_s)" -gt "$until" ]; then
       show_log "$dir" "$node"
-      die "the node of $node was not ready within $3 s" \
-        "it says: $(curl --silent --max-time 5 --noproxy '*' "http://$(node_http "$dir" "$node")/readyz" || printf nothing)"
+      die "node $node was not ready within $3 s" \
+        "/readyz reports: $(curl --silent --max-time 5 --noproxy '*' "http://$(node_http "$dir" "$node")/readyz" || printf 'no response')"
     fi
     sleep 0.1
   done
 }
 
 show_log() {
-  printf -- '-- the end of %s\n' "$1/nodes/$2/kimberlited.log" >&2
-  tail -n 15 "$1/nodes/$2/kimberlited.log" >&2 || true # it may not have got as far as a log
+  printf -- '-- last lines of %s\n' "$1/nodes/$2/kimberlited.log" >&2
+  tail -n 15 "$1/nodes/$2/kimberlited.log" >&2 || true # The log may not exist yet.
 }
 
 show_logs() {
@@ -90,7 +90,7 @@ check_addresses() {
   for key in peer grpc http; do
     address=$(setting "$file" "$key")
     ! port_taken "$address" ||
-      die "another program answers at $address, where the node of $node would listen" "stop that program, or change the address in $file"
+      die "node $node cannot start: another program answers at $address" "stop that program, or change the address in $file"
   done
 }
 
@@ -112,7 +112,7 @@ stop_network() {
   for node in $stopped; do
     while node_pid "$dir" "$node" >/dev/null && [ "$(now_s)" -le "$until" ]; do sleep 0.1; done
     if signal_node "$dir" "$node" KILL 2>/dev/null; then
-      warn "the node of $node did not stop within $KIMBERLITE_STOP_SECONDS s and was killed; its log: $dir/nodes/$node/kimberlited.log"
+      warn "node $node did not stop within $KIMBERLITE_STOP_SECONDS s and was killed; see $dir/nodes/$node/kimberlited.log"
     fi
     rm -f "$dir/nodes/$node/kimberlited.pid"
   done
@@ -138,7 +138,7 @@ print_network() {
     elif node_ready "$dir" "$node"; then
       state="ready, process $(node_pid "$dir" "$node")"
     else
-      state="not ready, process $(node_pid "$dir" "$node"): $(curl --silent --max-time 5 --noproxy '*' "http://$(node_http "$dir" "$node")/readyz" || printf 'no answer')"
+      state="not ready, process $(node_pid "$dir" "$node"): $(curl --silent --max-time 5 --noproxy '*' "http://$(node_http "$dir" "$node")/readyz" || printf 'no response')"
     fi
     printf '  %-5s %-22s %-22s %s\n' "$node" "$(node_grpc "$dir" "$node")" "http://$(node_http "$dir" "$node")" "$state"
   done

@@ -166,9 +166,8 @@ def main():
         out += participant(row, offices, traders) + [""]
     out += observers()
     TARGET.write_text("\n".join(out).rstrip("\n") + "\n", encoding="utf-8")
-    print(
-        f"wrote {TARGET.name}: {len(rows)} participants, {sum(len(b) for b in offices.values())} bodies named by the scenario"
-    )
+    office_count = sum(len(names) for names in offices.values())
+    print(f"wrote {TARGET.name} with {len(rows)} participants; the scenario names {office_count} offices")
 
 
 if __name__ == "__main__":

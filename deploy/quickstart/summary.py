@@ -1,9 +1,10 @@
-"""What the quickstart tells people: reads the reports that `kimberlite --json` printed, decides nothing itself.
+"""Formats the JSON output of `kimberlite` for deploy/quickstart/run.
 
-    summary.py part REPORT                one line about one import, and one about each verdict that differs
-    summary.py height NODE < STATUS       a node's final height; fails when the node does not answer
-    summary.py compare FOLDER             exit 0 when all nodes of FOLDER/status.json and FOLDER/checkpoint-*.txt agree
+    summary.py part REPORT            summarize one import report, and list the lines with an unexpected result
+    summary.py height NODE < STATUS   print the final height of NODE; fail if the node did not respond
+    summary.py compare FOLDER         succeed if all nodes agree in FOLDER/status.json and FOLDER/checkpoint-*.txt
     summary.py all FOLDER SCENARIO LAST VICTIM KILL_AFTER RESTART_AFTER
+                                      summarize the whole run; the arguments are the variables of the same names in `run`
 """
 
 import collections
@@ -14,9 +15,9 @@ import os
 import sys
 
 REFUSALS = {
-    "CO_APPROVAL_MISSING": "a shipment whose certificate still lacked the co-approval that a measure asks for",
-    "SIGNER_NOT_AUTHORISED": "somebody signed what was not theirs to sign",
-    "EXPORTER_EMBARGOED": "a certificate issued by a participant under embargo",
+    "CO_APPROVAL_MISSING": "the certificate lacked a required co-approval",
+    "SIGNER_NOT_AUTHORISED": "the signer was not authorized to sign this event",
+    "EXPORTER_EMBARGOED": "the exporting participant was under embargo",
 }
 
 
@@ -43,18 +44,16 @@ def imports(folder):
 
 def print_part(report):
     done = report["accepted"] + report["refused"] + report["in_genesis"]
-    words = [f"{grouped(done)} lines", f"{grouped(report['accepted'])} accepted", f"{report['refused']} refused"]
+    counts = [f"{grouped(report['accepted'])} accepted", f"{report['refused']} refused by the rules"]
     if report["in_genesis"]:
-        words.append(f"{report['in_genesis']} stood in the genesis document")
-    if report["acknowledgements"]:
-        words.append(f"{report['acknowledgements']} receipts acknowledged by importers first")
-    if report["detours"]:
-        words.append(f"{report['detours']} submitted through another node")
+        counts.append(f"{report['in_genesis']} already in the network's initial state")
     if sum(report["not_understood"].values()):
-        words.append(f"{grouped(sum(report['not_understood'].values()))} not understood yet")
-    print(", ".join(words) + f"; {report['seconds']:.1f} s")
+        counts.append(f"{grouped(sum(report['not_understood'].values()))} skipped (unknown event type)")
+    print(f"Imported {grouped(done)} lines in {report['seconds']:.1f} s: {', '.join(counts)}.")
+    if report["detours"]:
+        print(f"{grouped(report['detours'])} submissions failed over to another node.")
     if report["differing"]:
-        print(f"{len(report['differing'])} verdicts differ from the scenario's:")
+        print(f"{len(report['differing'])} lines had an unexpected result:")
     for line in report["differing"][:10]:
         print(
             f"  line {line['line']} {line['action']} {line['number']}: expected {line['expected']}, got {line['got']}"
@@ -88,8 +87,8 @@ def compare(folder):
     if int(body[1]) != size:
         return 1
     names = ", ".join(status["node"] for status in statuses)
-    print(f"{names} agree:")
-    print(f"  height {grouped(height)}, {grouped(size)} leaves")
+    print(f"Nodes {names} report the same values:")
+    print(f"  size        {grouped(height)} blocks, {grouped(size)} log entries")
     print(f"  log root    {log_root}")
     print(f"  state root  {state_root}")
     print(f"  checkpoint  {body[0]} / {body[1]} / {body[2]}")
@@ -108,53 +107,47 @@ def print_all(folder, scenario, last, victim, kill_after, restart_after):
     states = audit["certificates"]
     months = "January 2007" if len(lines) < 1000 else "2007"
     accepted = collections.Counter(line["action"] for line in lines if line["expect"] == "accepted")
-    print(
-        f"{months}, {grouped(len(lines))} lines of the scenario in {total['seconds']:.0f} s: {grouped(total['accepted'])} events accepted, "
-        f"{total['refused']} refused, {total['in_genesis']} stood in the genesis document."
-    )
-    print("Every line got exactly the verdict and the reason that the scenario expects.")
+    print(f"Imported {grouped(len(lines))} lines of sample data for {months} in {total['seconds']:.0f} s.")
+    print(f"The ledger accepted {grouped(total['accepted'])} events and refused {total['refused']}. It recorded:")
     rows = [
         ("certificates issued", "cert.issue"),
-        ("shipped", "cert.ship"),
-        ("arrived", "cert.arrive"),
-        ("confirmed by the importing authority", "receipt.confirm"),
-        ("refused by it", "receipt.refuse"),
-        ("voided", "cert.void"),
-        ("co-approved", "cert.coapprove"),
-        ("inspected before shipment", "plan.inspect"),
-        ("reports of review teams signed and published", "review.publish"),
+        ("parcels shipped", "cert.ship"),
+        ("parcels arrived", "cert.arrive"),
+        ("receipts confirmed by the importing office", "receipt.confirm"),
+        ("parcels refused by the importing office", "receipt.refuse"),
+        ("certificates voided", "cert.void"),
+        ("co-approvals of certificates", "cert.coapprove"),
+        ("inspections before shipment", "plan.inspect"),
+        ("review reports published", "review.publish"),
     ]
     for title, action in rows:
         if accepted[action]:
             print(f"  {accepted[action]:6,}  {title}")
         if action == "cert.arrive" and total["acknowledgements"]:
-            print(f"  {total['acknowledgements']:6,}  receipts acknowledged by importers in India, with their own keys")
+            print(f"  {total['acknowledgements']:6,}  receipts acknowledged by traders in India")
     print(
-        "Certificates now: "
+        "Certificates by state: "
         + ", ".join(f"{count:,} {state}" for state, count in sorted(states.items(), key=lambda item: -item[1]))
     )
     refusals = [line for line in lines if line["expect"] == "refused"]
     if len(lines) < 1000:
-        print("Refused, and nothing changed by it:")
+        print("The sample data includes events that break the rules. The ledger refused them:")
         for line in refusals:
-            what = line.get("number") or line["action"]
-            print(f"  {what:12} {line['action']:15} {line['reason']:22} {REFUSALS.get(line['reason'], '')}".rstrip())
+            subject = line.get("number") or line.get("id", "")
+            print(f"  {subject:12} {line['action']:15} {line['reason']:22} {REFUSALS.get(line['reason'], '')}".rstrip())
     if not_understood:
         print(
-            "Not understood yet, counted only: "
+            "Skipped lines with an unknown event type: "
             + ", ".join(f"{count} {name}" for name, count in sorted(not_understood.items()))
         )
     detours = load(os.path.join(folder, f"import-{int(kill_after) + 1}.json"))["detours"]
+    print(f"Node {victim} was killed after line {kill_after} and restarted after line {restart_after}.")
+    print(f"While it was offline, {detours} submissions failed over to another node. No event was lost.")
     print(
-        f"The node of {victim} was killed after line {kill_after} and came back after line {restart_after}: {detours} submissions went "
-        "through\n  another member's node meanwhile, nothing was lost, and it caught up."
+        f"The audit checked {grouped(audit['leaves'])} log entries and {audit['certificate_count']:,} certificates, "
+        f"and found {audit['finding_count']} problems."
     )
-    print(
-        f"Audit of {grouped(audit['leaves'])} leaves from genesis on: {grouped(audit['envelopes'])} envelopes, "
-        f"{grouped(audit['blocks'])} blocks, "
-        f"{audit['certificate_count']:,} certificates, {audit['finding_count']} findings; checkpoint signed by "
-        f"{', '.join(audit['signers'])}."
-    )
+    print(f"The audited checkpoint is signed by {', '.join(audit['signers'])}.")
 
 
 def main(arguments):
