@@ -1,6 +1,6 @@
 // kimberlite-bench: benchmarks local networks of real nodes, and prints each result next to its ratio to the machine's
 // limits, measured in the same run. It asserts nothing about performance. All nodes share this machine's cores and
-// disk; for wide-area latency, see tests/simulation/results/wan.md.
+// disk. deploy/manual/reference/performance.md has the recorded figures and their limitations.
 #include <absl/synchronization/mutex.h>
 #include <unistd.h>
 
@@ -31,10 +31,9 @@ void print_limits(const MachineLimits& limits, ReportText& text) {
 namespace {
 
 constexpr const char* kTitle =
-    "# The benchmark: what was measured\n\n"
-    "Each part is the output of the command in its heading; `--out FILE` before the name of a study adds it to a "
-    "file.\n"
-    "All nodes and clients share one machine, whose own limits stand first in each part, measured in the same run.\n";
+    "# Benchmark results\n\n"
+    "Each section is the output of the command in its heading. All nodes and clients share one machine.\n"
+    "Each section starts with that machine's limits, measured in the same run.\n";
 
 /// Measures the machine's limits in the temporary folder, which is on the disk that the nodes use.
 MachineLimits limits_now() {
@@ -59,7 +58,7 @@ struct Options {
 
 void add_options(CLI::App& app, Options& options) {
   app.require_subcommand(0, 1);
-  app.add_option("--out", options.out, "file to whose end the lines go as well");
+  app.add_option("--out", options.out, "also append the report to this file");
   app.add_option("--nodes", options.network.nodes, "nodes of the network")
       ->check(CLI::Range(1, 16))
       ->capture_default_str();

@@ -29,18 +29,17 @@ constexpr std::uint64_t kLateBytesMax = 32ULL * 1024 * 1024;
 
 /// The header of a new results file.
 constexpr const char* kTitle =
-    "# Bounds: what attacks cost\n\n"
-    "Each part is the output of the command in its first line; how to make them again: "
-    "[tests/README.md](../../README.md).\n"
-    "Attackers, nodes and clients share this machine's cores with whatever else runs there, so times are upper ones.\n"
-    "of what is allowed: bytes sent, x 4 opened, as a multiple of the growth that is allowed; a flood goes on until 2 "
-    "or\n"
-    "until its time is up (time); late: growth of memory while the second half of the bytes came.\n"
-    "growth: of the attacked node's resident memory, of what the limits that the attack can reach allow; other node: "
-    "the\n"
-    "peak of one that was not attacked; goodput: final envelopes of what was offered, the others' as a share of the "
-    "same\n"
-    "before the attack; refused: what the attacked node's metrics counted meanwhile.\n";
+    "# Resource use under attack\n\n"
+    "Each section is the output of the command in its first line. tests/README.md describes the test.\n"
+    "Attackers, nodes and clients share one machine, which increases the measured times. The columns are:\n\n"
+    "- of what is allowed: four times the bytes sent (their size once parsed), divided by the allowed growth.\n"
+    "  A flood ends when this reaches 2, or at the time limit (marked \"time\").\n"
+    "- growth: the growth of the target's resident memory, and the growth that the reachable limits allow.\n"
+    "- late: the memory growth during the second half of the flood.\n"
+    "- other node: the peak memory of a node that was not attacked.\n"
+    "- goodput: the share of offered envelopes that became final. For the other nodes, it is relative to the\n"
+    "  share before the attack.\n"
+    "- refused: the refusals that the target's metrics counted during the attack.\n";
 
 int list_kinds() {
   for (const auto& attack : attacks())
@@ -112,7 +111,7 @@ int main_with(int argc, char** argv) {
       ->check(CLI::IsMember(names));
   app.add_option("--daemon", options.daemon, "program of the nodes, instead of kimberlited")->check(CLI::ExistingFile);
   app.add_option("--expect", expected, "succeed only if a demand is broken whose sentence has these words");
-  app.add_option("--out", out, "file to whose end the tables go");
+  app.add_option("--out", out, "also append the report to this file");
   app.add_flag("--list", list, "print all kinds of attacks and end");
   CLI11_PARSE(app, argc, argv);
   if (list) return list_kinds();
