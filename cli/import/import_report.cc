@@ -94,10 +94,9 @@ void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std
 std::string time_mismatch_notice(std::uint64_t lines) {
   return format_count(lines) + (lines == 1 ? " row has" : " rows have") +
          " a time (field t) that differs from the ledger's clock. The ledger records the time at which it\n"
-         "accepts an event, and uses t only to date a certificate that has no issue_date. To replay past events at "
-         "their\n"
-         "original times, create a network that begins before them: `kimberlite network new --clock replay --begin "
-         "DATE`.\n";
+         "accepts an event, and uses t only to date a certificate that has no issue_date. To replay past events\n"
+         "at their original times, create a replay network that begins before them:\n"
+         "`kimberlite network new --clock replay --begin DATE`.\n";
 }
 
 void ImportReport::add(LineResult result) {

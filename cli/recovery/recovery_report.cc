@@ -95,9 +95,9 @@ void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const
   fields.add("keeps", "the log up to block " + std::to_string(kept.height.value) + " of " + format_time(kept.time_ms) +
                           ", and nothing later");
   fields.add("fingerprint", plan.block.hex());
-  fields.add("root keys that signed", (plan.signed_by.empty() ? "none" : absl::StrJoin(plan.signed_by, ", ")) + "; " +
-                                          std::to_string(plan.voters().quorum_size()) + " of " +
-                                          std::to_string(plan.voters().size()) + " must sign");
+  fields.add("signed by the root keys of", (plan.signed_by.empty() ? "none" : absl::StrJoin(plan.signed_by, ", ")) +
+                                               "; " + std::to_string(plan.voters().quorum_size()) + " of " +
+                                               std::to_string(plan.voters().size()) + " must sign");
   fields.print(out);
   if (!plan.last.is_recovery)
     out << "\nThe validators made this block before they were lost, and it may be final on some of them. It does not "

@@ -153,7 +153,7 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   if (is_statistics) table = as_event_sheet(std::move(*table));
   if (!has_event_column(table->names)) {
     TRY(read_register(file, *std::move(table), options));
-    if (!encoding.empty()) file.notices.insert("The file is read as " + encoding);
+    if (!encoding.empty()) file.notices.insert("The file is not UTF-8, so it was read with the encoding " + encoding);
     return {};
   }
   TRY_ASSIGN(auto sheet, read_event_sheet(*std::move(table)));
