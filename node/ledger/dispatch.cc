@@ -35,7 +35,7 @@ const Handler& find_handler(const Context& context, const Descriptor& event) {
     return rules;
   }();
   const auto found = kHandlers.find(&event);
-  KIMBERLITE_ASSERT(found != kHandlers.end(), "each event of the schemas belongs to a subject");
+  KIMBERLITE_ASSERT(found != kHandlers.end(), "every event in the schema has a handler");
   return *found->second;
 }
 
@@ -75,7 +75,8 @@ Result<void> check_signer(const Context& context, const EventKind& event) {
   const auto may_sign = [&](int signer) { return matches_key_kind(static_cast<Signer::Signer>(signer), kind); };
   if (may_sign(option.signed_by()) || std::ranges::any_of(option.also_signed_by(), may_sign)) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({describe_signer(context.signer), " does not sign ", event.name}));
+              concat({describe_signer(context.signer), " is not a kind of key that may sign ", event.name,
+                      ". Run `kimberlite help events` to see which key must sign."}));
 }
 
 /// Fails with WRONG_PARTY if the event creates a record whose id starts with another party's code.
@@ -90,7 +91,9 @@ Result<void> check_id_owner(const Context& context, const EventContent& event) {
   const bool known = owner == kSecurityCouncil || context.transaction.contains(key_of<v1::ParticipantRecord>(owner)) ||
                      context.transaction.contains(key_of<v1::ObserverRecord>(owner));
   if (!known) return {};
-  return fail(Reason::WRONG_PARTY, "id", concat({"ids that begin with ", owner, "- are ", owner, "'s"}));
+  return fail(Reason::WRONG_PARTY, "id",
+              concat({"ids that begin with ", owner, "- are reserved for ", owner,
+                      ". Use another id, such as one that begins with your own code."}));
 }
 
 }  // namespace

@@ -32,11 +32,11 @@ std::unexpected<Refusal> refuse(Error error) {
 Result<void> check_not_after(const v1::Envelope& envelope, TimeMs now) {
   if (envelope.not_after_ms() < now.value)
     return fail(Reason::ENVELOPE_EXPIRED, "not_after_ms",
-                concat({"the envelope was good until ", format_time(TimeMs{envelope.not_after_ms()}),
-                        ", the ledger's clock stands at ", format_time(now)}));
+                concat({"the envelope expired at ", format_time(TimeMs{envelope.not_after_ms()}),
+                        ", and the ledger's time is ", format_time(now)}));
   if (envelope.not_after_ms() > now.value + kNotAfterAheadMaxMs)
     return fail(Reason::NOT_AFTER_TOO_FAR, "not_after_ms",
-                concat({"an envelope is good for at most 7 days ahead of the ledger's clock, ", format_time(now)}));
+                concat({"the envelope expires more than 7 days after the ledger's time, ", format_time(now)}));
   return {};
 }
 
@@ -47,7 +47,7 @@ Error refine_signer_error(const Transaction& transaction, const v1::Envelope& en
   const bool known = transaction.contains(key_of<v1::ParticipantRecord>(party)) ||
                      transaction.contains(key_of<v1::ObserverRecord>(party));
   if (error.reason != Reason::UNKNOWN_KEY || known || !is_participant_code(party)) return error;
-  return {Reason::NOT_A_PARTICIPANT, "participant", concat({party, " was never admitted to the roll"})};
+  return {Reason::NOT_A_PARTICIPANT, "participant", concat({party, " has never been admitted as a participant"})};
 }
 
 /// Returns true for events that one party can repeat on its own, in a record that other parties also need to write.
@@ -64,8 +64,8 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
   for (const auto& [key, value] : changes)
     if (value.size() > bytes_max)
       return fail(Reason::RECORD_FULL, key,
-                  concat({"the record would have ", std::to_string(value.size()), " bytes, at most ",
-                          std::to_string(bytes_max), " are kept of such an event"}));
+                  concat({"the record would grow to ", std::to_string(value.size()),
+                          " bytes, but the limit for these events is ", std::to_string(bytes_max), " bytes"}));
   return {};
 }
 
@@ -82,8 +82,8 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
     return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_certificate_number(event)));
   if (needed > version)
     return fail(Reason::NOT_YET_IN_FORCE, "",
-                concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed),
-                        ", the network has number ", std::to_string(version)}));
+                concat({event.kind->name, " with these fields requires rules version ", std::to_string(needed),
+                        ", but the network uses version ", std::to_string(version)}));
   if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
   return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)
                                                               : check_printable(*event.message);

@@ -11,7 +11,7 @@ namespace kimberlite::ledger {
 
 std::string_view key_prefix(const google::protobuf::Descriptor& record) {
   const auto kind = std::ranges::find(record_kinds(), &record, &RecordKind::type);
-  KIMBERLITE_ASSERT(kind != record_kinds().end(), "the schema says under which key the record stands");
+  KIMBERLITE_ASSERT(kind != record_kinds().end(), "the schema defines a key prefix for every record type");
   return kind->prefix;
 }
 

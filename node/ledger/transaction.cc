@@ -45,21 +45,21 @@ void Transaction::count_access(std::size_t record_bytes) const {
 
 Result<void> Transaction::check_work() const {
   if (work_bytes_ <= kEnvelopeWorkBytesMax) return {};
-  return fail(
-      Reason::TOO_COSTLY, "",
-      "the envelope's events read and write more than " + std::to_string(kEnvelopeWorkBytesMax) + " bytes of records");
+  return fail(Reason::TOO_COSTLY, "",
+              "the envelope's events read and write more than the limit of " + std::to_string(kEnvelopeWorkBytesMax) +
+                  " bytes of records");
 }
 
 bool Transaction::read(std::string_view key, google::protobuf::Message& record) const {
   if (const auto written = writes_.find(key); written != writes_.end()) {
     count_access(written->second.size());
-    KIMBERLITE_ASSERT(record.ParseFromString(written->second), "a record written by a rule parses");
+    KIMBERLITE_ASSERT(record.ParseFromString(written->second), "a record that an event handler wrote can be parsed");
     return true;
   }
   const std::optional<std::string> value = base_.get(key);
   count_access(value ? value->size() : 0);
   if (!value) return false;
-  KIMBERLITE_ASSERT(record.ParseFromString(*value), "every value of the state parses as its record");
+  KIMBERLITE_ASSERT(record.ParseFromString(*value), "every value in the state can be parsed as its record type");
   return true;
 }
 

@@ -12,7 +12,7 @@ namespace kimberlite::ledger {
 VotingSet voting_set(const StateReader& state) {
   const auto bytes = state.get(key_of<v1::ValidatorsRecord>());
   v1::ValidatorsRecord record;
-  KIMBERLITE_ASSERT(bytes && record.ParseFromString(*bytes), "genesis writes the set of epoch 1");
+  KIMBERLITE_ASSERT(bytes && record.ParseFromString(*bytes), "the state has a validator set");
   std::vector<Validator> validators;
   VotingSet set;
   set.epoch = Epoch{record.epoch()};
@@ -31,7 +31,7 @@ std::vector<Candidate> candidates(const StateReader& state) {
   const auto bytes = state.get(key_of<v1::CandidatesRecord>());
   if (!bytes) return {};
   v1::CandidatesRecord record;
-  KIMBERLITE_ASSERT(record.ParseFromString(*bytes), "the rules write records that parse");
+  KIMBERLITE_ASSERT(record.ParseFromString(*bytes), "the record of candidate nodes can be parsed");
   std::vector<Candidate> all;
   for (const v1::ValidatorEntry& entry : record.nodes()) {
     const auto key = PublicKey::from_bytes(entry.node_key());

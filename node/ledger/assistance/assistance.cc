@@ -23,12 +23,12 @@ constexpr int kMilestonesMax = 100;
 
 Result<v1::NeedRecord> find_need(const Context& context, const std::string& id) {
   if (auto need = context.transaction.find<v1::NeedRecord>(id)) return *std::move(need);
-  return fail(Reason::NOT_FOUND, "id", concat({"the need ", id, " is not on the ledger"}));
+  return fail(Reason::NOT_FOUND, "id", concat({"the assistance need ", id, " is not on the ledger"}));
 }
 
 Result<void> check_state(const v1::NeedRecord& need, v1::NeedState wanted, std::string_view meaning) {
   if (need.state() == wanted) return {};
-  return fail(Reason::WRONG_STATE, "id", concat({"for the need ", need.id(), " ", meaning}));
+  return fail(Reason::WRONG_STATE, "id", concat({"the assistance need ", need.id(), " ", meaning}));
 }
 
 Result<void> require_recipient(const Context& context, const v1::NeedRecord& need) {
@@ -43,12 +43,15 @@ void store(Context& context, const v1::NeedRecord& need) {
 Result<void> check_offer(const Context& context, const v1::NeedRecord& need, const v1::AssistanceOffer& event) {
   if (!signed_by_root_or_observer(context))
     return refuse_signer(context.signer, "a participant's root key or an observer");
-  if (need.participant() == context.signer.party()) return fail(Reason::NOT_ELIGIBLE, "id", "the need is one's own");
-  TRY(check_state(need, v1::NEED_STATE_OPEN, "an offer was accepted"));
-  if (event.value_cents() < 0) return fail(Reason::BAD_AMOUNT, "value_cents", "dollars are 0 or more");
+  if (need.participant() == context.signer.party())
+    return fail(Reason::NOT_ELIGIBLE, "id", "a participant cannot offer assistance for its own need");
+  TRY(check_state(need, v1::NEED_STATE_OPEN,
+                  "is no longer open, because an offer was accepted or the need was closed"));
+  if (event.value_cents() < 0)
+    return fail(Reason::BAD_AMOUNT, "value_cents", "the value in US dollars must not be negative");
   if (event.until_day() < day_of(context.now))
     return fail(Reason::BAD_DATES, "until_day",
-                concat({"an offer stands for a while; today is ", format_date(day_of(context.now))}));
+                concat({"the last day of the offer must not be before today, ", format_date(day_of(context.now))}));
   return {};
 }
 
@@ -57,7 +60,9 @@ Result<void> check_offer(const Context& context, const v1::NeedRecord& need, con
 Result<void> apply(Context& context, const v1::AssistanceNeed& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::NeedRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the need ", event.id(), " is on the ledger"}));
+    return fail(
+        Reason::EXISTS_ALREADY, "id",
+        concat({"the assistance need ", event.id(), " is already on the ledger. For a new need, use another id."}));
   if (!event.recommendation().empty() &&
       !context.transaction.contains(key_of<v1::RecommendationRecord>(event.recommendation())))
     return fail(Reason::NOT_FOUND, "recommendation",
@@ -81,7 +86,8 @@ Result<void> apply(Context& context, const v1::AssistanceOffer& event) {
   auto offer = std::ranges::find(offers, context.signer.party(), &v1::OfferLine::donor);
   if (offer == offers.end()) {
     if (offers.size() >= kOffersMax)
-      return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kOffersMax), " offers fit"}));
+      return fail(Reason::RECORD_FULL, "id",
+                  concat({"the need already has the maximum of ", std::to_string(kOffersMax), " offers"}));
     need.add_offers();
     offer = std::prev(offers.end());
   }
@@ -96,12 +102,16 @@ Result<void> apply(Context& context, const v1::AssistanceOffer& event) {
 Result<void> apply(Context& context, const v1::AssistanceAccept& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
   TRY(require_recipient(context, need));
-  TRY(check_state(need, v1::NEED_STATE_OPEN, "an offer was accepted"));
+  TRY(check_state(need, v1::NEED_STATE_OPEN,
+                  "is no longer open, because an offer was accepted or the need was closed"));
   const auto offer = std::ranges::find(need.offers(), event.donor(), &v1::OfferLine::donor);
   if (offer == need.offers().end())
-    return fail(Reason::NOT_FOUND, "donor", concat({event.donor(), " offered nothing"}));
+    return fail(Reason::NOT_FOUND, "donor",
+                concat({event.donor(), " has made no offer for this need. Name a donor that has made an offer."}));
   if (offer->until_day() < day_of(context.now))
-    return fail(Reason::TOO_LATE, "donor", concat({"the offer stood until ", format_date(offer->until_day())}));
+    return fail(Reason::TOO_LATE, "donor",
+                concat({"the offer was valid until ", format_date(offer->until_day()),
+                        ". The donor must renew it before you can accept it."}));
   need.set_donor(event.donor());
   need.set_state(v1::NEED_STATE_MATCHED);
   store(context, need);
@@ -113,12 +123,15 @@ Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
   const std::string& party = context.signer.party();
   const bool donor = party == need.donor() && signed_by_root_or_observer(context);
   if (!donor && !signed_by_root_of(context, need.participant()))
-    return refuse_signer(context.signer, "who needs it or who helps");
-  TRY(check_state(need, v1::NEED_STATE_MATCHED, "nobody helps now"));
+    return refuse_signer(context.signer, "the recipient's root key, or the donor's root key or observer key");
+  TRY(check_state(
+      need, v1::NEED_STATE_MATCHED,
+      "has no assistance in progress. Report progress after an offer is accepted and before the need is closed."));
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
   if (need.milestones_size() >= kMilestonesMax)
-    return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kMilestonesMax), " milestones fit"}));
+    return fail(Reason::RECORD_FULL, "id",
+                concat({"the need already has the maximum of ", std::to_string(kMilestonesMax), " progress reports"}));
   v1::AssistanceLine& line = *need.add_milestones();
   line.set_by(party);
   line.set_text(event.text());
@@ -132,12 +145,14 @@ Result<void> apply(Context& context, const v1::AssistanceClose& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
   TRY(require_recipient(context, need));
   if (need.state() == v1::NEED_STATE_CLOSED)
-    return fail(Reason::WRONG_STATE, "id", concat({"the need ", need.id(), " is closed"}));
+    return fail(Reason::WRONG_STATE, "id",
+                concat({"the assistance need ", need.id(), " is already closed. No action is needed."}));
   if (!need.recommendation().empty()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(need.recommendation());
     if (!recommendation || recommendation->state() != v1::RECOMMENDATION_STATE_VERIFIED)
       return fail(Reason::WRONG_STATE, "id",
-                  concat({"the recommendation ", need.recommendation(), " must be verified first"}));
+                  concat({"the need is linked to the recommendation ", need.recommendation(),
+                          ", which is not verified yet. Close the need after the recommendation is verified."}));
   }
   need.set_state(v1::NEED_STATE_CLOSED);
   need.set_evaluation(event.text());

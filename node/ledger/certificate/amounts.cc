@@ -16,8 +16,8 @@ constexpr std::array<std::string_view, 3> kRoughCodes = {"710210", "710221", "71
 Result<void> require_between(std::int64_t amount, std::int64_t low, std::int64_t high, std::string_view field) {
   if (amount >= low && amount <= high) return {};
   return fail(Reason::BAD_AMOUNT, std::string(field),
-              concat({"between ", format_hundredths(low), " and ", format_hundredths(high), ", found ",
-                      format_hundredths(amount)}));
+              concat({"the amount must be between ", format_hundredths(low), " and ", format_hundredths(high),
+                      ", but is ", format_hundredths(amount)}));
 }
 
 std::string line_field(int index, std::string_view field) {
@@ -28,10 +28,12 @@ Result<void> require_rough_once(const HsLines& lines) {
   for (int index = 0; index < lines.size(); ++index) {
     const std::string& code = lines[index].code();
     if (std::ranges::find(kRoughCodes, code) == kRoughCodes.end())
-      return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"), concat({code, " is not a code of rough diamonds"}));
+      return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"),
+                  concat({code, " is not an HS code for rough diamonds"}));
     const auto same_code = [&code](const v1::HsLine& line) { return line.code() == code; };
     if (std::any_of(lines.begin(), lines.begin() + index, same_code))
-      return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"), concat({"the code ", code, " stands twice"}));
+      return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"),
+                  concat({"the HS code ", code, " appears in two lines. Combine them into one line."}));
   }
   return {};
 }
@@ -41,12 +43,13 @@ Result<void> require_sum(const HsLines& lines, std::int64_t (v1::HsLine::*amount
   std::int64_t sum = 0;
   for (const v1::HsLine& line : lines) {
     const std::optional<std::int64_t> next = checked_add(sum, (line.*amount)());
-    if (!next) return fail(Reason::BAD_AMOUNT, "hs_lines", concat({"the sum of the ", what, " overflows"}));
+    if (!next)
+      return fail(Reason::BAD_AMOUNT, "hs_lines", concat({"the total ", what, " of the HS lines is too large"}));
     sum = *next;
   }
   if (sum == header) return {};
   return fail(Reason::HS_SUM_MISMATCH, "hs_lines",
-              concat({"the lines add up to ", format_hundredths(sum), " ", what, ", the header states ",
+              concat({"the HS lines add up to ", format_hundredths(sum), " ", what, ", but the certificate's total is ",
                       format_hundredths(header)}));
 }
 
@@ -67,7 +70,8 @@ Result<void> require_received_value(std::int64_t value_cents) {
 Result<void> require_received_parcels(std::uint32_t parcels) {
   if (parcels <= kParcelsMax) return {};
   return fail(Reason::BAD_AMOUNT, "parcels",
-              concat({"at most ", std::to_string(kParcelsMax), ", found ", std::to_string(parcels)}));
+              concat({"the number of parcels must be at most ", std::to_string(kParcelsMax), ", but is ",
+                      std::to_string(parcels)}));
 }
 
 Result<void> require_line_amounts(const HsLines& lines) {

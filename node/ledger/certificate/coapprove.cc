@@ -27,10 +27,13 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
   const bool named = std::ranges::find(approvers, context.signer.party()) != approvers.end();
   if (named && is_expert_key(context.signer)) return certificate;
   if (approvers.empty())
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "", "no expert can approve it now: void it, and issue another");
-  return fail(
-      Reason::SIGNER_NOT_AUTHORISED, "",
-      concat({"an expert named by the measure in force at issue must sign, not ", describe_signer(context.signer)}));
+    return fail(
+        Reason::SIGNER_NOT_AUTHORISED, "",
+        "no expert can co-approve this certificate any more. The exporter must void it and issue a new certificate.");
+  return fail(Reason::SIGNER_NOT_AUTHORISED, "",
+              concat({"this event must be signed by an expert named in the measure that applied when the certificate "
+                      "was issued, not by ",
+                      describe_signer(context.signer)}));
 }
 
 }  // namespace

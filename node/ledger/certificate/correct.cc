@@ -29,13 +29,15 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
                               const v1::CertificateCorrect& event) {
   TRY(require_state(context, certificate));
   if (certificate.basis() != v1::BASIS_PRODUCTION)
-    return fail(Reason::CORRECTION_NOT_ALLOWED, "number", "the carats of a re-export are tied to its sources");
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
+                "the certificate is a re-export, and only certificates for production can be corrected");
   const std::int32_t percent = context.network.parameters().correction_percent();
   const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))
-    return fail(Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
-                concat({"at most ", std::to_string(percent), " % of ", format_hundredths(declared),
-                        " ct either way, found ", format_hundredths(event.weight_centicarats()), " ct"}));
+    return fail(
+        Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
+        concat({"the corrected weight must be within ", std::to_string(percent), "% of ", format_hundredths(declared),
+                " ct, but is ", format_hundredths(event.weight_centicarats()), " ct"}));
   TRY(require_weight(event.weight_centicarats()));
   TRY(require_value(event.value_cents()));
   TRY(require_line_amounts(event.hs_lines()));

@@ -32,18 +32,18 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
   const std::int64_t slack = parameters.issue_date_slack_days();
   if (expiry <= std::max(ledger_day, issue))
     return fail(Reason::BAD_DATES, "expiry_day",
-                concat({"the expiry, ", format_date(expiry_day), ", is not later than the issue, ",
-                        format_date(issue_day), ", and the ledger's date, ", format_date(today(context))}));
+                concat({"the expiry date ", format_date(expiry_day), " must be after both the issue date (",
+                        format_date(issue_day), ") and the ledger's date (", format_date(today(context)), ")"}));
   const std::int64_t ago = std::max<std::int64_t>(slack, late_days);
   if (issue < ledger_day - ago || issue > ledger_day + slack)
     return fail(Reason::BAD_DATES, "issue_day",
-                concat({"the issue date, ", format_date(issue_day), ", differs from the ledger's date, ",
-                        format_date(today(context)), ", by more than ",
+                concat({"the issue date ", format_date(issue_day), " differs from the ledger's date (",
+                        format_date(today(context)), ") by more than ",
                         std::to_string(issue < ledger_day ? ago : slack), " days"}));
   if (expiry - issue > parameters.validity_days())
     return fail(Reason::VALIDITY_TOO_LONG, "expiry_day",
-                concat({"at most ", std::to_string(parameters.validity_days()), " days after issue, found ",
-                        std::to_string(expiry - issue)}));
+                concat({"the expiry date must be at most ", std::to_string(parameters.validity_days()),
+                        " days after the issue date, but is ", std::to_string(expiry - issue), " days after it"}));
   return {};
 }
 

@@ -29,25 +29,28 @@ Result<void> reserve_entry(const Context& context, Entries& entries, By by, std:
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(entries, by, context.signer.party(), kNotesPerPartyMax);
   if (std::ranges::count(entries, context.signer.party(), by) < kNotesPerPartyMax) return {};
-  return fail(
-      Reason::RECORD_FULL, "number",
-      concat({context.signer.party(), " spoke of ", number, " ", std::to_string(kNotesPerPartyMax), " times already"}));
+  return fail(Reason::RECORD_FULL, "number",
+              concat({context.signer.party(), " has already added the maximum of ", std::to_string(kNotesPerPartyMax),
+                      " entries about ", number}));
 }
 
 Result<void> check_withdrawal(const Context& context, const v1::CertificateRecord& certificate) {
   TRY(require_state(context, certificate));
   if (certificate.drawn_centicarats() != 0)
-    return fail(Reason::WRONG_STATE, "number", "a re-export was drawn from these goods: the receipt stands");
+    return fail(Reason::WRONG_STATE, "number",
+                "the receipt cannot be withdrawn, because a re-export draws on these goods. If the re-export has not "
+                "been shipped, void it first.");
   if (certificate.receiving_body() != context.signer.holder())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-                concat({certificate.receiving_body(), " confirmed the receipt and takes it back, not ",
-                        context.signer.holder()}));
+                concat({"a receipt must be withdrawn by the office that confirmed it (",
+                        certificate.receiving_body().empty() ? "none so far" : certificate.receiving_body(),
+                        "), not by ", context.signer.holder()}));
   const v1::Parameters& parameters = context.network.parameters();
   const std::int32_t hours = parameters.has_receipt_withdrawal_hours() ? parameters.receipt_withdrawal_hours()
                                                                        : kReceiptWithdrawalHoursDefault;
   const TimeMs end{certificate.received_ms() + hours * kHourMs};
   if (context.now.value <= end.value) return {};
-  return fail(Reason::TOO_LATE, "number", concat({"the receipt could be taken back until ", format_time(end)}));
+  return fail(Reason::TOO_LATE, "number", concat({"the deadline for withdrawing this receipt was ", format_time(end)}));
 }
 
 }  // namespace
@@ -75,7 +78,9 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
     *closing.Add() = side;
     is_new = true;
   }
-  if (!is_new) return fail(Reason::EXISTS_ALREADY, "number", concat({party, " agreed before; the other side has not"}));
+  if (!is_new)
+    return fail(Reason::EXISTS_ALREADY, "number",
+                concat({party, " has already agreed to close the certificate. Wait for the other side to agree."}));
   if (agrees(certificate.exporter()) && agrees(certificate.importer()))
     certificate.set_state(v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
   store_certificate(context, certificate, event.cause());
@@ -87,7 +92,7 @@ Result<void> apply(Context& context, const v1::CertificateNote& event) {
     return std::unexpected(certificate.error());
   const std::string& party = context.signer.party();
   if (!is_member(context, party) && context.signer.kind() != v1::KEY_KIND_OBSERVER)
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not currently a participant"}));
   std::string key = key_of<v1::NotesRecord>(event.number());
   auto record = context.transaction.load<v1::NotesRecord>(key).value_or(v1::NotesRecord());
   TRY(reserve_entry(context, *record.mutable_notes(), &v1::EvidenceNote::by, event.number()));

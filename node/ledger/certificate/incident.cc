@@ -26,12 +26,15 @@ constexpr std::ptrdiff_t kReportsPerPartyMax = 4;
 
 Result<void> check_incident(const Context& context, const v1::IncidentReport& event) {
   if (!is_member(context, context.signer.party()))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not currently a participant"}));
   if (!is_root_key(context.signer) && !is_importing_office(context.signer))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({"a root key or a body delegated to import must sign, not ", describe_signer(context.signer)}));
+                concat({"this event must be signed by a root key or an importing office, not by ",
+                        describe_signer(context.signer)}));
   if (context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
-    return fail(Reason::KNOWN_CERTIFICATE, "number", concat({"the certificate ", event.number(), " is on the ledger"}));
+    return fail(Reason::KNOWN_CERTIFICATE, "number",
+                concat({"the certificate ", event.number(),
+                        " exists, but an incident report is only for numbers that were never issued"}));
   if (event.weight_centicarats() < 0 || event.weight_centicarats() > kWeightMaxCenticarats)
     return require_weight(event.weight_centicarats());
   return require_received_value(event.value_cents());
@@ -53,7 +56,7 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
   };
   if (!signed_by_root_or_observer(context) || std::ranges::none_of(record.reports(), is_open))
     return refuse_signer(context.signer,
-                         "who reported it, or from where the paper claims to be, and has not answered,");
+                         "the root key or observer key of a reporter or claimed exporter that has not responded yet");
   drop_oldest_entries(*record.mutable_answers(), &v1::IncidentAnswer::by, party);
   add_incident_response(context, event, record);
   bool all_closed = true;
@@ -73,7 +76,7 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
 
 Result<v1::IncidentRecord> find_incident(const Context& context, const std::string& number) {
   if (auto record = context.transaction.find<v1::IncidentRecord>(number)) return *std::move(record);
-  return fail(Reason::NOT_FOUND, "number", concat({"nobody reported ", number}));
+  return fail(Reason::NOT_FOUND, "number", concat({"no incident has been reported for the number ", number}));
 }
 
 std::string claimed_exporter(const Context& context, const v1::IncidentRecord& record,
@@ -107,8 +110,8 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
   const auto is_ours = [&](const v1::IncidentEntry& entry) { return entry.reporter() == context.signer.party(); };
   if (std::ranges::count_if(record.reports(), is_ours) >= kReportsPerPartyMax)
     return fail(Reason::RECORD_FULL, "number",
-                concat({context.signer.party(), " reported ", event.number(), " ", std::to_string(kReportsPerPartyMax),
-                        " times already"}));
+                concat({context.signer.party(), " has already filed the maximum of ",
+                        std::to_string(kReportsPerPartyMax), " incident reports about ", event.number()}));
   record.set_number(event.number());
   v1::IncidentEntry& entry = *record.add_reports();
   entry.set_reporter(context.signer.party());

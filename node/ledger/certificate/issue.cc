@@ -25,7 +25,7 @@ namespace {
 Result<void> check_exporter(const Context& context, const v1::CertificateIssue& event) {
   const std::string& exporter = context.signer.party();
   if (!is_member(context, exporter))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({exporter, " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({exporter, " is not currently a participant"}));
   TRY(require_exporting_office(context.signer));
   TRY(require_named_office(context.signer, event.body()));
   if (const auto bar = trade_bar(context, exporter))
@@ -40,16 +40,16 @@ Result<void> check_number(const Context& context, const v1::CertificateIssue& ev
   const bool is_lot =
       event.number().size() > kUsualNumberBytes && context.transaction.contains(key_of<v1::LotRecord>(event.number()));
   if (is_lot || context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
-    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " was used before"}));
+    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " has already been used"}));
   return {};
 }
 
 Result<void> check_importer(const Context& context, const v1::CertificateIssue& event) {
   const std::string& importer = event.importer();
   if (importer == context.signer.party())
-    return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"exporter and importer are both ", importer}));
+    return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"the exporter and the importer are both ", importer}));
   if (!is_member(context, importer))
-    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, " is not on the roll at this time"}));
+    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, " is not currently a participant"}));
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "importer",
                 concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
@@ -59,7 +59,7 @@ Result<void> check_importer(const Context& context, const v1::CertificateIssue& 
 Result<void> check_amounts(const v1::CertificateIssue& event) {
   TRY(require_weight(event.weight_centicarats()));
   TRY(require_value(event.value_cents()));
-  if (event.parcels() < 1) return fail(Reason::BAD_AMOUNT, "parcels", "a shipment has at least one parcel");
+  if (event.parcels() < 1) return fail(Reason::BAD_AMOUNT, "parcels", "a shipment must have at least one parcel");
   TRY(require_received_parcels(event.parcels()));
   TRY(require_line_amounts(event.hs_lines()));
   return require_lines_add_up(event.hs_lines(), event.weight_centicarats(), event.value_cents());
@@ -67,14 +67,17 @@ Result<void> check_amounts(const v1::CertificateIssue& event) {
 
 Result<void> prove_production(const Context& context, const v1::CertificateIssue& event) {
   if (event.sources_size() != 0)
-    return fail(Reason::ORIGIN_NOT_PROVEN, "sources", "production is mined, not drawn from sources");
+    return fail(
+        Reason::ORIGIN_NOT_PROVEN, "sources",
+        "a certificate for production must not list sources. Remove the sources, or set the basis to reexport.");
   if (event.origin().empty())
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"production names the territory of ", context.signer.party(), " where it was mined"}));
+                concat({"a certificate for production needs an origin. Give the territory of ", context.signer.party(),
+                        " where the diamonds were mined."}));
   if (territory_holder(context, event.origin()) != context.signer.party())
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"production originates in a territory of ", context.signer.party(), ", found \"",
-                        event.origin(), "\""}));
+                concat({"the origin of production must be a territory of ", context.signer.party(), ", but is \"",
+                        event.origin(), "\". Correct the origin, or set the basis to reexport."}));
   return {};
 }
 
@@ -82,7 +85,10 @@ Result<void> prove_reexport(Context& context, const v1::CertificateIssue& event)
   TRY_ASSIGN(const std::string proven, draw_sources(context, event));
   if (event.origin() != proven)
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"the sources prove \"", proven, "\", found \"", event.origin(), "\""}));
+                concat({"the origin \"", event.origin(), "\" does not match the sources, ",
+                        proven.empty() ? "which are of mixed origin. Leave the origin empty"
+                                       : "which all have the same origin. Set the origin to ",
+                        proven, "."}));
   return {};
 }
 
@@ -90,10 +96,10 @@ Result<void> check_origin(Context& context, const v1::CertificateIssue& event) {
   if (!event.origin().empty())
     if (const auto embargo = origin_embargo(context, event.origin()))
       return fail(Reason::ORIGIN_EMBARGOED, "origin",
-                  concat({"the measure ", embargo->id(), " embargoes stones of ", event.origin()}));
+                  concat({"the measure ", embargo->id(), " bans trade in diamonds from ", event.origin()}));
   if (event.basis() == v1::BASIS_PRODUCTION) return prove_production(context, event);
   if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event);
-  return fail(Reason::ORIGIN_NOT_PROVEN, "basis", "production or re-export");
+  return fail(Reason::ORIGIN_NOT_PROVEN, "basis", "the basis is missing or invalid. Set it to production or reexport.");
 }
 
 v1::CertificateRecord record_of(const Context& context, const v1::CertificateIssue& event) {
@@ -138,7 +144,7 @@ Result<void> check_traders(const Context& context, const v1::CertificateIssue& e
                          std::string_view field) -> Result<void> {
     if (trader.empty() || is_registered_trader(context, participant, trader)) return {};
     return fail(Reason::UNKNOWN_TRADER, std::string(field),
-                concat({participant, " has registered no trader ", trader}));
+                concat({participant, " has not registered the trader ", trader}));
   };
   TRY(check(context.signer.party(), event.exporter_trader(), "exporter_trader"));
   return check(event.importer(), event.importer_trader(), "importer_trader");
@@ -154,7 +160,9 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   const std::int32_t late_days = event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day());
   if (auto dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days); !dates) {
     const bool is_late = dates.error().field == "issue_day" && event.issue_day() < today(context);
-    if (is_late && late_days == 0) dates.error().message += "; an older paper is entered with its cause (late_cause)";
+    if (is_late && late_days == 0)
+      dates.error().message +=
+          ". Correct the date or, to enter an older printed certificate, give the reason for the delay (late_cause).";
     return dates;
   }
   TRY(check_origin(context, event));

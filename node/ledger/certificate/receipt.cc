@@ -19,14 +19,15 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
   if (certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
       certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::NOT_SHIPPED, "number",
-                concat({"the certificate is ", state_name(certificate.state()), ": the exporter has not shipped it"}));
+                concat({"the certificate is ", state_name(certificate.state()),
+                        " and has not been shipped. The exporter must record the shipment first."}));
   return require_state(context, certificate);
 }
 
 Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures) {
   if (context.has(RulesFeature::kReceiptNeedsValueAndParcels) && (figures.value_cents == 0 || figures.parcels == 0))
     return fail(Reason::BAD_AMOUNT, figures.parcels == 0 ? "parcels" : "value_cents",
-                "a receipt says how many parcels came, and what they are worth");
+                "a receipt must give the number of parcels received and their value, both greater than 0");
   TRY(require_weight(figures.weight_centicarats));
   TRY(require_received_value(figures.value_cents));
   return require_received_parcels(figures.parcels);
@@ -51,14 +52,15 @@ Result<void> require_no_excess(const Context& context, const v1::CertificateReco
                                std::int64_t received) {
   if (!exceeds_declared(context, certificate, received)) return {};
   return fail(Reason::EXCESS_OVER_TOLERANCE, "weight_centicarats",
-              concat({"declared ", format_hundredths(certificate.weight_centicarats()), " ct, received ",
-                      format_hundredths(received), " ct: more than the tolerance of ",
-                      std::to_string(context.network.parameters().tolerance_basis_points()), " basis points above"}));
+              concat({"the received weight of ", format_hundredths(received), " ct exceeds the declared ",
+                      format_hundredths(certificate.weight_centicarats()), " ct by more than the tolerance of ",
+                      format_hundredths(context.network.parameters().tolerance_basis_points()), "%"}));
 }
 
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
                   std::string_view office) {
-  KIMBERLITE_ASSERT(!exceeds_declared(context, certificate, figures.weight_centicarats), "excess is never confirmed");
+  KIMBERLITE_ASSERT(!exceeds_declared(context, certificate, figures.weight_centicarats),
+                    "a confirmed weight is within the tolerance");
   certificate.set_state(is_incomplete(context, certificate, figures) ? v1::CERTIFICATE_STATE_CONFIRMED_SHORT
                                                                      : v1::CERTIFICATE_STATE_CONFIRMED);
   certificate.set_received_ms(context.now.value);
@@ -81,7 +83,8 @@ bool can_hold_unchecked(const v1::CertificateRecord& certificate) {
 }
 
 void hold_unchecked(v1::CertificateRecord& certificate) {
-  KIMBERLITE_ASSERT(can_hold_unchecked(certificate), "only an unchecked, undrawn receipt is taken back");
+  KIMBERLITE_ASSERT(can_hold_unchecked(certificate),
+                    "a receipt is undone only if no office has checked it and no re-export draws on it");
   certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   clear_receipt(certificate);
 }

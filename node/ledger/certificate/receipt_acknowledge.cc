@@ -16,15 +16,15 @@ Result<void> require_importing_trader(const Context& context, const v1::Certific
                      signer.holder() == certificate.importer_trader();
   if (named) return {};
   return fail(Reason::NOT_THE_IMPORTER, "number",
-              concat({"the importer that the certificate names, ", certificate.importer(), " ",
-                      certificate.importer_trader(), ", must sign, not ", describe_signer(signer)}));
+              concat({"this event must be signed by the importing trader on the certificate (", certificate.importer(),
+                      " ", certificate.importer_trader(), "), not by ", describe_signer(signer)}));
 }
 
 Result<void> check_acknowledgement(const Context& context, const v1::CertificateRecord& certificate,
                                    const ReceivedFigures& figures) {
   TRY(require_importing_trader(context, certificate));
   if (certificate.has_acknowledgement())
-    return fail(Reason::ALREADY_ACKNOWLEDGED, "number", "the importer acknowledged this certificate before");
+    return fail(Reason::ALREADY_ACKNOWLEDGED, "number", "the importing trader has already acknowledged receipt");
   TRY(require_receivable(context, certificate));
   return require_valid_figures(context, figures);
 }

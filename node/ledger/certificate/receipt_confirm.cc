@@ -19,7 +19,7 @@ Result<void> require_unconfirmed(const Context& context, const v1::CertificateRe
   if (!is_confirmed(certificate)) return require_receivable(context, certificate);
   if (certificate.unchecked()) return {};
   return fail(Reason::ALREADY_CONFIRMED, "number",
-              concat({"the receipt was confirmed by ", certificate.receiving_body()}));
+              concat({"the receipt was already confirmed by ", certificate.receiving_body()}));
 }
 
 Result<void> require_acknowledgement(const Context& context, const v1::CertificateRecord& certificate,
@@ -28,9 +28,11 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
   if (receipt_policy(context.transaction, certificate.importer(), context.now) !=
       v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY)
     return {};
-  return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
-              concat({certificate.importer(), " confirms after its importers: ", certificate.importer_trader(),
-                      " has not acknowledged, and no cause is given for going without"}));
+  return fail(
+      Reason::ACKNOWLEDGEMENT_MISSING, "number",
+      concat({certificate.importer(), " requires the importing trader to acknowledge receipt first, and ",
+              certificate.importer_trader(),
+              " has not done so. Wait for the acknowledgement, or give a reason (cause) to confirm without it."}));
 }
 
 /// Checks a receipt that only the trader has confirmed against the weight that the office measured. If the two weights
@@ -50,9 +52,10 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
   }
   if (!can_hold_unchecked(certificate))
     return fail(Reason::WRONG_STATE, "weight_centicarats",
-                concat({"the importer confirmed ", format_hundredths(stated), " ct, and ",
+                concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
+                        " ct, which cannot be undone because re-exports already draw ",
                         format_hundredths(certificate.drawn_centicarats()),
-                        " ct of them were drawn: the receipt cannot be taken back"}));
+                        " ct from it. Check the weight, or void those re-exports first."}));
   hold_unchecked(certificate);
   return {};
 }

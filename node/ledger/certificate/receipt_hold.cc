@@ -14,9 +14,10 @@ Result<void> apply(Context& context, const v1::ReceiptHold& event) {
   } else {
     if (is_confirmed(certificate))
       return fail(Reason::WRONG_STATE, "number",
-                  concat({"the receipt was confirmed by ", certificate.receiving_body(),
-                          ": goods that came in are held "
-                          "once that body has taken its receipt back"}));
+                  concat({"the receipt was already confirmed by ",
+                          certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
+                          ". Goods can be held only if no re-export draws on them, and after the confirming office has "
+                          "withdrawn its receipt (event receipt.withdraw)."}));
     TRY(require_state(context, certificate));
     certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   }

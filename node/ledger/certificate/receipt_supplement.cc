@@ -16,17 +16,18 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   if (context.has(RulesFeature::kSupplementNeedsId) && event.id().empty())
-    return fail(Reason::MISSING_FIELD, "id", "a supplement has an id, so that none counts twice");
+    return fail(Reason::MISSING_FIELD, "id", "a supplement needs an id, so that it cannot be counted twice");
   auto& supplements = *certificate.mutable_supplements();
   if (std::ranges::find(supplements, event.id()) != supplements.end())
-    return fail(Reason::EXISTS_ALREADY, "id", "the supplement " + event.id() + " was added before");
+    return fail(Reason::EXISTS_ALREADY, "id",
+                "the supplement " + event.id() + " was already added. For a further delivery, use another id.");
   TRY(require_state(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_valid_figures(context, figures));
   const auto weight = checked_add(certificate.received_centicarats(), figures.weight_centicarats);
-  if (!weight) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the sum of the receipts overflows");
+  if (!weight) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the total weight received is too large");
   const auto value = checked_add(certificate.received_value_cents(), figures.value_cents);
-  if (!value) return fail(Reason::BAD_AMOUNT, "value_cents", "the sum of the receipts overflows");
+  if (!value) return fail(Reason::BAD_AMOUNT, "value_cents", "the total value received is too large");
   // This cannot overflow, because each term is at most kParcelsMax.
   const std::uint32_t parcels = certificate.received_parcels() + figures.parcels;
   TRY(require_received_value(*value));

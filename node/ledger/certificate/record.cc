@@ -27,7 +27,8 @@ Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::stri
   if (!certificate) return certificate;
   if (!acts_for(context, context.signer.party(), certificate->exporter()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-                concat({"the exporter ", certificate->exporter(), " must sign, not ", context.signer.party()}));
+                concat({"this event must be signed by an office of the exporter, ", certificate->exporter(),
+                        ", not by ", context.signer.party()}));
   TRY(require_exporting_office(context.signer));
   return certificate;
 }
@@ -37,7 +38,8 @@ Result<v1::CertificateRecord> load_as_importer(const Context& context, std::stri
   if (!certificate) return certificate;
   if (!acts_for(context, context.signer.party(), certificate->importer()))
     return fail(Reason::NOT_IMPORTING_AUTHORITY, "number",
-                concat({"the destination ", certificate->importer(), " must sign, not ", context.signer.party()}));
+                concat({"this event must be signed by an office of the importer, ", certificate->importer(),
+                        ", not by ", context.signer.party()}));
   TRY(require_importing_office(context.signer));
   return certificate;
 }
@@ -47,19 +49,19 @@ Result<void> require_either_side(const Context& context, const v1::CertificateRe
   if (acts_for(context, party, certificate.exporter())) return require_exporting_office(context.signer);
   if (acts_for(context, party, certificate.importer())) return require_importing_office(context.signer);
   return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-              concat({"the exporter ", certificate.exporter(), " or the destination ", certificate.importer(),
-                      " must sign, not ", party}));
+              concat({"this event must be signed by an office of the exporter (", certificate.exporter(),
+                      ") or the importer (", certificate.importer(), "), not by ", party}));
 }
 
 Result<void> require_state(const Context& context, const v1::CertificateRecord& certificate) {
   const auto& states = event_kind_named(context.event_name)->option->from();
   if (std::ranges::find(states, static_cast<int>(certificate.state())) != states.end()) return {};
   std::string message =
-      concat({"the certificate is ", state_name(certificate.state()), "; this can happen only in state"});
+      concat({"the certificate is ", state_name(certificate.state()), ", but this event requires the state"});
   std::string_view separator = " ";
   for (const int state : states) {
     message += concat({separator, state_name(static_cast<v1::CertificateState>(state))});
-    separator = ", ";
+    separator = " or ";
   }
   return fail(Reason::WRONG_STATE, "number", std::move(message));
 }

@@ -26,11 +26,11 @@ Result<v1::CertificateRecord> load_lost(const Context& context, const v1::Certif
 Result<void> check_replacement(const Context& context, const v1::CertificateRecord& lost,
                                const v1::CertificateReplace& event) {
   if (context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
-    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " was used before"}));
+    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " has already been used"}));
   if (event.weight_centicarats() != lost.weight_centicarats() || event.value_cents() != lost.value_cents() ||
       event.importer() != lost.importer())
     return fail(Reason::REPLACEMENT_DIFFERS, "replaces",
-                "a replacement repeats carats, dollars and importer of the lost certificate");
+                "the weight, value or importer differs from the lost certificate");
   TRY(require_own_number(context, event.number()));
   TRY(require_dates(context, event.issue_day(), event.expiry_day()));
   return context.has(RulesFeature::kReplacementChecksTradeBars) ? require_may_trade(context, lost) : Result<void>();

@@ -18,7 +18,7 @@ Result<void> require_seizable(const Context& context, const v1::CertificateRecor
   const auto seizures = std::ranges::count(certificate.history(), context.event_name, &v1::HistoryLine::event);
   if (seizures < kSeizuresMax) return {};
   return fail(Reason::RECORD_FULL, "number",
-              concat({"the parcel was seized ", std::to_string(kSeizuresMax), " times, the most that is kept"}));
+              concat({"the certificate already has the maximum of ", std::to_string(kSeizuresMax), " seizures"}));
 }
 
 Result<void> move_seized(Context& context, std::string_view number, v1::CertificateState to, std::string_view cause) {

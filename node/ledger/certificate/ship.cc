@@ -11,7 +11,8 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::CertificateShip& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
-    return fail(Reason::CO_APPROVAL_MISSING, "number", "the exporter is monitored: an expert must co-approve first");
+    return fail(Reason::CO_APPROVAL_MISSING, "number",
+                "this export is monitored under a measure, and no expert has co-approved it");
   TRY(require_state(context, certificate));
   if (today(context) > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",

@@ -23,11 +23,12 @@ Result<void> require_drawable(const Context& context, std::string_view holder, s
                               const v1::Source& source) {
   if (!acts_for(context, context.signer.party(), holder))
     return fail(Reason::SOURCE_NOT_HELD, "number",
-                concat({source.number(), " is held by ", holder, ", not by ", context.signer.party()}));
+                concat({"the source ", source.number(), " belongs to ", holder, ", not to ", context.signer.party()}));
   if (source.weight_centicarats() <= 0 || source.weight_centicarats() > balance)
-    return fail(Reason::SOURCE_OVERDRAWN, "weight_centicarats",
-                concat({"the draw of ", format_hundredths(source.weight_centicarats()), " ct exceeds the balance of ",
-                        source.number(), ", ", format_hundredths(balance), " ct, or is not positive"}));
+    return fail(
+        Reason::SOURCE_OVERDRAWN, "weight_centicarats",
+        concat({"the weight drawn from ", source.number(), " must be greater than 0 and at most the remaining ",
+                format_hundredths(balance), " ct, but is ", format_hundredths(source.weight_centicarats()), " ct"}));
   return {};
 }
 
@@ -42,7 +43,8 @@ Result<std::string> draw_lot(Context& context, v1::LotRecord lot, const v1::Sour
 Result<std::string> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source) {
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
-                concat({source.number(), " is ", state_name(import.state()), ", not confirmed"}));
+                concat({"the source ", source.number(), " is ", state_name(import.state()),
+                        ", but its receipt must be confirmed"}));
   const std::int64_t balance = import.received_centicarats() - import.drawn_centicarats();
   TRY(require_drawable(context, import.importer(), balance, source));
   import.set_drawn_centicarats(import.drawn_centicarats() + source.weight_centicarats());
@@ -56,7 +58,8 @@ Result<std::string> draw_any(Context& context, const v1::Source& source) {
   if (auto import = context.transaction.find<v1::CertificateRecord>(source.number()))
     return draw_import(context, *std::move(import), source);
   return fail(Reason::SOURCE_UNKNOWN, "number",
-              concat({"neither a certificate nor an opening lot ", source.number(), " is on the ledger"}));
+              concat({"the source ", source.number(),
+                      " is not on the ledger, either as a certificate or as a lot of opening stock"}));
 }
 
 /// Deducts carats from one source of a re-export, and returns the source's origin. Rejects an embargoed source, because
@@ -65,9 +68,9 @@ Result<std::string> draw(Context& context, const v1::Source& source) {
   Result<std::string> origin = draw_any(context, source);
   if (!origin || origin->empty()) return origin;
   if (const auto embargo = origin_embargo(context, *origin))
-    return fail(
-        Reason::ORIGIN_EMBARGOED, "number",
-        concat({source.number(), " is of ", *origin, ", whose stones the measure ", embargo->id(), " embargoes"}));
+    return fail(Reason::ORIGIN_EMBARGOED, "number",
+                concat({"the source ", source.number(), " originates in ", *origin, ", and the measure ", embargo->id(),
+                        " bans trade in diamonds from there"}));
   return origin;
 }
 
@@ -89,13 +92,14 @@ Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& e
     mixed = mixed || (common && *common != *origin);
     common = *std::move(origin);
     const std::optional<std::int64_t> next = checked_add(total, source.weight_centicarats());
-    if (!next) return fail(Reason::BAD_AMOUNT, "sources", "the sum of the draws overflows");
+    if (!next) return fail(Reason::BAD_AMOUNT, "sources", "the total weight drawn from the sources is too large");
     total = *next;
   }
   if (total != event.weight_centicarats())
-    return fail(Reason::SOURCES_NOT_EQUAL, "sources",
-                concat({"the draws add up to ", format_hundredths(total), " ct, the certificate states ",
-                        format_hundredths(event.weight_centicarats()), " ct"}));
+    return fail(
+        Reason::SOURCES_NOT_EQUAL, "sources",
+        concat({"the weights drawn from the sources add up to ", format_hundredths(total),
+                " ct, but the certificate's weight is ", format_hundredths(event.weight_centicarats()), " ct"}));
   return mixed || !common ? std::string() : *std::move(common);
 }
 
@@ -105,14 +109,15 @@ void return_draws(Context& context, const v1::CertificateRecord& certificate) {
   for (const v1::Source& source : certificate.sources()) draws[source.number()] += source.weight_centicarats();
   for (const auto& [number, weight] : draws) {
     if (auto lot = context.transaction.find<v1::LotRecord>(number)) {
-      KIMBERLITE_ASSERT(lot->drawn_centicarats() >= weight, "a draw is given back once");
+      KIMBERLITE_ASSERT(lot->drawn_centicarats() >= weight,
+                        "no more carats are returned to a lot than were drawn from it");
       lot->set_drawn_centicarats(lot->drawn_centicarats() - weight);
       context.transaction.store(key_of<v1::LotRecord>(number), *lot);
       continue;
     }
     auto import = context.transaction.find<v1::CertificateRecord>(number);
     KIMBERLITE_ASSERT(import && import->drawn_centicarats() >= weight,
-                      "a draw is given back once, to where it came from");
+                      "no more carats are returned to an import than were drawn from it");
     import->set_drawn_centicarats(import->drawn_centicarats() - weight);
     context.transaction.store(key_of<v1::CertificateRecord>(number), *import);
   }

@@ -17,12 +17,13 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
   TRY(require_state(context, certificate));
   if (context.transaction.contains(key_of<v1::TechnicalRecord>(event.technical())))
     return fail(Reason::DUPLICATE_NUMBER, "technical",
-                concat({"the technical certificate ", event.technical(), " is on the ledger"}));
+                concat({"the technical certificate ", event.technical(), " is already on the ledger"}));
 
   if (context.has(RulesFeature::kTechnicalNumberNeedsOwnPrefix) &&
       prefix_holder(context, event.technical()) != context.signer.party())
     return fail(Reason::PREFIX_MISMATCH, "technical",
-                concat({"the register does not give this prefix to ", context.signer.party(), " now"}));
+                concat({"the prefix of this number is not assigned to ", context.signer.party(),
+                        ". Number the technical certificate with your own participant's prefix."}));
 
   v1::TechnicalRecord technical;
   technical.set_technical(event.technical());
@@ -42,7 +43,8 @@ Result<void> apply(Context& context, const v1::TechnicalClose& event) {
   std::optional<v1::TechnicalRecord> technical = context.transaction.find<v1::TechnicalRecord>(event.technical());
   if (!technical || technical->number() != event.number())
     return fail(Reason::WRONG_STATE, "technical",
-                concat({"no technical certificate ", event.technical(), " belongs to ", event.number()}));
+                concat({"no technical certificate ", event.technical(), " was issued for ", event.number(),
+                        ". Check both numbers."}));
   TRY(require_state(context, certificate));
 
   technical->set_closed(true);

@@ -18,19 +18,19 @@ Result<void> require_may_trade(const Context& context, const v1::CertificateReco
   const std::string exporter = acting_participant(context, certificate.exporter());
   const std::string importer = acting_participant(context, certificate.importer());
   if (!is_member(context, exporter))
-    return fail(Reason::NOT_A_PARTICIPANT, "number", concat({exporter, " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "number", concat({exporter, " is not currently a participant"}));
   if (const auto bar = trade_bar(context, exporter))
     return fail(Reason::EXPORTER_EMBARGOED, "number",
                 concat({"the measure ", bar->id(), " bars ", exporter, " from trade"}));
   if (!is_member(context, importer))
-    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "number", concat({importer, " is not on the roll at this time"}));
+    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "number", concat({importer, " is not currently a participant"}));
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "number",
                 concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
   if (!certificate.origin().empty())
     if (const auto embargo = origin_embargo(context, certificate.origin()))
       return fail(Reason::ORIGIN_EMBARGOED, "number",
-                  concat({"the measure ", embargo->id(), " embargoes stones of ", certificate.origin()}));
+                  concat({"the measure ", embargo->id(), " bans trade in diamonds from ", certificate.origin()}));
   const bool production = certificate.basis() == v1::BASIS_PRODUCTION;
   return production ? require_open_zone(context, exporter, certificate.zone()) : Result<void>();
 }
@@ -67,7 +67,8 @@ Result<void> require_no_ban(const Context& context, const v1::CertificateRecord&
   const auto ban = context.transaction.find<v1::BanRecord>(concat({importer, "-", certificate.origin()}));
   if (!ban || ban->to_ms() != 0 || ban->from_ms() > certificate.shipped_ms()) return {};
   return fail(Reason::IMPORTER_RULE, "number",
-              concat({importer, " bans stones of ", certificate.origin(), ": ", ban->instrument()}));
+              concat({importer, " bans imports of diamonds from ", certificate.origin(),
+                      " (legal basis: ", ban->instrument(), ")"}));
 }
 
 }  // namespace kimberlite::ledger

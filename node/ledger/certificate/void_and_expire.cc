@@ -32,7 +32,7 @@ Result<void> apply(Context& context, const v1::CertificateExpire& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_unshipped(context, event.number()));
   if (today(context) <= certificate.expiry_day())
     return fail(Reason::NOT_EXPIRED, "number",
-                concat({"the certificate is good until ", format_date(certificate.expiry_day()), " inclusive"}));
+                concat({"the certificate is valid until the end of ", format_date(certificate.expiry_day())}));
   return_draws(context, certificate);
   certificate.set_state(v1::CERTIFICATE_STATE_EXPIRED);
   store_certificate(context, certificate, event.cause());

@@ -21,8 +21,9 @@ v1::ChairRecord load_chair(const Context& context) {
 
 Result<void> check_eligible(const Context& context, const std::string& code) {
   const auto refuse = [&](std::string_view why) { return fail(Reason::NOT_ELIGIBLE, "code", concat({code, why})); };
-  if (!is_member(context, code)) return refuse(" is not on the roll at this time");
-  if (const auto measure = trade_bar(context, code)) return refuse(concat({" is under the measure ", measure->id()}));
+  if (!is_member(context, code)) return refuse(" is not currently a participant. Name a current participant.");
+  if (const auto measure = trade_bar(context, code))
+    return refuse(concat({" is barred from trade by the measure ", measure->id(), ". Name another participant."}));
   return {};
 }
 
@@ -33,7 +34,8 @@ Result<void> apply(Context& context, const v1::ChairSelectVice& event) {
   TRY(check_eligible(context, event.code()));
   v1::ChairRecord record = load_chair(context);
   if (event.code() == record.chair() || event.code() == record.vice_chair())
-    return fail(Reason::NOT_ELIGIBLE, "code", concat({event.code(), " holds an office already"}));
+    return fail(Reason::NOT_ELIGIBLE, "code",
+                concat({event.code(), " is already the Chair or the Vice-Chair. Name another participant."}));
   if (context.has(RulesFeature::kViceChairSelectionNeedsMotion) || !event.motion().empty())
     TRY(use_adopted_motion(context, event));
   // The office of Vice-Chair can become vacant during the year, as it did in 2025. It is then filled at once.
@@ -54,7 +56,7 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
       TRY(require_chair(context));
     if (year <= record.term())
       return fail(Reason::TERM_NOT_ENDED, "",
-                  concat({record.chair(), " holds the Chair until the end of ", std::to_string(record.term())}));
+                  concat({record.chair(), " is the Chair until the end of ", std::to_string(record.term())}));
     if (event.code() != record.vice_chair())
       return fail(Reason::NOT_VICE_CHAIR, "code",
                   record.vice_chair().empty() ? std::string("there is no Vice-Chair")

@@ -12,15 +12,15 @@ namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::AdvanceClock& event) {
   if (context.network.clock() != v1::CLOCK_REPLAY)
-    return fail(Reason::CLOCK_NOT_ALLOWED, "", "this network's rules see the wall clock: no event moves it");
+    return fail(Reason::CLOCK_NOT_ALLOWED, "", "this network uses real time, so its clock cannot be advanced");
   if (context.signer.kind() != v1::KEY_KIND_CLOCK)
     return fail(Reason::CLOCK_NOT_ALLOWED, "",
-                concat({"the clock key alone advances the clock, not a key of ", context.signer.party()}));
+                concat({"this event must be signed by the clock key, not by a key of ", context.signer.party()}));
   if (event.to_ms() < context.now.value)
     return fail(Reason::CLOCK_GOES_BACK, "to_ms",
-                concat({"the clock stands at ", format_time(context.now), " and never goes back"}));
+                concat({"the ledger's time is already ", format_time(context.now), " and cannot go back"}));
   if (event.to_ms() > kLedgerTimeMaxMs)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "to_ms", "the clock stays within the year 9999");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "to_ms", "the time must not be later than the year 9999");
 
   v1::ClockRecord clock;
   clock.set_now_ms(event.to_ms());

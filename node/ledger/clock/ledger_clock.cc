@@ -18,7 +18,7 @@ v1::NetworkRecord load_network(const Transaction& transaction) {
 TimeMs current_time(const Transaction& transaction, const v1::NetworkRecord& network, TimeMs block_time) {
   if (network.clock() != v1::CLOCK_REPLAY) return block_time;
   const std::optional<v1::ClockRecord> clock = transaction.find<v1::ClockRecord>();
-  KIMBERLITE_ASSERT(clock.has_value(), "a replay network has a clock from genesis on");
+  KIMBERLITE_ASSERT(clock.has_value(), "a replay network has a clock record");
   return TimeMs{clock->now_ms()};
 }
 

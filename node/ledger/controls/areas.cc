@@ -25,9 +25,11 @@ Result<void> apply(Context& context, const v1::AreaClose& event) {
   TRY(require_participant(context));
   v1::ClosedAreasRecord areas = load_closed_areas(context, context.signer.party());
   if (find_closure(areas, event.zone()) != areas.mutable_closures()->end())
-    return fail(Reason::EXISTS_ALREADY, "zone", concat({event.zone(), " is closed"}));
+    return fail(Reason::EXISTS_ALREADY, "zone", concat({"the area ", event.zone(), " is already closed"}));
   if (areas.closures_size() >= kClosuresMax)
-    return fail(Reason::RECORD_FULL, "zone", concat({"at most ", std::to_string(kClosuresMax), " closures fit"}));
+    return fail(Reason::RECORD_FULL, "zone",
+                concat({"the participant has already recorded the maximum of ", std::to_string(kClosuresMax),
+                        " area closures"}));
   areas.set_participant(context.signer.party());
   v1::AreaClosure& closure = *areas.add_closures();
   closure.set_zone(event.zone());
@@ -42,7 +44,8 @@ Result<void> apply(Context& context, const v1::AreaOpen& event) {
   v1::ClosedAreasRecord areas = load_closed_areas(context, context.signer.party());
   const auto closure = find_closure(areas, event.zone());
   if (closure == areas.mutable_closures()->end())
-    return fail(Reason::NOT_FOUND, "zone", concat({context.signer.party(), " closed no area ", event.zone()}));
+    return fail(Reason::NOT_FOUND, "zone",
+                concat({context.signer.party(), " has no closed area named ", event.zone()}));
   closure->set_to_ms(context.now.value);
   closure->set_opened_because(event.cause());
   context.transaction.store(key_of<v1::ClosedAreasRecord>(areas.participant()), areas);

@@ -25,7 +25,7 @@ void store(Context& context, const v1::LicenceRecord& licence) {
 
 Result<void> require_member_exporting_office(const Context& context) {
   if (!is_member(context, context.signer.party()))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not currently a participant"}));
   return require_exporting_office(context.signer);
 }
 
@@ -35,7 +35,7 @@ Result<v1::LicenceRecord> load_own_licence(const Context& context, const std::st
     return fail(Reason::NOT_FOUND, std::string(field), concat({"the licence ", id, " is not on the ledger"}));
   if (licence->participant() != context.signer.party())
     return fail(Reason::WRONG_PARTY, std::string(field),
-                concat({"the licence ", id, " is ", licence->participant(), "'s"}));
+                concat({"the licence ", id, " was granted by another participant, ", licence->participant()}));
   return *std::move(licence);
 }
 
@@ -44,9 +44,13 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
   auto licence = load_own_licence(context, id, "licence");
   TRY(licence);
   if (licence->revoked_ms() != 0 || licence->until_day() < day_of(context.now))
-    return fail(Reason::WRONG_STATE, "licence", concat({"the licence ", id, " is over"}));
+    return fail(Reason::WRONG_STATE, "licence",
+                concat({"the licence ", id, " has expired or was revoked. Name a valid licence."}));
   if (std::ranges::find(kinds, licence->kind()) == kinds.end())
-    return fail(Reason::WRONG_STATE, "licence", concat({"the licence ", id, " is of another kind: ", licence->kind()}));
+    return fail(Reason::WRONG_STATE, "licence",
+                concat({"the licence ", id, " is of the kind ", licence->kind(),
+                        ". A production note needs a mine or digger licence, and a purchase note needs a buyer or "
+                        "exporter licence."}));
   if (licence->area().empty()) return licence;
   const Result<void> open = require_area_open(context, licence->participant(), licence->area());
   return open ? std::move(licence) : std::unexpected(open.error());
@@ -55,10 +59,11 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
 Result<void> apply(Context& context, const v1::LicenceGrant& event) {
   TRY(require_member_exporting_office(context));
   if (context.transaction.contains(key_of<v1::LicenceRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the licence ", event.id(), " is on the ledger"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the licence ", event.id(), " is already on the ledger. For a new licence, use another id."}));
   if (event.until_day() < day_of(context.now))
     return fail(Reason::BAD_DATES, "until_day",
-                concat({"a licence is good for a while; today is ", format_date(day_of(context.now))}));
+                concat({"the last day of the licence must not be before today, ", format_date(day_of(context.now))}));
   v1::LicenceRecord licence;
   licence.set_id(event.id());
   licence.set_participant(context.signer.party());
@@ -74,7 +79,8 @@ Result<void> apply(Context& context, const v1::LicenceRevoke& event) {
   TRY(require_member_exporting_office(context));
   TRY_ASSIGN(auto licence, load_own_licence(context, event.id(), "id"));
   if (licence.revoked_ms() != 0)
-    return fail(Reason::WRONG_STATE, "id", concat({"the licence ", event.id(), " was revoked"}));
+    return fail(Reason::WRONG_STATE, "id",
+                concat({"the licence ", event.id(), " is already revoked. No action is needed."}));
   licence.set_revoked_ms(context.now.value);
   licence.set_cause(event.cause());
   store(context, licence);
@@ -85,7 +91,8 @@ Result<void> apply(Context& context, const v1::LicenceInspect& event) {
   TRY(require_member_exporting_office(context));
   TRY_ASSIGN(auto licence, load_own_licence(context, event.id(), "id"));
   if (licence.inspections_size() >= kInspectionsMax)
-    return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kInspectionsMax), " inspections fit"}));
+    return fail(Reason::RECORD_FULL, "id",
+                concat({"the licence already has the maximum of ", std::to_string(kInspectionsMax), " inspections"}));
   v1::InspectionLine& line = *licence.add_inspections();
   line.set_by(context.signer.holder());
   line.set_finding(event.finding());

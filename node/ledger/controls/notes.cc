@@ -33,7 +33,8 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
   const auto controls = context.transaction.find<v1::ControlsRecord>(note.participant());
   if (!controls || !controls->buyers_sign() || note.noted_ms() < controls->from_ms()) return {};
   return fail(Reason::WRONG_STATE, "sources",
-              concat({"the buyer, ", note.holder(), ", has not signed the note ", note.id(), ": purchase.sign"}));
+              concat({"the buyer ", note.holder(), " has not signed the purchase note ", note.id(),
+                      ". The buyer must sign it first (event purchase.sign)."}));
 }
 
 /// Deducts the listed carats from each production or purchase note in `sources`, and returns their total.
@@ -41,29 +42,34 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
   std::int64_t sum = 0;
   for (const v1::NoteDraw& source : sources) {
     if (source.weight_centicarats() <= 0)
-      return fail(Reason::BAD_AMOUNT, "sources", concat({"carats of ", source.note(), " are positive"}));
+      return fail(Reason::BAD_AMOUNT, "sources",
+                  concat({"the weight drawn from the note ", source.note(), " must be greater than 0"}));
     auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
     if (!note) return fail(Reason::NOT_FOUND, "sources", concat({"the note ", source.note(), " is not on the ledger"}));
     if (note->participant() != context.signer.party())
       return fail(Reason::WRONG_PARTY, "sources",
-                  concat({"the note ", source.note(), " is ", note->participant(), "'s"}));
+                  concat({"the note ", source.note(), " belongs to another participant, ", note->participant()}));
     TRY(require_signed(context, *note));
     const std::int64_t left = note->weight_centicarats() - note->drawn_centicarats();
     if (source.weight_centicarats() > left)
       return fail(Reason::SOURCE_OVERDRAWN, "sources",
-                  concat({"the note ", source.note(), " has ", format_hundredths(left), " carats left"}));
+                  concat({"the note ", source.note(), " has only ", format_hundredths(left), " ct left"}));
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
     // This cannot overflow: the sum has at most 100 terms, each limited by the weight of a note.
     sum += source.weight_centicarats();
   }
-  if (sum == 0) return fail(Reason::BAD_AMOUNT, "sources", "name the notes, with the carats from each");
+  if (sum == 0)
+    return fail(Reason::BAD_AMOUNT, "sources",
+                "no sources are given. List the production or purchase notes that the goods come from, with the carats "
+                "from each.");
   return sum;
 }
 
 Result<void> check_new(const Context& context, const std::string& id) {
   if (!context.transaction.contains(key_of<v1::TradeNoteRecord>(id))) return {};
-  return fail(Reason::EXISTS_ALREADY, "id", concat({"the note ", id, " is on the ledger"}));
+  return fail(Reason::EXISTS_ALREADY, "id",
+              concat({"the note ", id, " is already on the ledger. For a new note, use another id."}));
 }
 
 /// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
@@ -71,7 +77,8 @@ Result<v1::CertificateRecord> load_own_export(const Context& context, const std:
   auto certificate = context.transaction.find<v1::CertificateRecord>(number);
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
   if (certificate->exporter() != context.signer.party())
-    return fail(Reason::WRONG_PARTY, "number", concat({number, " is an export of ", certificate->exporter()}));
+    return fail(Reason::WRONG_PARTY, "number",
+                concat({number, " was issued by another participant, ", certificate->exporter()}));
   return *std::move(certificate);
 }
 
@@ -98,9 +105,10 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
   TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
   TRY_ASSIGN(const auto miner, load_valid_licence(context, event.licence(), {"mine", "digger"}));
-  if (event.weight_centicarats() <= 0) return fail(Reason::BAD_AMOUNT, "weight_centicarats", "carats are positive");
+  if (event.weight_centicarats() <= 0)
+    return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the weight must be greater than 0");
   if (event.mined_day() > day_of(context.now))
-    return fail(Reason::BAD_DATES, "mined_day", "production is noted once it was mined");
+    return fail(Reason::BAD_DATES, "mined_day", "the date of mining must not be in the future");
   v1::TradeNoteRecord note;
   note.set_id(event.id());
   note.set_participant(context.signer.party());
@@ -140,10 +148,10 @@ Result<void> apply(Context& context, const v1::PurchaseSign& event) {
   if (signer.kind() != v1::KEY_KIND_TRADER || signer.party() != note->participant() ||
       signer.holder() != note->holder())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-                concat({"the holder of the licence, ", note->participant(), " ", note->holder(), ", signs, not ",
-                        describe_signer(signer)}));
+                concat({"this event must be signed by the licence holder (", note->participant(), " ", note->holder(),
+                        "), not by ", describe_signer(signer)}));
   if (note->kind() != kPurchase || note->signed_ms() != 0)
-    return fail(Reason::WRONG_STATE, "id", "a purchase is signed by its buyer, once");
+    return fail(Reason::WRONG_STATE, "id", "the note is already signed, or is not a purchase note. Check the id.");
   note->set_signed_ms(context.now.value);
   store(context, *note);
   return {};
@@ -155,14 +163,18 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
   const bool is_unshipped = certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
                             certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
   if (!is_unshipped || !is_production(certificate))
-    return fail(Reason::WRONG_STATE, "number", "notes are for exports of production that are not shipped yet");
+    return fail(Reason::WRONG_STATE, "number",
+                "an export note can be added only to a certificate for production that is waiting to be shipped. Check "
+                "the number.");
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())))
-    return fail(Reason::EXISTS_ALREADY, "number", concat({"the goods of ", event.number(), " were noted"}));
+    return fail(Reason::EXISTS_ALREADY, "number",
+                concat({"the certificate ", event.number(), " already has an export note"}));
   TRY_ASSIGN(const auto carats, draw(context, event.sources()));
   if (carats != certificate.weight_centicarats())
-    return fail(Reason::SOURCES_NOT_EQUAL, "sources",
-                concat({"the notes give ", format_hundredths(carats), " carats, the certificate has ",
-                        format_hundredths(certificate.weight_centicarats())}));
+    return fail(
+        Reason::SOURCES_NOT_EQUAL, "sources",
+        concat({"the weights drawn from the notes add up to ", format_hundredths(carats),
+                " ct, but the certificate's weight is ", format_hundredths(certificate.weight_centicarats()), " ct"}));
   v1::ExportNoteRecord note;
   note.set_number(event.number());
   *note.mutable_sources() = event.sources();
@@ -175,12 +187,16 @@ Result<void> apply(Context& context, const v1::ExportRelease& event) {
   TRY(require_member_exporting_office(context));
   TRY_ASSIGN(const auto certificate, load_own_export(context, event.number()));
   auto exported = find_export_note(context, certificate);
-  if (!exported) return fail(Reason::NOT_FOUND, "number", concat({"the goods of ", event.number(), " were not noted"}));
+  if (!exported)
+    return fail(Reason::NOT_FOUND, "number",
+                concat({"the certificate ", event.number(),
+                        " has no export note, so there are no carats to release. Check the number."}));
   const bool at_home = certificate.state() == v1::CERTIFICATE_STATE_VOIDED ||
                        certificate.state() == v1::CERTIFICATE_STATE_EXPIRED ||
                        certificate.state() == v1::CERTIFICATE_STATE_RETURNED;
   if (!at_home || exported->released_ms() != 0)
-    return fail(Reason::WRONG_STATE, "number", "carats are given back once, of goods that never left or came back");
+    return fail(Reason::WRONG_STATE, "number",
+                "carats can be released only once, and only from a voided, expired or returned certificate");
   for (const v1::NoteDraw& source : exported->sources()) {
     auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
     note->set_drawn_centicarats(note->drawn_centicarats() - source.weight_centicarats());
@@ -207,7 +223,9 @@ Result<void> require_notes(const Context& context, const v1::CertificateRecord& 
   if (!controls || context.now.value < controls->from_ms()) return {};
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(certificate.number()))) return {};
   return fail(Reason::NOT_FOUND, "number",
-              concat({certificate.exporter(), " ships only what comes from notes: say from which with export.note"}));
+              concat({certificate.exporter(),
+                      " requires an export note before production is shipped. List the production or purchase notes "
+                      "that the goods come from (event export.note)."}));
 }
 
 const Subject kControls =

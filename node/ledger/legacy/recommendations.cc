@@ -17,8 +17,11 @@ Result<void> check_owner_or_monitoring_group(const Context& context, const v1::R
   const bool owner = signed_by_root_of(context, record.owner()) || signed_by_group_chair(context, record.owner());
   if (role == ProgressRole::kOwner && owner) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-              concat({role == ProgressRole::kOwner ? "its owner, " : "the monitoring group, not its owner, ",
-                      record.owner(), ", says so, not ", describe_signer(context.signer)}));
+              concat({"this event must be signed by ",
+                      role == ProgressRole::kOwner
+                          ? "the recommendation's owner ("
+                          : "the monitoring group's chair, which must not be the recommendation's owner (",
+                      record.owner(), "), not by ", describe_signer(context.signer)}));
 }
 
 }  // namespace

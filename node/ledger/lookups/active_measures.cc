@@ -44,7 +44,7 @@ std::optional<v1::MeasureRecord> first_in_force(const Context& context, std::str
   if (!index) return std::nullopt;
   for (const std::string& id : index->measures()) {
     std::optional<v1::MeasureRecord> measure = context.transaction.find<v1::MeasureRecord>(id);
-    KIMBERLITE_ASSERT(measure.has_value(), "the index names measures that exist");
+    KIMBERLITE_ASSERT(measure.has_value(), "every measure in the index exists");
     const bool begun = measure->from_ms() <= context.now.value;
     const bool ended = measure->to_ms() != 0 && context.now.value >= measure->to_ms();
     if (begun && !ended && wanted(measure->kind())) return measure;
@@ -84,9 +84,10 @@ Result<void> require_open_zone(const Context& context, std::string_view exporter
   const auto measure = partial_export(context, exporter);
   if (!measure || std::ranges::find(measure->zones(), zone) != measure->zones().end()) return {};
   const std::string zones = absl::StrJoin(measure->zones(), ", ");
-  return fail(Reason::ZONE_NOT_ALLOWED, "zone",
-              concat({"under the measure ", measure->id(), " production of ", exporter, " leaves only from ",
-                      zones.empty() ? "no zone" : zones, ", not from ", zone.empty() ? "an unnamed one" : zone}));
+  return fail(
+      Reason::ZONE_NOT_ALLOWED, "zone",
+      concat({"the measure ", measure->id(), " allows ", exporter, " to export production only from listed zones (",
+              zones.empty() ? "none" : zones, "), but the certificate's zone is ", zone.empty() ? "not set" : zone}));
 }
 
 }  // namespace kimberlite::ledger

@@ -32,8 +32,8 @@ Result<void> require_chair(const Context& context) {
   const std::string chair = acting_chair(context);
   if (!chair.empty() && signed_by_root_of(context, chair)) return {};
   return fail(Reason::NOT_CHAIR, "",
-              concat({"the Chair's root key must sign, not ", describe_signer(context.signer), "; the Chair is ",
-                      chair.empty() ? "nobody" : chair}));
+              concat({"this event must be signed by the root key of the Chair (",
+                      chair.empty() ? "currently vacant" : chair, "), not by ", describe_signer(context.signer)}));
 }
 
 Result<void> require_chair_on(const Context& context, std::string_view party) {
@@ -45,7 +45,10 @@ Result<void> require_chair_on(const Context& context, std::string_view party) {
 
 Result<void> require_impartial_chair(const Context& context, std::string_view party) {
   if (context.decision != nullptr || context.signer.party() != party) return require_chair_on(context, party);
-  return fail(Reason::NOT_ELIGIBLE, "", concat({party, " has no say in its own case"}));
+  return fail(Reason::NOT_ELIGIBLE, "",
+              concat({party,
+                      " cannot decide a case about itself. The Chair must sign, or the Vice-Chair if the case is about "
+                      "the Chair."}));
 }
 
 bool signed_by_root_of(const Context& context, std::string_view participant) {

@@ -19,12 +19,12 @@ Result<void> require_area_open(const Context& context, std::string_view particip
   for (const v1::AreaClosure& closure : areas.closures()) {
     if (!is_still_closed(closure) || (!zone.empty() && closure.zone() != zone)) continue;
     if (zone.empty())
-      return fail(
-          Reason::ZONE_NOT_ALLOWED, "zone",
-          concat({closure.zone(), " is closed: production of ", participant, " names the zone that it is from"}));
-    return fail(
-        Reason::ZONE_NOT_ALLOWED, "zone",
-        concat({zone, " is closed since ", format_date(day_of(TimeMs{closure.from_ms()})), ": ", closure.cause()}));
+      return fail(Reason::ZONE_NOT_ALLOWED, "zone",
+                  concat({"the area ", closure.zone(), " is closed, so every certificate for production of ",
+                          participant, " must name its zone of mining"}));
+    return fail(Reason::ZONE_NOT_ALLOWED, "zone",
+                concat({"the area ", zone, " has been closed since ", format_date(day_of(TimeMs{closure.from_ms()})),
+                        " (reason: ", closure.cause(), ")"}));
   }
   return {};
 }

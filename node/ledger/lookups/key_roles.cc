@@ -11,19 +11,21 @@ std::string_view kind_name(v1::KeyKind kind) {
     case v1::KEY_KIND_ROOT:
       return "root key";
     case v1::KEY_KIND_BODY:
-      return "body";
+      return "office key";
     case v1::KEY_KIND_NODE:
       return "node key";
     case v1::KEY_KIND_TRADER:
-      return "trader";
+      return "trader key";
     case v1::KEY_KIND_OBSERVER:
-      return "observer";
+      return "observer key";
     case v1::KEY_KIND_CLOCK:
       return "clock key";
     case v1::KEY_KIND_SANCTIONS:
       return "sanctions key";
     case v1::KEY_KIND_DELEGATE:
-      return "delegate";
+      return "delegate key";
+    case v1::KEY_KIND_SEALED:
+      return "recovery key";
     default:
       return "key";
   }
@@ -46,12 +48,12 @@ bool is_registered_by_event(const v1::KeyRecord& key) {
 }
 
 Result<void> require_exporting_office(const v1::KeyRecord& key) {
-  if (!is_exporting_office(key)) return refuse_signer(key, "a body delegated to export");
+  if (!is_exporting_office(key)) return refuse_signer(key, "an exporting office");
   return {};
 }
 
 Result<void> require_importing_office(const v1::KeyRecord& key) {
-  if (!is_importing_office(key)) return refuse_signer(key, "a body delegated to import");
+  if (!is_importing_office(key)) return refuse_signer(key, "an importing office");
   return {};
 }
 
@@ -63,16 +65,19 @@ Result<void> require_root(const v1::KeyRecord& key) {
 Result<void> require_named_office(const v1::KeyRecord& key, std::string_view office) {
   if (key.holder() != office)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "body",
-                concat({"the event names the body ", office, ", the key is that of ", key.holder()}));
+                concat({"the event names the office ", office, ", but is signed with the key of ", key.holder(),
+                        ". Name the office that signs, or sign with the key of the named office."}));
   return {};
 }
 
 std::string describe_signer(const v1::KeyRecord& key) {
-  return concat({key.party(), " ", kind_name(key.kind()), key.holder().empty() ? "" : " ", key.holder()});
+  const std::string description = concat({"the ", kind_name(key.kind()), " of ", key.party()});
+  return key.holder().empty() ? description : concat({description, " (", key.holder(), ")"});
 }
 
 Result<void> refuse_signer(const v1::KeyRecord& key, std::string_view who) {
-  return fail(Reason::SIGNER_NOT_AUTHORISED, "", concat({who, " must sign, not ", describe_signer(key)}));
+  return fail(Reason::SIGNER_NOT_AUTHORISED, "",
+              concat({"this event must be signed by ", who, ", not by ", describe_signer(key)}));
 }
 
 }  // namespace kimberlite::ledger

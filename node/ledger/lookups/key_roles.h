@@ -32,10 +32,10 @@ Result<void> require_root(const v1::KeyRecord& key);
 /// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to `office`, the office that the event names.
 Result<void> require_named_office(const v1::KeyRecord& key, std::string_view office);
 
-/// Returns a SIGNER_NOT_AUTHORISED error with the message "<who> must sign, not <key>".
+/// Returns a SIGNER_NOT_AUTHORISED error that names `who` as the required signer and `key` as the actual one.
 Result<void> refuse_signer(const v1::KeyRecord& key, std::string_view who);
 
-/// Describes a key for error messages, such as "BW root key" or "EC body EC-BE-ANTWERP".
+/// Describes a key for error messages, such as "the office key of EC (EC-BE-ANTWERP)".
 std::string describe_signer(const v1::KeyRecord& key);
 
 }  // namespace kimberlite::ledger

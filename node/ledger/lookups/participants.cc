@@ -28,7 +28,7 @@ int member_count(const Context& context) {
 Result<void> require_participant(const Context& context) {
   const std::string& party = context.signer.party();
   if (!is_member(context, party))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not currently a participant"}));
   return require_root(context.signer);
 }
 

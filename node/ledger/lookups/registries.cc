@@ -31,14 +31,14 @@ Result<void> require_own_number(const Context& context, std::string_view number)
   const v1::DatedHolder holder = holder_now(context, prefix_key(prefix)).value_or(v1::DatedHolder());
   if (holder.participant() != context.signer.party())
     return fail(Reason::PREFIX_MISMATCH, "number",
-                concat({"the register gives this prefix to ",
-                        holder.participant().empty() ? "no one" : std::string_view(holder.participant()),
-                        " now, not to ", context.signer.party()}));
+                concat({"the prefix ", prefix, " is not assigned to ", context.signer.party(),
+                        holder.participant().empty() ? "" : ", but to ", holder.participant()}));
   if (!context.has(RulesFeature::kPrefixDigits)) return {};
   const std::size_t digits = holder.digits() == 0 ? kNumberDigits : holder.digits();
   if (number.size() == prefix.size() + 1 + digits) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",
-              concat({"the register gives numbers with the prefix ", prefix, " ", std::to_string(digits), " digits"}));
+              concat({"numbers with the prefix ", prefix, " must have ", std::to_string(digits),
+                      " digits. Check the number, including its leading zeros."}));
 }
 
 std::string territory_holder(const Context& context, std::string_view territory) {

@@ -17,8 +17,8 @@ Result<void> require_group_chair(const Context& context, std::string_view group)
   if (!record) return require_chair(context);
   if (signed_by_root_of(context, record->chair()) || signed_by_chair(context)) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({"the root key of ", record->chair(), ", which leads ", group, ", must sign, not ",
-                      describe_signer(context.signer)}));
+              concat({"this event must be signed by the root key of ", record->chair(),
+                      ", which chairs the working group ", group, ", not by ", describe_signer(context.signer)}));
 }
 
 }  // namespace kimberlite::ledger

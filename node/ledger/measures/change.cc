@@ -27,7 +27,8 @@ Result<void> apply(Context& context, const v1::MeasureRenew& event) {
   TRY_ASSIGN(v1::MeasureRecord measure, load_unlifted_measure(context, event.id()));
   TRY(require_imposing_authority(context, measure));
   if (event.until_ms() <= context.now.value)
-    return fail(Reason::BAD_DATES, "until_ms", concat({"the new term ends after now, ", format_time(context.now)}));
+    return fail(Reason::BAD_DATES, "until_ms",
+                concat({"the new end date must be after the ledger's time, ", format_time(context.now)}));
   if (measure.imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));
   measure.set_until_ms(event.until_ms());
   measure.set_decision(event.decision());

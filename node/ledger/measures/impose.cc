@@ -20,7 +20,8 @@ namespace {
 Result<void> check_imposer(const v1::MeasureImpose& event, std::string_view signer) {
   if (event.imposed_by() != signer)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "imposed_by",
-                concat({signer, " signs, so ", signer, " imposes it, not ", event.imposed_by()}));
+                concat({"the measure is signed by ", signer, ", but names ", event.imposed_by(),
+                        " as its author. Set imposed_by to ", signer, "."}));
   return {};
 }
 
@@ -35,7 +36,7 @@ Result<void> check_may_impose(const Context& context, const v1::MeasureImpose& e
   if (event.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN) {
     if (!signed_by_security_council(context))
       return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",
-                  concat({"an embargo on an origin is a record of the Security Council, not of ",
+                  concat({"an embargo on an origin must be signed by the UN Security Council's sanctions key, not by ",
                           describe_signer(context.signer)}));
     return check_imposer(event, kSecurityCouncil);
   }
@@ -52,7 +53,8 @@ bool needs_motion(const Context& context, const v1::MeasureImpose& event) {
 Result<void> check_adopted(const v1::MeasureImpose& event) {
   if (event.imposed_by() == "PLENARY" || event.imposed_by() == "CHAIR") return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "imposed_by",
-              concat({"a motion's measure is imposed by PLENARY or CHAIR, not by ", event.imposed_by()}));
+              concat({"a measure that is adopted by motion cannot name ", event.imposed_by(),
+                      " as its author. Set imposed_by to PLENARY or CHAIR."}));
 }
 
 /// Allows a self-suspension only for a member that has no active one. This keeps the list of measures on the
@@ -60,10 +62,11 @@ Result<void> check_adopted(const v1::MeasureImpose& event) {
 Result<void> check_voluntary_suspension(const Context& context, const v1::MeasureImpose& event) {
   if (!is_voluntary_suspension(context, event)) return {};
   if (!is_member(context, event.target()))
-    return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not currently a participant"}));
   if (const auto existing = self_suspension(context, event.target()))
     return fail(Reason::DUPLICATE_MEASURE, "target",
-                concat({event.target(), " suspended itself already, by the measure ", existing->id()}));
+                concat({event.target(), " has already suspended itself with the measure ", existing->id(),
+                        ". No action is needed."}));
   return {};
 }
 
@@ -89,10 +92,10 @@ void store_measure(Context& context, const v1::MeasureImpose& event) {
 
 Result<void> apply(Context& context, const v1::MeasureImpose& event) {
   if (event.kind() > v1::MEASURE_KIND_MONITORED_EXPORT && !context.has(RulesFeature::kPartialExportMeasure))
-    return fail(Reason::NOT_YET_IN_FORCE, "kind", "this kind of measure needs rules number 2");
+    return fail(Reason::NOT_YET_IN_FORCE, "kind", "this kind of measure requires rules version 2");
   TRY(check_may_impose(context, event));
   if (context.transaction.contains(key_of<v1::MeasureRecord>(event.id())))
-    return fail(Reason::DUPLICATE_MEASURE, "id", concat({"the measure ", event.id(), " is on the ledger"}));
+    return fail(Reason::DUPLICATE_MEASURE, "id", concat({"the measure ", event.id(), " is already on the ledger"}));
   TRY(check_voluntary_suspension(context, event));
   if (needs_motion(context, event)) {
     TRY(use_adopted_motion(context, event));

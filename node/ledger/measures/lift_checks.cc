@@ -14,7 +14,7 @@ Result<v1::MeasureRecord> load_unlifted_measure(const Context& context, const st
   std::optional<v1::MeasureRecord> measure = context.transaction.find<v1::MeasureRecord>(id);
   if (measure && measure->to_ms() == 0) return *std::move(measure);
   return fail(Reason::NO_SUCH_MEASURE, "id",
-              concat({"the measure ", id, measure ? " was lifted before" : " is not on the ledger"}));
+              concat({"the measure ", id, measure ? " has already been lifted" : " is not on the ledger"}));
 }
 
 Result<void> require_imposing_authority(const Context& context, const v1::MeasureRecord& measure) {
@@ -22,7 +22,8 @@ Result<void> require_imposing_authority(const Context& context, const v1::Measur
   const bool own = measure.kind() == v1::MEASURE_KIND_SELF_SUSPENSION && signed_by_root_of(context, measure.target());
   if (is_council_measure ? signed_by_security_council(context) : own || require_chair(context).has_value()) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-              concat({"a measure imposed by ", measure.imposed_by(), " is lifted by the same organ, not by ",
+              concat({"a measure imposed by ", measure.imposed_by(), " must be lifted or renewed with ",
+                      is_council_measure ? "the sanctions key" : "the Chair's root key", ", not with ",
                       describe_signer(context.signer)}));
 }
 

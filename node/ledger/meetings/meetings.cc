@@ -37,13 +37,18 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   TRY(require_chair(context));
   const auto before = context.transaction.find<v1::MeetingRecord>(event.id());
   if (before && !context.has(RulesFeature::kReplaceableMinutes))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the meeting ", event.id(), " is on the ledger"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the meeting ", event.id(), " is already on the ledger. For a new meeting, use another id."}));
   if (before && before->recorded_ms() != 0 && event.cause().empty())
-    return fail(Reason::ALREADY_REPORTED, "cause", concat({event.id(), " has minutes already"}));
-  if (event.to_day() < event.from_day()) return fail(Reason::BAD_DATES, "to_day", "a meeting ends after it begins");
+    return fail(Reason::ALREADY_REPORTED, "cause",
+                concat({"the minutes of the meeting ", event.id(),
+                        " are already recorded. To replace them, give the reason (cause)."}));
+  if (event.to_day() < event.from_day())
+    return fail(Reason::BAD_DATES, "to_day", "the last day of the meeting must not be before its first day");
   if (event.to_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "to_day",
-                concat({"a meeting is put on record once it is over; today is ", format_date(day_of(context.now))}));
+                concat({"the last day of the meeting is after today, ", format_date(day_of(context.now)),
+                        ". Record the meeting when it is over."}));
   if (context.has(RulesFeature::kAttendanceChecked)) TRY(check_attendance(context, event));
   v1::MeetingRecord record;
   if (context.has(RulesFeature::kReplaceableMinutes))

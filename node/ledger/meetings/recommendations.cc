@@ -58,10 +58,11 @@ Result<void> check_progress_signer(const Context& context, const v1::Recommendat
   // The verifier must be neither the owner nor the party that reported the recommendation as done.
   const bool own = leads || (record.progress_size() > 0 && record.progress().rbegin()->by() == party);
   if (role == ProgressRole::kVerifier && presides && !own) return {};
-  return refuse_signer(context.signer, role == ProgressRole::kOwner
-                                           ? (to_all ? "the Chair" : concat({"its owner, ", record.owner(), ","}))
-                                           : "the monitoring group's chair, the Chair or the Vice-Chair, "
-                                             "whichever had no part in it,");
+  return refuse_signer(context.signer,
+                       role == ProgressRole::kOwner
+                           ? (to_all ? "the Chair" : concat({"the recommendation's owner (", record.owner(), ")"}))
+                           : "the monitoring group's chair, the Chair or the Vice-Chair (unless it owns the "
+                             "recommendation or reported it as done)");
 }
 
 }  // namespace
@@ -69,12 +70,14 @@ Result<void> check_progress_signer(const Context& context, const v1::Recommendat
 Result<void> apply(Context& context, const v1::RecommendationMake& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::RecommendationRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the recommendation ", event.id(), " is on the ledger"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the recommendation ", event.id(),
+                        " is already on the ledger. For a new recommendation, use another id."}));
   const bool to_all = context.has(RulesFeature::kRecommendationsToAll) && event.owner() == kAll;
   if (!to_all && !is_member(context, event.owner()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.owner())))
     return fail(Reason::NOT_FOUND, "owner",
-                concat({event.owner(), " is neither a participant on the roll nor a working group"}));
+                concat({event.owner(), " is neither a current participant nor a working group"}));
   v1::RecommendationRecord record;
   record.set_id(event.id());
   record.set_review(event.review());
@@ -95,9 +98,9 @@ Result<void> record_progress(Context& context, const v1::RecommendationProgress&
   const auto step = std::ranges::find_if(
       kSteps, [&](const Step& one) { return one.from == record->state() && one.to == event.state(); });
   if (step == kSteps.end())
-    return fail(
-        Reason::WRONG_STATE, "state",
-        concat({"it is ", name_of(record->state()), ", and does not become ", name_of(event.state()), " from there"}));
+    return fail(Reason::WRONG_STATE, "state",
+                concat({"the recommendation's state cannot change from ", name_of(record->state()), " to ",
+                        name_of(event.state())}));
   TRY(check_role(context, *record, step->role));
 
   record->set_state(event.state());

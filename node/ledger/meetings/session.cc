@@ -26,11 +26,12 @@ bool signed_in(const v1::MeetingRecord& meeting, const std::string& party) {
 Result<v1::MeetingRecord> load_meeting_in_session(const Context& context, const std::string& id) {
   auto meeting = context.transaction.find<v1::MeetingRecord>(id);
   if (!meeting || meeting->begins_ms() == 0)
-    return fail(Reason::NOT_FOUND, "meeting", concat({"no meeting ", id, " was convened"}));
+    return fail(Reason::NOT_FOUND, "meeting", concat({"the meeting ", id, " has not been convened"}));
   if (context.now.value < meeting->begins_ms() || context.now.value >= meeting->ends_ms())
-    return fail(Reason::WRONG_STATE, "meeting",
-                concat({id, " sits from ", format_time(TimeMs{meeting->begins_ms()}), " to ",
-                        format_time(TimeMs{meeting->ends_ms()})}));
+    return fail(
+        Reason::WRONG_STATE, "meeting",
+        concat({"the meeting ", id, " is not in session. Submit this event between ",
+                format_time(TimeMs{meeting->begins_ms()}), " and ", format_time(TimeMs{meeting->ends_ms()}), "."}));
   return *std::move(meeting);
 }
 
@@ -40,35 +41,41 @@ Result<int> supports_in_meeting(const Context& context, const std::string& id, T
   TRY_ASSIGN(const v1::MeetingRecord meeting, load_meeting_in_session(context, id));
   TRY(require_presence(context, id));
   if (closes.value < context.now.value + kMotionMinutesMin * kMinuteMs)
-    return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
-                concat({"in a meeting a motion is open for at least ", std::to_string(kMotionMinutesMin), " minutes"}));
+    return fail(
+        Reason::PERIOD_TOO_SHORT, "closes_ms",
+        concat({"a motion in a meeting must stay open for at least ", std::to_string(kMotionMinutesMin), " minutes"}));
   if (closes.value > meeting.ends_ms())
-    return fail(Reason::BAD_DATES, "closes_ms", concat({id, " ends at ", format_time(TimeMs{meeting.ends_ms()})}));
+    return fail(Reason::BAD_DATES, "closes_ms",
+                concat({"the motion must close by the end of the meeting ", id, ", at ",
+                        format_time(TimeMs{meeting.ends_ms()})}));
   const auto present =
       std::ranges::count_if(meeting.signed_in(), [&](const std::string& party) { return is_member(context, party); });
   const int members = member_count(context);
   if (present * 2 <= members)
     return fail(Reason::WRONG_STATE, "meeting",
                 concat({std::to_string(present), " of ", std::to_string(members),
-                        " participants have signed in; a meeting decides with more than half of them"}));
+                        " participants have signed in, but a meeting needs more than half to decide. Wait until more "
+                        "have signed in (event meeting.sign_in)."}));
   return static_cast<int>(present / 2) + 1;
 }
 
 Result<void> require_presence(const Context& context, const std::string& id) {
   const auto meeting = context.transaction.find<v1::MeetingRecord>(id);
   if (meeting && signed_in(*meeting, context.signer.party())) return {};
-  return fail(
-      Reason::SIGNER_NOT_AUTHORISED, "",
-      concat({"who is at the meeting decides on this; ", context.signer.party(), " has not signed in to ", id}));
+  return fail(Reason::SIGNER_NOT_AUTHORISED, "",
+              concat({context.signer.party(), " has not signed in to the meeting ", id,
+                      ", which decides this motion. Sign in first (event meeting.sign_in)."}));
 }
 
 Result<void> apply(Context& context, const v1::MeetingConvene& event) {
   TRY(require_chair(context));
   if (context.transaction.contains(key_of<v1::MeetingRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the meeting ", event.id(), " is on the ledger"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the meeting ", event.id(), " is already on the ledger. For a new meeting, use another id."}));
   if (event.ends_ms() <= std::max(event.begins_ms(), context.now.value))
     return fail(Reason::BAD_DATES, "ends_ms",
-                concat({"a meeting ends after it begins, and after now, ", format_time(context.now)}));
+                concat({"the end of the meeting must be after its start and after the ledger's time, ",
+                        format_time(context.now)}));
   v1::MeetingRecord record;
   record.set_id(event.id());
   record.set_kind(event.kind());
@@ -87,7 +94,8 @@ Result<void> apply(Context& context, const v1::MeetingSignIn& event) {
   Result<v1::MeetingRecord> meeting = load_meeting_in_session(context, event.id());
   if (!meeting) return fail(meeting.error().reason, "id", meeting.error().message);
   const std::string& party = context.signer.party();
-  if (signed_in(*meeting, party)) return fail(Reason::EXISTS_ALREADY, "id", concat({party, " has signed in already"}));
+  if (signed_in(*meeting, party))
+    return fail(Reason::EXISTS_ALREADY, "id", concat({party, " has already signed in to this meeting"}));
   meeting->add_signed_in(party);
   std::ranges::sort(*meeting->mutable_signed_in());
   context.transaction.store(key_of<v1::MeetingRecord>(event.id()), *meeting);

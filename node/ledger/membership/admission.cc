@@ -42,10 +42,12 @@ Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& 
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
   if (context.has(RulesFeature::kApplicantKeys) && !returns && own && known->revoked_ms() == 0)
     return {};  // The participant may keep the key that it applied with.
-  if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is registered already");
+  if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is already registered");
   if (returns && !(own && known->revoked_ms() == 0))
     return fail(Reason::UNKNOWN_KEY, "root_key",
-                concat({event.code(), " was in the scheme before and comes back with the root key that it had"}));
+                concat({event.code(),
+                        " is a former participant, and this is not its current root key. Admit it with the root key "
+                        "that it already has on the ledger."}));
   return {};
 }
 
@@ -54,7 +56,8 @@ Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit
   std::set<std::string_view> seen{event.root_key()};
   const auto check = [&](std::string_view key, std::string_view field) -> Result<void> {
     if (seen.insert(key).second && !context.transaction.contains(signing_key_key(key))) return {};
-    return fail(Reason::KEY_EXISTS, std::string(field), "this key is registered already, or named twice");
+    return fail(Reason::KEY_EXISTS, std::string(field),
+                "this key is already registered, or appears twice in the event");
   };
   if (!event.node_key().empty()) TRY(check(event.node_key(), "node_key"));
   for (const v1::NamedKey& office : event.bodies()) TRY(check(office.public_key(), "bodies"));
@@ -65,7 +68,9 @@ Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit
 Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& event) {
   const std::string& parent = event.splits_from();
   if (!parent.empty() && !is_member(context, parent))
-    return fail(Reason::NOT_A_PARTICIPANT, "splits_from", concat({parent, " is not on the roll at this time"}));
+    return fail(
+        Reason::NOT_A_PARTICIPANT, "splits_from",
+        concat({parent, " is not currently a participant. Name the participant that the new one separates from."}));
   // Include the participant's own code, because a merger may have assigned that territory to another participant.
   std::set<std::string> territories(event.territories().begin(), event.territories().end());
   territories.insert(event.code());
@@ -73,7 +78,9 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
     const std::string holder = territory_holder(context, territory);
     if (holder == event.code()) continue;
     if (holder != parent && is_member(context, holder))
-      return fail(Reason::EXISTS_ALREADY, "territories", concat({territory, " is a territory of ", holder}));
+      return fail(Reason::EXISTS_ALREADY, "territories",
+                  concat({territory, " is a territory of ", holder,
+                          ". Remove it from the list, or name that participant in splits_from."}));
     assign_territory(context, territory, event.code());
   }
   if (parent.empty()) return {};
@@ -89,10 +96,13 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
   for (const v1::OpeningStock& stock : event.stock()) {
     if (is_certificate_number(stock.lot()))
-      return fail(Reason::FIELD_OUT_OF_RANGE, "stock", concat({stock.lot(), " is the number of a certificate"}));
+      return fail(
+          Reason::FIELD_OUT_OF_RANGE, "stock",
+          concat({"the lot name ", stock.lot(), " has the form of a certificate number. Give the lot another name."}));
     const std::string key = key_of<v1::LotRecord>(stock.lot());
     if (context.transaction.contains(key))
-      return fail(Reason::EXISTS_ALREADY, "stock", concat({"the lot ", stock.lot(), " is on the ledger"}));
+      return fail(Reason::EXISTS_ALREADY, "stock",
+                  concat({"the lot ", stock.lot(), " is already on the ledger. Give the lot another name."}));
     if (const Result<void> weight = require_weight(stock.weight_centicarats()); !weight)
       return fail(weight.error().reason, "stock", weight.error().message);
     v1::LotRecord lot;
@@ -129,15 +139,17 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
 
 Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event) {
   if (context.has(RulesFeature::kAdmissionNeedsMemberStates) && event.member_states() == 0)
-    return fail(Reason::MISSING_FIELD, "member_states", "a participant stands for at least one state");
+    return fail(Reason::MISSING_FIELD, "member_states", "a participant must represent at least one state");
   if (is_member(context, event.code()))
-    return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is on the roll"}));
+    return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is already a participant"}));
   TRY(require_chair(context));
   if (const auto bar = admission_bar(context, event.code()))
-    return fail(Reason::CANDIDATE_EMBARGOED, "code", concat({event.code(), " is under the measure ", bar->id()}));
+    return fail(Reason::CANDIDATE_EMBARGOED, "code",
+                concat({event.code(), " cannot be admitted because of the measure ", bar->id()}));
   const std::string holder = last_prefix_holder(context, prefix_of(event)).participant();
   if (!holder.empty() && holder != event.code())
-    return fail(Reason::PREFIX_TAKEN, "prefix", concat({"the register gives ", prefix_of(event), " to ", holder}));
+    return fail(Reason::PREFIX_TAKEN, "prefix",
+                concat({"the prefix ", prefix_of(event), " is already assigned to ", holder}));
   return {};
 }
 
@@ -166,7 +178,8 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   TRY(check_candidate(context, event));
   TRY(use_adopted_motion(context, event));
   if (context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
-    return fail(Reason::PARTICIPANT_EXISTS, "code", concat({event.code(), " is the code of an observer"}));
+    return fail(Reason::PARTICIPANT_EXISTS, "code",
+                concat({event.code(), " is already the code of an observer. Choose another code."}));
   auto before = context.transaction.find<v1::ParticipantRecord>(event.code());
   TRY(check_root_key(context, event, before.has_value()));
   TRY(check_other_keys(context, event));

@@ -22,9 +22,10 @@ Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
   if (own) return {};
   if (known || context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
-    return fail(
-        Reason::KEY_EXISTS, "root_key",
-        concat({"this key is registered already, or ", event.code(), " was in the scheme before with another"}));
+    return fail(Reason::KEY_EXISTS, "root_key",
+                concat({"this key is already registered, or ", event.code(),
+                        " is a former participant with another root key. A new applicant needs a new key, and a former "
+                        "participant must use its existing root key."}));
   end_application_key(context, event.code(), event.root_key());
   register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   return {};
@@ -44,7 +45,7 @@ void end_application_key(Context& context, const std::string& code, const std::s
 Result<void> apply(Context& context, const v1::RollApply& event) {
   TRY(require_chair(context));
   if (is_member(context, event.code()))
-    return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is on the roll"}));
+    return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is already a participant"}));
   if (!event.root_key().empty()) TRY(register_applicant(context, event));
   v1::ApplicationRecord record;
   record.set_code(event.code());
@@ -62,7 +63,7 @@ Result<void> apply(Context& context, const v1::RollAssess& event) {
   TRY(require_group_chair(context, kParticipationCommittee));
   auto record = context.transaction.find<v1::ApplicationRecord>(event.code());
   if (!record || record->admitted_ms() != 0)
-    return fail(Reason::NOT_FOUND, "code", concat({"no application of ", event.code(), " waits"}));
+    return fail(Reason::NOT_FOUND, "code", concat({event.code(), " has no pending application"}));
   record->set_recommendation(event.recommendation());
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());

@@ -28,7 +28,8 @@ Result<void> add_candidate(Context& context, v1::ValidatorEntry entry) {
     if (const auto validator = find_validator(context, entry.participant()))
       entry.set_node_address(validator->node_address());
   if (entry.node_address().empty())
-    return fail(Reason::MISSING_FIELD, "node_address", "a first node says where its peers find it: host:port");
+    return fail(Reason::MISSING_FIELD, "node_address",
+                "a participant's first node needs the address at which its peers can connect, as HOST:PORT");
   if (const auto before = drop_candidate(context, entry.participant())) {
     std::string key = signing_key_key(before->node_key());
     auto record = context.transaction.load<v1::KeyRecord>(key);
@@ -39,7 +40,8 @@ Result<void> add_candidate(Context& context, v1::ValidatorEntry entry) {
   v1::CandidatesRecord candidates = load_candidates(context);
   if (candidates.nodes_size() >= kValidatorsMax)
     return fail(Reason::TOO_MANY_VALIDATORS, "",
-                concat({"at most ", std::to_string(kValidatorsMax), " nodes wait for their seats"}));
+                concat({"the maximum of ", std::to_string(kValidatorsMax),
+                        " nodes are already waiting to become validators. Try again when fewer are waiting."}));
   v1::KeyRecord key;
   key.set_public_key(entry.node_key());
   key.set_kind(v1::KEY_KIND_NODE);
@@ -66,7 +68,8 @@ Result<void> apply(Context& context, const v1::NodeReady& event) {
   const std::string& key = context.signer.public_key();
   if (!candidate || candidate->node_key() != key || event.public_key() != key)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({"the key of a node that waits for its seat must sign, not ", describe_signer(context.signer)}));
+                concat({"this event must be signed by the key of a node that is waiting to become a validator, not by ",
+                        describe_signer(context.signer)}));
   return put_validator(context, *candidate);
 }
 

@@ -19,7 +19,7 @@ namespace kimberlite::ledger {
 Result<void> end_membership(Context& context, const std::string& code, v1::RollExit how, const std::string& decision) {
   std::string key = key_of<v1::ParticipantRecord>(code);
   auto record = context.transaction.load<v1::ParticipantRecord>(key);
-  KIMBERLITE_ASSERT(record, "a participant on the roll");
+  KIMBERLITE_ASSERT(record, "a departing participant has a record");
   record->set_withdrawn_ms(context.now.value);
   record->set_decision(decision);
   if (context.has(RulesFeature::kExitReasonRecorded)) record->set_left_by(how);
@@ -35,7 +35,7 @@ Result<void> apply(Context& context, const v1::ParticipantWithdraw& event) {
   TRY(require_root(context.signer));
   const std::string& participant = context.signer.party();
   if (!is_member(context, participant))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not on the roll now"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not currently a participant"}));
   return end_membership(context, participant, v1::ROLL_EXIT_WITHDRAWAL, event.cause());
 }
 

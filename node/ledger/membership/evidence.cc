@@ -20,10 +20,11 @@ namespace {
 Result<void> check_reporter(const Context& context) {
   const v1::KeyRecord& signer = context.signer;
   if (!is_member(context, signer.party()))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({signer.party(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({signer.party(), " is not currently a participant"}));
   if (!is_root_key(signer) && signer.kind() != v1::KEY_KIND_BODY)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({"a participant's root key or one of its bodies must sign, not ", describe_signer(signer)}));
+                concat({"this event must be signed by a participant's root key or one of its offices, not by ",
+                        describe_signer(signer)}));
   return {};
 }
 
@@ -32,9 +33,12 @@ Result<void> check_reporter(const Context& context) {
 Result<void> check_accused(const Context& context, const v1::EvidencePair& pair) {
   const auto accused = context.transaction.load<v1::KeyRecord>(signing_key_key(pair.node_key()));
   if (!accused || accused->kind() != v1::KEY_KIND_NODE)
-    return fail(Reason::UNKNOWN_KEY, "pair.node_key", "no node of this network ever had this key");
+    return fail(Reason::UNKNOWN_KEY, "pair.node_key",
+                "this key was never a node key on this network. Check that the evidence comes from this network.");
   if (accused->party() != pair.participant())
-    return fail(Reason::WRONG_PARTY, "pair.participant", concat({"the key belongs to ", accused->party()}));
+    return fail(
+        Reason::WRONG_PARTY, "pair.participant",
+        concat({"the accused node key belongs to ", accused->party(), ". Name that participant in the evidence."}));
   return {};
 }
 
@@ -47,9 +51,9 @@ Result<void> apply(Context& context, const v1::EvidenceReport& event) {
   std::string key = evidence_key(pair.node_key());
   if (const auto known = context.transaction.load<v1::EvidenceRecord>(key))
     return fail(Reason::KNOWN_EVIDENCE, "pair.node_key",
-                concat({known->reported_by(), " proved it of this key before"}));
+                concat({known->reported_by(), " has already reported evidence against this node key"}));
   const std::optional<Digest> chain_id = Digest::from_bytes(context.chain_id);
-  KIMBERLITE_ASSERT(chain_id, "an opened envelope names its network");
+  KIMBERLITE_ASSERT(chain_id, "an opened envelope has a valid chain id");
   if (Result<void> proven = check_evidence_signatures(pair, *chain_id, context.network.network_name()); !proven)
     return fail(proven.error().reason, "pair." + proven.error().field, std::move(proven.error().message));
 

@@ -51,7 +51,8 @@ std::optional<v1::KeyRecord> find_key_recovered_by(const Transaction& transactio
 Result<void> store_with_recovery_key(Context& context, const v1::KeyRecord& key, const std::string& digest) {
   const auto owner = find_key_recovered_by(context.transaction, digest);
   if (owner && (owner->next_digest() == digest || owner->later_digest() == digest))
-    return fail(Reason::EXISTS_ALREADY, "next_digest", "this sealed key is somebody's already");
+    return fail(Reason::EXISTS_ALREADY, "next_digest",
+                "this recovery key is already in use. Create a new recovery key, and give its digest.");
   store_key(context, key);
   v1::SealedKeyRecord recovery;
   recovery.set_public_key(key.public_key());
@@ -72,7 +73,7 @@ Result<void> schedule_recovery_key_change(Context& context, v1::KeyRecord key, c
 void revoke_successor(Context& context, const v1::KeyRecord& key) {
   if (key.successor().empty()) return;
   auto successor = context.transaction.load<v1::KeyRecord>(signing_key_key(key.successor()));
-  KIMBERLITE_ASSERT(successor, "a successor is registered");
+  KIMBERLITE_ASSERT(successor, "the successor of a key is registered");
   successor->set_revoked_ms(context.now.value);
   store_key(context, *successor);
 }
@@ -107,7 +108,9 @@ Result<void> apply(Context& context, const v1::KeySeal& event) {
   if (!is_top_level_key(context.signer))
     return fail(
         Reason::SIGNER_NOT_AUTHORISED, "",
-        concat({"the key that registers others seals its successor; ", describe_signer(context.signer), " is none"}));
+        concat(
+            {"a recovery key must be set by a root key, an observer key, the sanctions key or the clock key, not by ",
+             describe_signer(context.signer)}));
   if (context.has(RulesFeature::kDelayedRecoveryKeyChange) && !context.signer.next_digest().empty())
     return schedule_recovery_key_change(context, context.signer, event.next_digest());
   return set_recovery_key(context, context.signer, event.next_digest());
@@ -116,9 +119,9 @@ Result<void> apply(Context& context, const v1::KeySeal& event) {
 Result<void> apply(Context& context, const v1::KeyReplace& event) {
   if (context.signer.kind() != v1::KEY_KIND_SEALED)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({"the sealed key itself must sign, not ", describe_signer(context.signer)}));
+                concat({"this event must be signed by the recovery key, not by ", describe_signer(context.signer)}));
   auto old = context.transaction.load<v1::KeyRecord>(signing_key_key(context.signer.replaces()));
-  KIMBERLITE_ASSERT(old, "a sealed key replaces one that is registered");
+  KIMBERLITE_ASSERT(old, "the key that a recovery key replaces is registered");
   revoke_successor(context, *old);
   const v1::KeyRecord next = successor_of(*old, context.signer.public_key(), context.now.value);
   old->set_revoked_ms(context.now.value);
@@ -131,11 +134,15 @@ Result<void> apply(Context& context, const v1::KeyAssign& event) {
   TRY(require_chair_on(context, event.party()));
   auto old = context.transaction.load<v1::KeyRecord>(signing_key_key(event.replaces()));
   if (!old || !is_top_level_key(*old) || old->party() != event.party() || old->revoked_ms() != 0)
-    return fail(Reason::UNKNOWN_KEY, "replaces", concat({"this is no key of ", event.party(), " in force"}));
+    return fail(Reason::UNKNOWN_KEY, "replaces",
+                concat({"the key to replace is not the current root key or observer key of ", event.party(),
+                        ". Give the public key that was lost."}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
-    return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
+    return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   if (!old->successor().empty())
-    return fail(Reason::WRONG_STATE, "replaces", "another key is on its way already to take this one's place");
+    return fail(
+        Reason::WRONG_STATE, "replaces",
+        "a replacement for this key is already scheduled. Wait until it takes effect, or until it is cancelled.");
   TRY(use_adopted_motion(context, event));
 
   const std::int64_t begin_ms = context.now.value + key_delay_ms(context);

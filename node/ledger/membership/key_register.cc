@@ -20,15 +20,19 @@ Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister&
   const bool is_delegate = event.kind() == v1::KEY_KIND_DELEGATE && context.has(RulesFeature::kDelegateKeys);
   if (event.kind() == v1::KEY_KIND_BODY) {
     if (any_role) return {};
-    return fail(Reason::FIELD_OUT_OF_RANGE, "exporting", "a body is delegated to export, to import, or both");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "exporting",
+                "an office key needs a role. Set exporting, importing or both.");
   }
   if (event.kind() != v1::KEY_KIND_TRADER && !is_delegate)
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                "bodies and traders are registered by event; other keys come with the genesis document");
+                "this kind of key cannot be registered with this event. Set the kind to body (an office), trader or, "
+                "from rules version 3, delegate.");
   if (any_role)
-    return fail(Reason::FIELD_OUT_OF_RANGE, event.exporting() ? "exporting" : "importing",
-                "only a body has an authority's role");
-  if (is_delegate && event.to_ms() == 0) return fail(Reason::MISSING_FIELD, "to_ms", "a delegate speaks until a day");
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, event.exporting() ? "exporting" : "importing",
+        "only an office key can have the role exporting or importing. Remove the role, or set the kind to body.");
+  if (is_delegate && event.to_ms() == 0)
+    return fail(Reason::MISSING_FIELD, "to_ms", "a delegate's key needs an end date");
   return {};
 }
 
@@ -38,8 +42,10 @@ Result<void> check_proof(const Context& context, const v1::KeyRegister& event) {
   const auto proof = Signature::from_bytes(event.proof());
   const std::string claim = key_claim(context.chain_id, context.signer.party(), event.holder());
   if (key && proof && verify_tagged(*key, kKeyClaimTag, claim, *proof)) return {};
-  return fail(Reason::PROOF_INVALID, "proof",
-              concat({"the new key did not sign that it belongs to ", context.signer.party(), " ", event.holder()}));
+  return fail(
+      Reason::PROOF_INVALID, "proof",
+      concat({"the proof of ownership is not the new key's signature for ", context.signer.party(), " ", event.holder(),
+              ". Have the key's holder create the proof again, for this network, participant and holder name."}));
 }
 
 /// Returns true if the event may overwrite an existing registration of the key. A party can register a public key
@@ -55,14 +61,14 @@ Result<void> apply(Context& context, const v1::KeyRegister& event) {
   TRY(require_root(context.signer));
   TRY(check_kind_and_roles(context, event));
   if (event.to_ms() != 0 && event.to_ms() <= event.from_ms())
-    return fail(Reason::BAD_DATES, "to_ms", "a delegation ends after it begins");
+    return fail(Reason::BAD_DATES, "to_ms", "the key's end date must be after its start date");
   if (context.has(RulesFeature::kKeyRegistrationNeedsMembership) && !is_member(context, context.signer.party()))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not currently a participant"}));
   TRY(check_proof(context, event));
   std::string key = signing_key_key(event.public_key());
   const auto known = context.transaction.load<v1::KeyRecord>(key);
   if (known && !may_replace_registration(*known, event))
-    return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
+    return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   if (known && known->kind() == v1::KEY_KIND_TRADER) count_trader_key(context, known->party(), known->holder(), -1);
 
   v1::KeyRecord record;

@@ -18,14 +18,18 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
   std::optional<v1::KeyRecord> record = context.transaction.load<v1::KeyRecord>(key);
   if (record && veto_assigned_key(context, *record)) return {};
   TRY(require_root(context.signer));
-  if (!record) return fail(Reason::UNKNOWN_KEY, "public_key", "no such key is registered on this network");
+  if (!record)
+    return fail(Reason::UNKNOWN_KEY, "public_key", "this key is not registered on this network. Check the public key.");
   if (record->party() != context.signer.party())
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
-                concat({"the key belongs to ", record->party(), ": its own root key revokes it"}));
+    return fail(
+        Reason::SIGNER_NOT_AUTHORISED, "public_key",
+        concat({"the key belongs to ", record->party(), ", and only that participant's root key can revoke it"}));
   if (!is_registered_by_event(*record))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
-                "the root key revokes those of bodies, traders and delegates; the sealed key refuses a successor");
-  if (record->revoked_ms() != 0) return fail(Reason::KEY_REVOKED, "public_key", "the key was revoked before");
+                "a root key can revoke only the keys of offices, traders and delegates. To cancel a key that was "
+                "assigned by motion, sign with the recovery key.");
+  if (record->revoked_ms() != 0)
+    return fail(Reason::KEY_REVOKED, "public_key", "the key is already revoked. No action is needed.");
 
   record->set_revoked_ms(context.now.value);
   context.transaction.store(std::move(key), *record);

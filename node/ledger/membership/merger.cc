@@ -19,13 +19,16 @@ namespace {
 Result<void> check_merger(const Context& context, const v1::ParticipantMerge& event) {
   for (const auto& [field, code] : {std::pair("code", &event.code()), std::pair("into", &event.into())})
     if (!is_member(context, *code))
-      return fail(Reason::NOT_A_PARTICIPANT, field, concat({*code, " is not on the roll at this time"}));
+      return fail(Reason::NOT_A_PARTICIPANT, field,
+                  concat({*code, " is not currently a participant. Name a current participant."}));
   if (event.code() == event.into())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "into", concat({event.code(), " cannot become part of itself"}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "into",
+                concat({event.code(), " cannot merge into itself. Name another participant."}));
   if (signed_by_root_of(context, event.code()) || signed_by_root_of(context, event.into()) || signed_by_chair(context))
     return {};
-  return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({"the root keys of ", event.code(), ", ", event.into(), " and the Chair sign this"}));
+  return fail(
+      Reason::SIGNER_NOT_AUTHORISED, "",
+      concat({"this event must be signed by the root key of ", event.code(), ", ", event.into(), " or the Chair"}));
 }
 
 Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
@@ -56,10 +59,12 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   // A completed record is from an earlier membership of this participant, so start a new one.
   if (!record || record->done_ms() != 0) record = v1::MergerRecord();
   if (!record->into().empty() && record->into() != event.into())
-    return fail(Reason::WRONG_STATE, "into", concat({event.code(), " was to become part of ", record->into()}));
+    return fail(Reason::WRONG_STATE, "into",
+                concat({"a merger of ", event.code(), " into ", record->into(),
+                        " is already proposed. Under this rules version, no other merger can be proposed for it."}));
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
-    return fail(Reason::EXISTS_ALREADY, "", concat({signer, " agreed before"}));
+    return fail(Reason::EXISTS_ALREADY, "", concat({signer, " has already agreed to this merger"}));
   record->set_code(event.code());
   record->set_into(event.into());
   record->add_agreed(signer);

@@ -17,9 +17,9 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
   TRY(require_root(context.signer));
   const std::string& participant = context.signer.party();
   if (!is_member(context, participant))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not on the roll now"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not currently a participant"}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
-    return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
+    return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   TRY(record_node_change(context, participant));
   v1::ValidatorEntry entry;
   entry.set_participant(participant);
@@ -39,7 +39,7 @@ Result<void> apply(Context& context, const v1::NodeRetire& /*event*/) {
       context.has(RulesFeature::kCandidateNodes) && drop_candidate(context, participant).has_value();
   if (!has_validator(context, participant)) {
     if (had_candidate) return {};
-    return fail(Reason::NO_VOTING_NODE, "", concat({"no node of ", participant, " votes"}));
+    return fail(Reason::NO_VOTING_NODE, "", concat({participant, " has no validator to retire. No action is needed."}));
   }
   TRY(record_node_change(context, participant));
   return remove_validator(context, participant);

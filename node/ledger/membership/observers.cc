@@ -16,12 +16,16 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
   TRY(require_chair(context));
   const auto before = context.transaction.find<v1::ObserverRecord>(event.code());
   if ((before && before->left_ms() == 0) || context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
-    return fail(Reason::PARTICIPANT_EXISTS, "code", concat({event.code(), " is on the ledger already"}));
+    return fail(
+        Reason::PARTICIPANT_EXISTS, "code",
+        concat({event.code(),
+                " is already the code of a participant or an observer. For a new observer, choose another code."}));
   if (context.transaction.contains(signing_key_key(event.public_key())))
-    return fail(Reason::KEY_EXISTS, "public_key", "this key is registered already: a key is registered once, for ever");
+    return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   if (context.has(RulesFeature::kFixedObserverKinds) &&
       std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "kind", concat({"one of ", kIndustry, ", ", kCivilSociety, ", other"}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
+                concat({"the kind of observer must be ", kIndustry, ", ", kCivilSociety, " or other"}));
   TRY(use_adopted_motion(context, event));
 
   v1::ObserverRecord record;
@@ -38,7 +42,7 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
 Result<void> apply(Context& context, const v1::ObserverLeave& event) {
   if (context.signer.kind() != v1::KEY_KIND_OBSERVER)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({"the observer's own key must sign, not ", describe_signer(context.signer)}));
+                concat({"this event must be signed by the observer's key, not by ", describe_signer(context.signer)}));
   auto record = context.transaction.find<v1::ObserverRecord>(context.signer.party());
   record->set_left_ms(context.now.value);
   record->set_decision(event.cause());

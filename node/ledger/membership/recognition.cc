@@ -28,7 +28,7 @@ Result<void> apply(Context& context, const v1::ParticipantReceipts& event) {
 Result<void> apply(Context& context, const v1::RecognitionDeclare& event) {
   TRY(require_participant(context));
   if (!context.transaction.find<v1::ParticipantRecord>(event.participant()))
-    return fail(Reason::NOT_FOUND, "participant", concat({event.participant(), " was never on the roll"}));
+    return fail(Reason::NOT_FOUND, "participant", concat({event.participant(), " has never been a participant"}));
   const std::string& importer = context.signer.party();
   v1::RecognitionRecord record;
   record.set_importer(importer);

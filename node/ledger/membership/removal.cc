@@ -14,7 +14,7 @@ void end_removal(Context& context, const std::string& participant, const std::st
   for (const std::string& id : index->measures()) {
     std::string key = key_of<v1::MeasureRecord>(id);
     auto measure = context.transaction.load<v1::MeasureRecord>(key);
-    KIMBERLITE_ASSERT(measure, "the index names measures that exist");
+    KIMBERLITE_ASSERT(measure, "every measure in the index exists");
     if (measure->kind() != v1::MEASURE_KIND_REMOVAL || measure->to_ms() != 0) continue;
     measure->set_to_ms(context.now.value);
     measure->set_decision(decision);

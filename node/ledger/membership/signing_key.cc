@@ -16,22 +16,23 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
   std::optional<v1::KeyRecord> record = transaction.load<v1::KeyRecord>(signing_key_key(key.view()));
   if (!record) record = find_recovery_key(transaction, key, now);
   if (!record)
-    return fail(Reason::UNKNOWN_KEY, "public_key", concat({"no key ", key.hex(), " is registered on this network"}));
+    return fail(Reason::UNKNOWN_KEY, "public_key",
+                concat({"the key ", key.hex(), " is not registered on this network"}));
   if (record->revoked_ms() != 0)
     return fail(
         Reason::KEY_REVOKED, "public_key",
         concat({"the key of ", record->party(), " was revoked at ", format_time(TimeMs{record->revoked_ms()})}));
   if (now.value < record->from_ms())
     return fail(Reason::KEY_NOT_YET_VALID, "public_key",
-                concat({"the key begins at ", format_time(TimeMs{record->from_ms()}), ", the ledger's clock stands at ",
+                concat({"the key is valid from ", format_time(TimeMs{record->from_ms()}), ", but the ledger's time is ",
                         format_time(now)}));
   if (record->to_ms() != 0 && now.value >= record->to_ms())
     return fail(Reason::KEY_EXPIRED, "public_key",
-                concat({"the key ended at ", format_time(TimeMs{record->to_ms()}), ", the ledger's clock stands at ",
+                concat({"the key expired at ", format_time(TimeMs{record->to_ms()}), ", and the ledger's time is ",
                         format_time(now)}));
   if (record->party() != party)
     return fail(Reason::WRONG_PARTY, "participant",
-                concat({"the key belongs to ", record->party(), ", the envelope names ", party}));
+                concat({"the key belongs to ", record->party(), ", but was used to sign as ", party}));
   return *std::move(record);
 }
 

@@ -65,7 +65,7 @@ MembershipStatus status_under_measure(v1::MeasureKind kind) {
 
 std::string_view membership_status_name(MembershipStatus status) {
   const auto found = std::ranges::find(kStatusNames, status, &std::pair<MembershipStatus, std::string_view>::first);
-  KIMBERLITE_ASSERT(found != kStatusNames.end(), "each standing has a name");
+  KIMBERLITE_ASSERT(found != kStatusNames.end(), "every membership status has a name");
   return found->second;
 }
 

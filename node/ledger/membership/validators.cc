@@ -20,7 +20,7 @@ constexpr std::int64_t kHourMs = 3'600'000;
 
 v1::ValidatorsRecord load_set(const Context& context) {
   auto record = context.transaction.find<v1::ValidatorsRecord>();
-  KIMBERLITE_ASSERT(record, "genesis writes the set of epoch 1");
+  KIMBERLITE_ASSERT(record, "the state has a validator set");
   return *std::move(record);
 }
 
@@ -38,10 +38,12 @@ Result<v1::ValidatorsRecord> begin_change(const Context& context) {
     set.set_changes_left(context.is_recovery ? kValidatorsMax
                                              : static_cast<std::uint32_t>(std::max<std::size_t>(faulty, 1)));
   }
-  KIMBERLITE_ASSERT(set.epoch() == context.epoch.value + 1, "a set is changed in the epoch before its own");
+  KIMBERLITE_ASSERT(set.epoch() == context.epoch.value + 1,
+                    "the validator set that is being changed belongs to the next epoch");
   if (set.changes_left() == 0)
     return fail(Reason::TOO_MANY_CHANGES, "",
-                "one epoch changes at most as many validators as may be faulty, and this one has changed as many");
+                "the limit on validator changes in this epoch has been reached. Try again when the pending changes "
+                "have taken effect.");
   set.set_changes_left(set.changes_left() - 1);
   return set;
 }
@@ -49,9 +51,11 @@ Result<v1::ValidatorsRecord> begin_change(const Context& context) {
 Result<void> finish_change(Context& context, const v1::ValidatorsRecord& set) {
   const int least = context.network.development() ? 1 : kValidatorsMin;
   if (set.validators_size() < least)
-    return fail(Reason::TOO_FEW_VALIDATORS, "", "at least " + std::to_string(least) + " validators must remain");
+    return fail(Reason::TOO_FEW_VALIDATORS, "",
+                "the network must keep at least " + std::to_string(least) + " validators");
   if (set.validators_size() > kValidatorsMax)
-    return fail(Reason::TOO_MANY_VALIDATORS, "", "at most " + std::to_string(kValidatorsMax) + " validators vote");
+    return fail(Reason::TOO_MANY_VALIDATORS, "",
+                "the network can have at most " + std::to_string(kValidatorsMax) + " validators");
   context.transaction.store(key_of<v1::ValidatorsRecord>(), set);
   return {};
 }
@@ -84,7 +88,8 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
   v1::ValidatorEntry added = entry;
   if (added.node_address().empty() && replaces) added.set_node_address(before->node_address());
   if (added.node_address().empty())
-    return fail(Reason::MISSING_FIELD, "node_address", "a first node says where its peers find it: host:port");
+    return fail(Reason::MISSING_FIELD, "node_address",
+                "a participant's first node needs the address at which its peers can connect, as HOST:PORT");
   if (replaces) {
     revoke_key(context, before->node_key());
     *before = added;
@@ -109,8 +114,8 @@ Result<void> record_node_change(Context& context, const std::string& participant
   const auto last = context.transaction.load<v1::NodeChangeRecord>(key);
   if (last && !context.is_recovery && context.now.value < last->at_ms() + rest_ms)
     return fail(Reason::TOO_MANY_CHANGES, "",
-                concat({participant, " changed its node a short while ago; the network lets it do so again at ",
-                        format_time(TimeMs{last->at_ms() + rest_ms})}));
+                concat({participant, " changed its node recently. Try again after ",
+                        format_time(TimeMs{last->at_ms() + rest_ms}), "."}));
   v1::NodeChangeRecord record;
   record.set_at_ms(context.now.value);
   context.transaction.store(std::move(key), record);
@@ -120,7 +125,7 @@ Result<void> record_node_change(Context& context, const std::string& participant
 Result<void> remove_validator(Context& context, const std::string& participant) {
   TRY_ASSIGN(auto set, begin_change(context));
   const auto entry = entry_of(set, participant);
-  KIMBERLITE_ASSERT(entry != set.mutable_validators()->end(), "a participant with a voting node");
+  KIMBERLITE_ASSERT(entry != set.mutable_validators()->end(), "the participant whose validator is removed has one");
   const std::string node_key = entry->node_key();
   set.mutable_validators()->erase(entry);
   TRY(finish_change(context, set));

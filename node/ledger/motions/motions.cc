@@ -34,7 +34,8 @@ Result<v1::MotionRecord> load_open_motion(const Context& context, const std::str
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", id, " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN || context.now.value >= motion->closes_ms())
     return fail(Reason::MOTION_CLOSED, "id",
-                concat({"the time of the motion ", id, " was over at ", format_time(TimeMs{motion->closes_ms()})}));
+                concat({"the motion ", id,
+                        " is no longer open (its deadline: ", format_time(TimeMs{motion->closes_ms()}), ")"}));
   if (!motion->meeting().empty()) TRY(require_presence(context, motion->meeting()));
   return *std::move(motion);
 }
@@ -101,7 +102,7 @@ Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::
   const std::int32_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
   if (event.closes_ms() - context.now.value < days * kDayMs)
     return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
-                concat({"a motion is open for at least ", std::to_string(days), " days, the ledger's clock stands at ",
+                concat({"a motion must stay open for at least ", std::to_string(days), " days from the ledger's time, ",
                         format_time(context.now)}));
   if (context.has(RulesFeature::kSupportsFixedAtOpening)) motion.set_supports_needed(supports_needed(context));
   return {};
@@ -111,19 +112,22 @@ Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::
 Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::MotionRecord& motion) {
   motion.set_subject(event.subject());
   if (event.event().empty()) {
-    if (event.subject().empty()) return fail(Reason::MISSING_FIELD, "subject", "not set");
+    if (event.subject().empty())
+      return fail(Reason::MISSING_FIELD, "subject", "a motion needs a subject or an event to authorize");
     if (!context.has(RulesFeature::kMotionCarriesEvent)) return {};
     motion.set_in_words(true);
     // Reject free text such as "expel:VE", which looks like a binding decision but would authorize nothing.
     if (event.subject().find(':') == std::string::npos || event.subject().find(' ') != std::string::npos) return {};
     return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
-                concat({event.subject(),
-                        " allows nothing by itself: the motion holds the event that it is to allow, as "
-                        "`--propose` of that event's command writes it"}));
+                concat({"a motion with only the subject ", event.subject(),
+                        " would authorize nothing. Include the event to authorize, by running that event's command "
+                        "with `--propose`."}));
   }
   TRY_ASSIGN(const std::string subject, put_proposal(context, event));
   if (!event.subject().empty() && event.subject() != subject)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "subject", concat({"its event decides on ", subject}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
+                concat({"the subject does not match the event in the motion. Leave the subject empty, or set it to ",
+                        subject, "."}));
   motion.set_subject(subject);
   return {};
 }
@@ -134,8 +138,9 @@ Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
   const auto refuse = [&](std::string_view why) {
     return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", motion.id(), why}));
   };
-  if (motion.state() != v1::MOTION_STATE_ADOPTED) return refuse(" was not adopted");
-  if (!motion.used_for().empty()) return refuse(concat({" was used before, for ", motion.used_for()}));
+  if (motion.state() != v1::MOTION_STATE_ADOPTED) return refuse(" has not been adopted");
+  if (!motion.used_for().empty())
+    return refuse(concat({" has already been used for ", motion.used_for(), ". Open a new motion."}));
   motion.set_used_for(std::string(context.event_name));
   store_motion(context, motion);
   return {};
@@ -147,18 +152,20 @@ Result<void> use_adopted_motion(Context& context, const google::protobuf::Messag
   const std::string id = authorizing_motion(content);
   const std::string subject = motion_subject(content);
   const auto refuse = [&](std::string_view why) {
-    return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"a motion on ", subject, " must be adopted first", why}));
+    return fail(Reason::NO_ADOPTED_MOTION, "motion",
+                concat({"this event requires an adopted motion with the subject ", subject, why}));
   };
-  if (id.empty()) return refuse("; the event names none");
+  if (id.empty()) return refuse(", but names no motion");
   auto motion = context.transaction.find<v1::MotionRecord>(id);
-  if (!motion || motion->subject() != subject || motion->in_words()) return refuse(concat({"; ", id, " is none"}));
+  if (!motion || motion->subject() != subject || motion->in_words())
+    return refuse(concat({", but ", id, " is not such a motion"}));
   return mark_motion_used(context, *motion);
 }
 
 Result<void> apply(Context& context, const v1::MotionOpen& event) {
   TRY(require_representative(context));
   if (context.transaction.find<v1::MotionRecord>(event.id()))
-    return fail(Reason::DUPLICATE_MOTION, "id", concat({"the motion ", event.id(), " is on the ledger"}));
+    return fail(Reason::DUPLICATE_MOTION, "id", concat({"the motion ", event.id(), " is already on the ledger"}));
   v1::MotionRecord motion;
   TRY(set_terms(context, event, motion));
   if (!event.follows().empty() && !context.transaction.find<v1::MotionRecord>(event.follows()))
@@ -183,10 +190,14 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
   const bool concerned = party_concerned(context, motion.subject()) == party;
   const bool self_objection = parameters.has_self_objection() ? parameters.self_objection() : kSelfObjectionDefault;
   if (concerned && !self_objection)
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "id", "on this network nobody objects to a decision on itself");
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
+                "this network does not let a participant object to a motion about itself (parameter self_objection). "
+                "Only other participants can object.");
   if (context.has(RulesFeature::kNoObjectionInOwnCase) && has_conflict_of_interest(context, motion))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-                concat({party, " has no say on its own keys, nor on who takes the Chair after it"}));
+                concat({party,
+                        " cannot object to a motion that replaces its key or chooses its successor as Chair. Only "
+                        "other participants can object."}));
 
   auto& objections = *motion.mutable_objections();
   auto own = std::ranges::find(objections, party, &v1::MotionObjection::participant);
@@ -207,7 +218,7 @@ Result<void> apply(Context& context, const v1::MotionWithdrawObjection& event) {
   auto& objectors = *motion.mutable_objectors();
   const auto objector = std::ranges::find(objectors, party);
   if (objector == objectors.end())
-    return fail(Reason::NO_OBJECTION, "id", concat({"no objection of ", party, " stands against ", event.id()}));
+    return fail(Reason::NO_OBJECTION, "id", concat({party, " has no current objection to the motion ", event.id()}));
   objectors.erase(objector);
   const auto objection = std::ranges::find(*motion.mutable_objections(), party, &v1::MotionObjection::participant);
   objection->set_withdrawn_ms(context.now.value);
@@ -229,17 +240,17 @@ Result<void> close_motion(Context& context, const v1::MotionClose& event, Closer
   TRY(check_closer(context, withdraws));
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", event.id(), " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN)
-    return fail(Reason::MOTION_CLOSED, "id", concat({"the motion ", event.id(), " was closed before"}));
+    return fail(Reason::MOTION_CLOSED, "id", concat({"the motion ", event.id(), " is already closed"}));
   if (!withdraws) {
     if (context.now.value < motion->closes_ms())
       return fail(Reason::MOTION_STILL_OPEN, "id",
-                  concat({"objections count until ", format_time(TimeMs{motion->closes_ms()})}));
+                  concat({"the motion is open for objections until ", format_time(TimeMs{motion->closes_ms()})}));
     const v1::MotionState result = result_of(context, *motion);
     if (event.result() != result)
       return fail(Reason::WRONG_RESULT, "result",
-                  concat({std::to_string(motion->supporters_size()), " supports of the ",
-                          std::to_string(supports_for(context, *motion)), " needed, and ",
-                          std::to_string(motion->objectors_size()), " objections, give ",
+                  concat({"the motion has ", std::to_string(motion->supporters_size()), " supporters (",
+                          std::to_string(supports_for(context, *motion)), " needed) and ",
+                          std::to_string(motion->objectors_size()), " objections, so its result must be ",
                           value_name(*v1::MotionState_descriptor()->FindValueByNumber(result))}));
   }
   motion->set_state(event.result());

@@ -30,13 +30,16 @@ std::unexpected<Error> proposal_error(const EventContent& event, const Error& er
 Result<void> check_content(const Context& context, const v1::MotionOpen& motion, const EventContent& event) {
   if (const std::uint32_t needed = required_rules_version(event); needed > context.rules_version)
     return fail(Reason::NOT_YET_IN_FORCE, "event",
-                concat({event.kind->name, " as it stands here needs rules number ", std::to_string(needed)}));
+                concat({event.kind->name, " with these fields requires rules version ", std::to_string(needed)}));
   if (const Result<void> seen = check_fully_visible(*event.message); !seen) return proposal_error(event, seen.error());
   if (event.kind->option->decides().empty())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "event", concat({event.kind->name, " takes no motion"}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "event",
+                concat({event.kind->name, " cannot be authorized by a motion. Submit the event directly."}));
   if (authorizing_motion(event) != motion.id())
-    return proposal_error(event, {Reason::FIELD_OUT_OF_RANGE, "motion",
-                                  concat({"the event names the motion that allows it, ", motion.id()})});
+    return proposal_error(
+        event,
+        {Reason::FIELD_OUT_OF_RANGE, "motion",
+         concat({"the event must name the motion that contains it. Set its field motion to ", motion.id(), "."})});
   return {};
 }
 
@@ -57,9 +60,10 @@ Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeM
 
 Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion) {
   v1::Event event;
-  KIMBERLITE_ASSERT(event.ParseFromString(motion.event()), "the envelope was opened, with all that its events hold");
+  KIMBERLITE_ASSERT(event.ParseFromString(motion.event()),
+                    "the event in a motion was validated when the envelope was opened");
   const Result<EventContent> content = open_event(event);
-  KIMBERLITE_ASSERT(content, "the envelope was opened, with all that its events hold");
+  KIMBERLITE_ASSERT(content, "the event in a motion was validated when the envelope was opened");
   if (Result<void> sound = check_content(context, motion, *content); !sound) return std::unexpected(sound.error());
   const Result<void> dry_run = dry_run_proposal(context, *content, TimeMs{motion.closes_ms()});
   const bool passes = dry_run || std::ranges::find(kTemporaryErrors, dry_run.error().reason) != kTemporaryErrors.end();
@@ -81,7 +85,9 @@ Result<std::optional<Decision>> find_decision(Context& context, const EventConte
   TRY(require_representative(context));
   if (serialize_canonical(make_event(*event.message)) != proposal->event())
     return fail(Reason::NO_ADOPTED_MOTION, "motion",
-                concat({"the motion ", id, " holds another event than this, and allows that one alone"}));
+                concat({"the motion ", id,
+                        " authorizes a different event. Submit exactly the event that the motion contains, or open a "
+                        "new motion."}));
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   KIMBERLITE_ASSERT(motion, "a proposal is stored with its motion");
   TRY(mark_motion_used(context, *motion));

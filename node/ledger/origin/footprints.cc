@@ -35,17 +35,20 @@ bool signed_by_expert(const Context& context) {
 
 Result<void> require_expert(const Context& context) {
   if (signed_by_expert(context)) return {};
-  return fail(
-      Reason::SIGNER_NOT_AUTHORISED, "",
-      concat({"a member of the diamond experts (", kExperts, ") must sign, not ", describe_signer(context.signer)}));
+  return fail(Reason::SIGNER_NOT_AUTHORISED, "",
+              concat({"this event must be signed by a member of the Working Group of Diamond Experts (", kExperts,
+                      "), not by ", describe_signer(context.signer)}));
 }
 
 Result<SizeDistribution> size_distribution_of(const Classes& classes) {
   SizeDistribution distribution;
   for (const v1::ClassCount& one : classes)
     if (!distribution.emplace(one.name(), one.stones()).second)
-      return fail(Reason::BAD_AMOUNT, "classes", concat({"the class ", one.name(), " is there twice"}));
-  if (distribution.empty()) return fail(Reason::BAD_AMOUNT, "classes", "a spread names its classes");
+      return fail(Reason::BAD_AMOUNT, "classes",
+                  concat({"the size class ", one.name(), " appears twice. List each class once."}));
+  if (distribution.empty())
+    return fail(Reason::BAD_AMOUNT, "classes",
+                "the size distribution is empty. List each size class with its number of stones.");
   return distribution;
 }
 
@@ -57,11 +60,13 @@ std::string comparison_id(std::string_view number, std::string_view footprint) {
 
 Result<void> apply(Context& context, const v1::FootprintPublish& event) {
   if (context.transaction.contains(key_of<v1::FootprintRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the footprint ", event.id(), " is on the ledger"}));
+    return fail(
+        Reason::EXISTS_ALREADY, "id",
+        concat({"the footprint ", event.id(), " is already on the ledger. For a new footprint, use another id."}));
   if (!signed_by_root_of(context, territory_holder(context, event.territory()))) TRY(require_expert(context));
   TRY(size_distribution_of(event.classes()));
   if (event.sampled_day() > day_of(context.now))
-    return fail(Reason::BAD_DATES, "sampled_day", "a sample is taken before it is published");
+    return fail(Reason::BAD_DATES, "sampled_day", "the date of the sample must not be in the future");
   v1::FootprintRecord record;
   record.set_id(event.id());
   record.set_territory(event.territory());
@@ -81,9 +86,11 @@ Result<void> apply(Context& context, const v1::FootprintApprove& event) {
   auto record = context.transaction.find<v1::FootprintRecord>(event.id());
   if (!record) return fail(Reason::NOT_FOUND, "id", concat({"the footprint ", event.id(), " is not on the ledger"}));
   if (record->published_by() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id", concat({record->published_by(), " published it itself"}));
+    return fail(Reason::NOT_ELIGIBLE, "id",
+                concat({record->published_by(),
+                        " published this footprint and so cannot approve it. Another expert must approve it."}));
   if (!record->approved_by().empty())
-    return fail(Reason::EXISTS_ALREADY, "id", concat({record->approved_by(), " approved it"}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({record->approved_by(), " has already approved this footprint"}));
   record->set_approved_by(context.signer.party());
   context.transaction.store(key_of<v1::FootprintRecord>(event.id()), *record);
   return {};
@@ -98,17 +105,21 @@ Result<void> apply(Context& context, const v1::FootprintCompare& event) {
     return fail(Reason::NOT_FOUND, "footprint", concat({"the footprint ", event.footprint(), " is not on the ledger"}));
   if (footprint->approved_by().empty())
     return fail(Reason::WRONG_STATE, "footprint",
-                concat({"another expert than ", footprint->published_by(), " approves it first (footprint.approve)"}));
+                concat({"the footprint is not approved yet. An expert other than ", footprint->published_by(),
+                        " must approve it first (event footprint.approve)."}));
   if (footprint->sieve_set() != event.sieve_set())
     return fail(Reason::FIELD_OUT_OF_RANGE, "sieve_set",
-                concat({"the footprint's sieves are ", footprint->sieve_set(), ": others cannot be compared"}));
+                concat({"the parcel's sieve set differs from the footprint's. Measure the parcel with the sieve set ",
+                        footprint->sieve_set(), "."}));
   if (footprint->treatment() != event.treatment())
     return fail(Reason::FIELD_OUT_OF_RANGE, "treatment",
-                concat({"the footprint's treatment is ", footprint->treatment(), ": others cannot be compared"}));
+                concat({"the parcel's treatment differs from the footprint's, which is ", footprint->treatment(),
+                        ". Use a footprint with the same treatment."}));
   TRY_ASSIGN(const auto parcel, size_distribution_of(event.classes()));
   const std::string key = key_of<v1::ComparisonRecord>(comparison_id(event.number(), event.footprint()));
   if (context.transaction.contains(key))
-    return fail(Reason::EXISTS_ALREADY, "number", concat({event.number(), " was compared with ", event.footprint()}));
+    return fail(Reason::EXISTS_ALREADY, "number",
+                concat({event.number(), " has already been compared with the footprint ", event.footprint()}));
   const Distance apart = distance(parcel, *size_distribution_of(footprint->classes()));
   v1::ComparisonRecord record;
   record.set_number(event.number());
@@ -129,11 +140,15 @@ Result<void> apply(Context& context, const v1::FootprintConfirm& event) {
   const std::string own = comparison_id(event.number(), event.footprint());
   auto record = context.transaction.find<v1::ComparisonRecord>(own);
   if (!record)
-    return fail(Reason::NOT_FOUND, "number", concat({event.number(), " was not compared with ", event.footprint()}));
+    return fail(Reason::NOT_FOUND, "number",
+                concat({event.number(), " has not been compared with the footprint ", event.footprint()}));
   if (record->expert() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "", concat({record->expert(), " made the comparison itself"}));
+    return fail(
+        Reason::NOT_ELIGIBLE, "",
+        concat({record->expert(), " made this comparison and so cannot confirm it. Another expert must confirm it."}));
   if (!record->second_expert().empty())
-    return fail(Reason::EXISTS_ALREADY, "number", concat({record->second_expert(), " confirmed it"}));
+    return fail(Reason::EXISTS_ALREADY, "number",
+                concat({record->second_expert(), " has already confirmed this comparison"}));
   record->set_second_expert(context.signer.party());
   context.transaction.store(key_of<v1::ComparisonRecord>(own), *record);
   return {};

@@ -32,7 +32,7 @@ std::uint32_t square_root_up_to_100(Wide square) {
 Distance distance(const SizeDistribution& one, const SizeDistribution& other) {
   const Wide ones = sum(one);
   const Wide others = sum(other);
-  KIMBERLITE_ASSERT(ones > 0 && others > 0, "a spread has stones");
+  KIMBERLITE_ASSERT(ones > 0 && others > 0, "a size distribution has at least one stone");
   SizeDistribution all = one;
   all.insert(other.begin(), other.end());
   Wide apart = 0;

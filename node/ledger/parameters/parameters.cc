@@ -22,7 +22,7 @@ void apply_due_parameter_changes(v1::NetworkRecord& network, TimeMs now) {
   for (const v1::ParameterChange& change : network.parameter_changes()) {
     if (change.from_ms() > now.value) continue;
     const Result<void> set = set_parameter(*network.mutable_parameters(), change.parameter(), change.value());
-    KIMBERLITE_ASSERT(set, "a change was checked before it was recorded");
+    KIMBERLITE_ASSERT(set, "a recorded parameter change is valid");
   }
 }
 
@@ -30,7 +30,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   TRY(require_chair(context));
   if (const std::uint32_t since = parameter_since(event.parameter()); since > context.rules_version)
     return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
-                concat({event.parameter(), " comes with number ", std::to_string(since), " of the rules"}));
+                concat({"the parameter ", event.parameter(), " requires rules version ", std::to_string(since),
+                        ". Change it after the network has upgraded to that version."}));
   v1::Parameters changed = context.network.parameters();
   TRY(set_parameter(changed, event.parameter(), event.value()));
   const v1::Parameters& parameters = context.network.parameters();
@@ -39,8 +40,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   const TimeMs earliest{announced.value + days * kDayMs};
   if (event.from_ms() < earliest.value)
     return fail(Reason::PERIOD_TOO_SHORT, "from_ms",
-                concat({"a change is announced at least ", std::to_string(days), " days before: from ",
-                        format_time(earliest), " on"}));
+                concat({"a parameter change must be announced at least ", std::to_string(days),
+                        " days in advance. Set its start to ", format_time(earliest), " or later."}));
   TRY(use_adopted_motion(context, event));
 
   // Reload the stored record instead of using `context.network`. An earlier event of this envelope may have changed the

@@ -27,16 +27,19 @@ Result<v1::PlanRecord> find_plan(const Context& context, const std::string& id) 
 
 Result<void> check_state(const v1::PlanRecord& plan, v1::PlanState wanted, std::string_view meaning) {
   if (plan.state() == wanted) return {};
-  return fail(Reason::WRONG_STATE, "id",
-              concat({"the plan ", plan.id(), " is ",
-                      value_name(*v1::PlanState_descriptor()->FindValueByNumber(plan.state())), ", not ", meaning}));
+  return fail(
+      Reason::WRONG_STATE, "id",
+      concat({"the plan ", plan.id(), " is ", value_name(*v1::PlanState_descriptor()->FindValueByNumber(plan.state())),
+              ", so it is not ", meaning}));
 }
 
 Result<void> check_monitors(const Context& context, const v1::PlanPropose& event) {
   for (const std::string& party : event.monitors()) {
-    if (party == context.signer.party()) return fail(Reason::NOT_ELIGIBLE, "monitors", "nobody watches its own plan");
+    if (party == context.signer.party())
+      return fail(Reason::NOT_ELIGIBLE, "monitors",
+                  "a participant cannot monitor its own plan. Name other participants or observers as monitors.");
     if (!is_member(context, party) && !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
-      return fail(Reason::NOT_FOUND, "monitors", concat({party, " is neither on the roll nor an observer"}));
+      return fail(Reason::NOT_FOUND, "monitors", concat({party, " is neither a current participant nor an observer"}));
   }
   return {};
 }
@@ -47,12 +50,13 @@ Result<void> check_content(const Context& context, const v1::PlanPropose& event)
     const auto measure = context.transaction.find<v1::MeasureRecord>(event.measure());
     if (!measure || measure->target() != context.signer.party())
       return fail(Reason::NO_SUCH_MEASURE, "measure",
-                  concat({event.measure(), " is no measure on ", context.signer.party()}));
+                  concat({event.measure(), " is not a measure imposed on ", context.signer.party()}));
   }
   const std::int32_t today = day_of(context.now);
   for (const v1::PlannedStep& step : event.steps())
     if (step.due_day() < today)
-      return fail(Reason::BAD_DATES, "steps", concat({"a step lies ahead; today is ", format_date(today)}));
+      return fail(Reason::BAD_DATES, "steps",
+                  concat({"the due date of a step must not be before today, ", format_date(today)}));
   return {};
 }
 
@@ -74,7 +78,9 @@ Result<void> check_step(const Context& context, const v1::PlanRecord& plan, v1::
                ? Result<void>()
                : refuse_signer(context.signer, concat({"the root key of ", plan.participant()}));
   if (from != v1::STEP_STATE_DONE || to == v1::STEP_STATE_DONE)
-    return fail(Reason::WRONG_STATE, "state", "an open step is done first, then verified or opened again");
+    return fail(Reason::WRONG_STATE, "state",
+                "the step cannot change to this state. Mark an open step as done, and then have a monitor verify or "
+                "reopen it.");
   return signed_by_monitor(context, plan) ? Result<void>() : refuse_signer(context.signer, "a monitor of the plan");
 }
 
@@ -84,8 +90,9 @@ Result<void> apply(Context& context, const v1::PlanPropose& event) {
   TRY(require_participant(context));
   if (const auto before = context.transaction.find<v1::PlanRecord>(event.id())) {
     if (before->participant() != context.signer.party())
-      return fail(Reason::EXISTS_ALREADY, "id", concat({"the plan ", event.id(), " is another's"}));
-    TRY(check_state(*before, v1::PLAN_STATE_PROPOSED, "open to change"));
+      return fail(Reason::EXISTS_ALREADY, "id",
+                  concat({"the plan ", event.id(), " belongs to another participant. Use another id."}));
+    TRY(check_state(*before, v1::PLAN_STATE_PROPOSED, "open to changes"));
   }
   TRY(check_content(context, event));
   v1::PlanRecord plan;
@@ -112,7 +119,7 @@ Result<void> apply(Context& context, const v1::PlanAgree& event) {
   const bool group_decides = group && group->chair() != plan.participant();
   const bool chair = require_impartial_chair(context, plan.participant()).has_value();
   const bool monitors = group_decides && signed_by_group_chair(context, kMonitoringGroup);
-  if (!chair && !monitors) return refuse_signer(context.signer, "the Chair, or who leads the monitoring group,");
+  if (!chair && !monitors) return refuse_signer(context.signer, "the Chair or the monitoring group's chair");
   plan.set_chair_agrees(plan.chair_agrees() || chair);
   plan.set_group_agrees(plan.group_agrees() || monitors);
   if (plan.chair_agrees() && (plan.group_agrees() || !group_decides)) plan.set_state(v1::PLAN_STATE_AGREED);
@@ -122,10 +129,11 @@ Result<void> apply(Context& context, const v1::PlanAgree& event) {
 
 Result<void> apply(Context& context, const v1::PlanProgress& event) {
   TRY_ASSIGN(auto plan, find_plan(context, event.id()));
-  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "being carried out"));
+  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "in progress"));
   if (event.step() > static_cast<std::uint32_t>(plan.steps_size()))
-    return fail(Reason::NOT_FOUND, "step",
-                concat({"the last step of the plan is ", std::to_string(plan.steps_size())}));
+    return fail(
+        Reason::NOT_FOUND, "step",
+        concat({"the plan has no such step, because its last step is number ", std::to_string(plan.steps_size())}));
   v1::StepLine& step = *plan.mutable_steps(static_cast<int>(event.step()) - 1);
   TRY(check_step(context, plan, step.state(), event.state()));
   step.set_state(event.state());
@@ -143,16 +151,19 @@ Result<void> apply(Context& context, const v1::PlanProgress& event) {
 Result<void> apply(Context& context, const v1::PlanInspect& event) {
   TRY_ASSIGN(const auto plan, find_plan(context, event.id()));
   if (!signed_by_monitor(context, plan)) return refuse_signer(context.signer, "a monitor of the plan");
-  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "being carried out"));
+  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "in progress"));
   const auto certificate = context.transaction.find<v1::CertificateRecord>(event.number());
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(event.number()));
   if (certificate->exporter() != plan.participant())
-    return fail(Reason::WRONG_PARTY, "number", concat({event.number(), " is no export of ", plan.participant()}));
+    return fail(Reason::WRONG_PARTY, "number",
+                concat({event.number(), " is not an export of ", plan.participant(),
+                        ", whose plan this is. Check the certificate number and the plan's id."}));
   if (certificate->state() != v1::CERTIFICATE_STATE_PENDING_COAPPROVAL &&
       certificate->state() != v1::CERTIFICATE_STATE_ISSUED)
-    return fail(Reason::WRONG_STATE, "number", "goods are inspected before they are shipped");
+    return fail(Reason::WRONG_STATE, "number", "goods can be inspected only while they are waiting to be shipped");
   if (context.transaction.contains(key_of<v1::InspectionRecord>(event.number())))
-    return fail(Reason::EXISTS_ALREADY, "number", concat({event.number(), " was inspected"}));
+    return fail(Reason::EXISTS_ALREADY, "number",
+                concat({"the goods of ", event.number(), " have already been inspected"}));
   v1::InspectionRecord inspection;
   inspection.set_number(event.number());
   inspection.set_plan(event.id());

@@ -41,7 +41,7 @@ std::optional<PeriodKind> kind_of_period(std::string_view period) {
 
 TimeMs end_of_period(std::string_view period) {
   const auto kind = kind_of_period(period);
-  KIMBERLITE_ASSERT(kind.has_value(), "the text is a period");
+  KIMBERLITE_ASSERT(kind.has_value(), "the period has been validated");
   const int months = (period[5] - '0') * (kind == PeriodKind::kQuarter ? 3 : 6);
   return first_of_month(std::stoi(std::string(period.substr(0, 4))), months + 1);
 }

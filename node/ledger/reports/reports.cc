@@ -48,16 +48,17 @@ void store_statistics(Context& context, const v1::StatisticsRecord& record) {
 /// Fails with BAD_DATES unless `year` is between the start of the scheme and the current year.
 Result<void> check_year(const Context& context, std::string_view field, std::int32_t year) {
   if (!context.has(RulesFeature::kReportYearRange) || (year >= kFirstYear && year <= year_of(context.now))) return {};
-  return fail(Reason::BAD_DATES, std::string(field),
-              concat({"a year from ", std::to_string(kFirstYear), " to ", std::to_string(year_of(context.now))}));
+  return fail(
+      Reason::BAD_DATES, std::string(field),
+      concat({"the year must be from ", std::to_string(kFirstYear), " to ", std::to_string(year_of(context.now))}));
 }
 
 Result<void> check_ended(const Context& context, std::string_view field, std::string_view period, TimeMs end) {
   TRY(check_year(context, field, std::stoi(std::string(period.substr(0, 4)))));
   if (context.now.value >= end.value) return {};
-  return fail(
-      Reason::PERIOD_NOT_ENDED, std::string(field),
-      concat({period, " ends at ", format_time(end), ", the ledger's clock stands at ", format_time(context.now)}));
+  return fail(Reason::PERIOD_NOT_ENDED, std::string(field),
+              concat({"the period ", period, " ends at ", format_time(end), ", but the ledger's time is ",
+                      format_time(context.now)}));
 }
 
 Result<void> check_period(const std::string& period, std::optional<PeriodKind> wanted) {
@@ -66,7 +67,8 @@ Result<void> check_period(const std::string& period, std::optional<PeriodKind> w
   const std::string_view form = !wanted                          ? "2007Q1 or 2007H1"
                                 : wanted == PeriodKind::kQuarter ? "2007Q1 for a quarter"
                                                                  : "2007H1 for a half-year";
-  return fail(Reason::BAD_DATES, "period", concat({"the period is written ", form}));
+  return fail(Reason::BAD_DATES, "period",
+              concat({"the period is not valid for this report. Write it like ", form, "."}));
 }
 
 /// Fails with ALREADY_REPORTED if a report exists (`version` > 0) and the new one gives no cause.
@@ -74,7 +76,8 @@ Result<void> check_version(std::uint32_t version, const std::string& cause, std:
                            std::int64_t at_ms) {
   if (version == 0 || !cause.empty()) return {};
   return fail(Reason::ALREADY_REPORTED, std::string(field),
-              concat({"reported on ", format_date(day_of(TimeMs{at_ms})), "; a new report names the cause"}));
+              concat({"this report was already filed on ", format_date(day_of(TimeMs{at_ms})),
+                      ". To replace it, give the reason (cause)."}));
 }
 
 /// Returns the signer's statistics record for the event's period, with its version incremented, for the caller to fill
@@ -112,30 +115,41 @@ Result<void> check_past_year(const Context& context, const std::string& year) {
   const TimeMs first = joined_ledger_at(context, context.signer.party());
   if (end_of_period(year + "H2") > first)
     return fail(Reason::BAD_DATES, "period",
-                concat({"what was mined since ", format_date(day_of(first)), " is reported for each half-year"}));
+                concat({"only years that ended by ", format_date(day_of(first)),
+                        ", when the participant joined the ledger, can be reported as a whole. Report each half-year "
+                        "instead, such as 2007H1."}));
   for (const std::string_view half : {"H1", "H2"})
     if (is_reported(context, year + std::string(half)))
-      return fail(Reason::ALREADY_REPORTED, "period", concat({year, half, " was reported by itself"}));
+      return fail(
+          Reason::ALREADY_REPORTED, "period",
+          concat(
+              {year, half,
+               " has already been reported, so the year cannot be reported as a whole. Report by half-year instead."}));
   return {};
 }
 
 Result<void> check_half_year(const Context& context, const v1::StatsProduction& event) {
   if (!event.source().empty())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "source", "only whole years of before the ledger have one");
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "source",
+        "a source is allowed only for a whole year from before the participant joined the ledger. Remove the source.");
   const std::string year = event.period().substr(0, kYearDigits);
   if (!context.has(RulesFeature::kWholeYearProduction) || !is_reported(context, year)) return {};
-  return fail(Reason::ALREADY_REPORTED, "period", concat({"the whole year ", year, " was reported"}));
+  return fail(Reason::ALREADY_REPORTED, "period",
+              concat({"the whole year ", year,
+                      " has already been reported. To correct it, replace the report for the whole year and give the "
+                      "reason (cause)."}));
 }
 
 Result<void> check_amounts(const Context& context, std::string_view field, std::int64_t weight_centicarats,
                            std::int64_t value_cents) {
   if (weight_centicarats < 0 || value_cents < 0)
-    return fail(Reason::BAD_AMOUNT, std::string(field), "carats and dollars are 0 or more");
+    return fail(Reason::BAD_AMOUNT, std::string(field), "the weight and the value must not be negative");
   // The upper limit keeps a single report from overflowing the sums over all reports.
   if (!context.has(RulesFeature::kReportAmountLimit) || std::max(weight_centicarats, value_cents) <= kReportedMax)
     return {};
   return fail(Reason::BAD_AMOUNT, std::string(field),
-              concat({"at most ", format_hundredths(kReportedMax), " carats or dollars"}));
+              concat({"a reported amount must be at most ", format_hundredths(kReportedMax), " carats or US dollars"}));
 }
 
 }  // namespace
@@ -176,7 +190,10 @@ Result<void> apply(Context& context, const v1::StatsUnable& event) {
   TRY(check_period(event.period(), std::nullopt));
   TRY(check_year(context, "period", std::stoi(event.period().substr(0, 4))));
   v1::StatisticsRecord record = load_statistics(context, context.signer.party(), event.period());
-  TRY(check_version(record.version(), "", "period", record.reported_ms()));
+  if (record.version() != 0)
+    return fail(Reason::ALREADY_REPORTED, "period",
+                concat({"the statistics for this period were already filed on ",
+                        format_date(day_of(TimeMs{record.reported_ms()})), ". No notice is needed."}));
   record.set_unable(event.cause());
   store_statistics(context, record);
   return {};
@@ -186,7 +203,7 @@ Result<void> apply(Context& context, const v1::ReportAnnual& event) {
   TRY(require_participant(context));
   if (event.year() >= static_cast<std::uint32_t>(year_of(context.now)))
     return fail(Reason::PERIOD_NOT_ENDED, "year",
-                concat({"the year ", std::to_string(event.year()), " is not over, the ledger's clock stands at ",
+                concat({"the year ", std::to_string(event.year()), " has not ended yet at the ledger's time, ",
                         format_time(context.now)}));
   TRY(check_year(context, "year", static_cast<std::int32_t>(event.year())));
   const std::string own = report_id(context.signer.party(), std::to_string(event.year()));
@@ -212,7 +229,7 @@ Result<void> apply(Context& context, const v1::ReportComment& event) {
   auto record = context.transaction.find<v1::AnnualReportRecord>(own);
   if (!record)
     return fail(Reason::NOT_FOUND, "year",
-                concat({event.participant(), " has filed no report of ", std::to_string(event.year())}));
+                concat({event.participant(), " has not filed an annual report for ", std::to_string(event.year())}));
   auto& comments = *record->mutable_comments();
   const auto earlier = std::ranges::find(comments, party, &v1::ReportRemark::by);
   if (earlier == comments.end()) {
@@ -231,17 +248,19 @@ Result<void> apply(Context& context, const v1::ReportComment& event) {
 Result<void> apply(Context& context, const v1::NoticeNonreporting& event) {
   TRY(require_chair(context));
   if (!is_member(context, event.target()))
-    return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "target",
+                concat({event.target(), " is not currently a participant. Name a current participant."}));
   for (int index = 0; index < event.periods_size(); ++index) {
     const std::string& period = event.periods(index);
     const std::string field = "periods[" + std::to_string(index) + "]";
-    if (!kind_of_period(period)) return fail(Reason::BAD_DATES, field, "a period is written 2007Q1 or 2007H1");
+    if (!kind_of_period(period))
+      return fail(Reason::BAD_DATES, field, "the period is not valid. Write it like 2007Q1 or 2007H1.");
     TRY(check_ended(context, field, period, end_of_period(period)));
     v1::StatisticsRecord record = load_statistics(context, event.target(), period);
     if (record.version() != 0)
-      return fail(
-          Reason::ALREADY_REPORTED, field,
-          concat({event.target(), " reported ", period, " on ", format_date(day_of(TimeMs{record.reported_ms()}))}));
+      return fail(Reason::ALREADY_REPORTED, field,
+                  concat({event.target(), " already reported ", period, " on ",
+                          format_date(day_of(TimeMs{record.reported_ms()})), ". Remove this period from the notice."}));
     record.set_noticed_ms(context.now.value);
     store_statistics(context, record);
   }

@@ -27,15 +27,19 @@ bool signed_by_addressee(const Context& context, const std::string& addressee) {
 Result<void> apply(Context& context, const v1::StatsQuery& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::StatisticsQueryRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the question ", event.id(), " is on the ledger"}));
+    return fail(
+        Reason::EXISTS_ALREADY, "id",
+        concat({"the statistics query ", event.id(), " is already on the ledger. For a new query, use another id."}));
   if (!is_member(context, event.addressee()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
     return fail(Reason::NOT_FOUND, "addressee",
-                concat({event.addressee(), " is neither a participant on the roll nor a working group"}));
+                concat({event.addressee(), " is neither a current participant nor a working group"}));
   if (signed_by_addressee(context, event.addressee()))
-    return fail(Reason::NOT_ELIGIBLE, "addressee", concat({context.signer.party(), " would answer itself"}));
+    return fail(Reason::NOT_ELIGIBLE, "addressee",
+                concat({context.signer.party(),
+                        " cannot address a query to itself or to a group that it chairs. Name another addressee."}));
   if (!kind_of_period(event.period()))
-    return fail(Reason::BAD_DATES, "period", "the period is written 2007Q1 or 2007H1");
+    return fail(Reason::BAD_DATES, "period", "the period is not valid. Write it like 2007Q1 or 2007H1.");
   v1::StatisticsQueryRecord record;
   record.set_id(event.id());
   record.set_asked_by(context.signer.party());
@@ -50,12 +54,14 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
 
 Result<void> apply(Context& context, const v1::StatsAnswer& event) {
   auto record = context.transaction.find<v1::StatisticsQueryRecord>(event.id());
-  if (!record) return fail(Reason::NOT_FOUND, "id", concat({"the question ", event.id(), " is not on the ledger"}));
+  if (!record)
+    return fail(Reason::NOT_FOUND, "id", concat({"the statistics query ", event.id(), " is not on the ledger"}));
   if (!signed_by_addressee(context, record->addressee()))
-    return refuse_signer(context.signer, concat({"the root key of ", record->addressee(), ", or of who leads it,"}));
+    return refuse_signer(
+        context.signer, concat({"the root key of ", record->addressee(), " (for a working group, that of its chair)"}));
   if (record->answered_ms() != 0)
     return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"answered on ", format_date(day_of(TimeMs{record->answered_ms()}))}));
+                concat({"the query was already answered on ", format_date(day_of(TimeMs{record->answered_ms()}))}));
   record->set_answered_ms(context.now.value);
   record->set_answer(event.text());
   record->set_answer_digest(event.digest());

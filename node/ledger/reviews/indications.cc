@@ -23,7 +23,9 @@ Result<v1::IndicationRecord> find_indication(const Context& context, const std::
 }
 
 Result<void> refuse_already_assessed(const v1::IndicationRecord& record) {
-  return fail(Reason::WRONG_STATE, "id", concat({"the indication ", record.id(), " was weighed: ", record.cause()}));
+  return fail(Reason::WRONG_STATE, "id",
+              concat({"the indication ", record.id(), " has already been assessed (assessment: ", record.cause(),
+                      "). For new findings, raise a new indication."}));
 }
 
 /// Checks that an indication of non-compliance may move to the state `next`. Fails with WRONG_STATE if it has already
@@ -40,11 +42,15 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
   if (!signed_by_root_or_observer(context))
     return refuse_signer(context.signer, "a participant's root key or an observer");
   if (context.transaction.contains(key_of<v1::IndicationRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the indication ", event.id(), " is on the ledger"}));
+    return fail(
+        Reason::EXISTS_ALREADY, "id",
+        concat({"the indication ", event.id(), " is already on the ledger. For a new indication, use another id."}));
   if (!is_member(context, event.about()))
-    return fail(Reason::NOT_A_PARTICIPANT, "about", concat({event.about(), " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "about",
+                concat({event.about(), " is not currently a participant. Name a current participant."}));
   if (event.about() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "about", "nobody raises an indication about itself");
+    return fail(Reason::NOT_ELIGIBLE, "about",
+                "a participant cannot raise an indication about itself. Name another participant.");
   v1::IndicationRecord record;
   record.set_id(event.id());
   record.set_about(event.about());
@@ -61,10 +67,10 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
 Result<void> apply(Context& context, const v1::IndicationWeigh& event) {
   TRY_ASSIGN(auto record, find_indication(context, event.id()));
   if (record.about() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id", concat({"the indication is about ", record.about(), " itself"}));
+    return fail(Reason::NOT_ELIGIBLE, "id", concat({record.about(), " cannot assess an indication about itself"}));
   if (!signed_by_group_chair(context, kMonitoringGroup)) TRY(require_chair_on(context, record.about()));
   if (event.state() == v1::INDICATION_STATE_RAISED)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "state", "it is dismissed, asked, credible or settled");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "state", "the state must be dismissed, asked, credible or settled");
   TRY(check_open(record, event.state()));
   record.set_state(event.state());
   record.set_cause(event.text());
@@ -77,13 +83,15 @@ Result<void> apply(Context& context, const v1::IndicationNote& event) {
   const std::string& party = context.signer.party();
   const bool part = party == record.about() || party == record.raised_by() || signed_by_chair(context);
   if (!part || !signed_by_root_or_observer(context))
-    return refuse_signer(context.signer, concat({record.about(), ", ", record.raised_by(), " or the Chair"}));
+    return refuse_signer(context.signer, concat({"the root key or observer key of ", record.about(), ", ",
+                                                 record.raised_by(), " or the Chair"}));
   if (record.state() == v1::INDICATION_STATE_DISMISSED || record.state() == v1::INDICATION_STATE_SETTLED)
     return refuse_already_assessed(record);
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
   if (record.dialogue_size() >= kDialogueEntriesMax)
-    return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kDialogueEntriesMax), " lines fit"}));
+    return fail(Reason::RECORD_FULL, "id",
+                concat({"the indication already has the maximum of ", std::to_string(kDialogueEntriesMax), " notes"}));
   v1::IndicationLine& line = *record.add_dialogue();
   line.set_by(party);
   line.set_text(event.text());

@@ -18,18 +18,26 @@ namespace {
 Result<void> check_dates(const Context& context, std::int32_t from_day, std::int32_t to_day) {
   const std::int32_t today = day_of(context.now);
   if (from_day < today)
-    return fail(Reason::BAD_DATES, "from_day", concat({"a review is planned ahead; today is ", format_date(today)}));
-  if (to_day < from_day) return fail(Reason::BAD_DATES, "to_day", "a review ends after it begins");
+    return fail(Reason::BAD_DATES, "from_day",
+                concat({"the first day of the review must not be before today, ", format_date(today)}));
+  if (to_day < from_day)
+    return fail(Reason::BAD_DATES, "to_day", "the last day of the review must not be before its first day");
   return {};
 }
 
 Result<void> check_destination(const Context& context, const v1::ReviewCall& event, bool applies) {
   if (event.kind() == v1::REVIEW_KIND_VISIT)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "kind", "a visit is invited by the participant itself (review.invite)");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
+                "the Chair cannot call a review visit. Choose another kind of review, or have the participant invite "
+                "the visit (event review.invite).");
   if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
   if (is_member(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
-  return fail(Reason::NOT_A_PARTICIPANT, "participant", concat({event.participant(), " is not on the roll"}));
+  return fail(Reason::NOT_A_PARTICIPANT, "participant",
+              concat({event.participant(),
+                      " is not currently a participant. Name a current participant or, for a review of the kind "
+                      "experts, an applicant."}));
 }
 
 /// Raises an indication of non-compliance about a participant that declines a review mission.
@@ -51,7 +59,9 @@ void indicate_refusal(Context& context, const v1::ReviewRecord& review) {
 /// TOO_LATE once the review has begun.
 Result<void> decline_team(Context& context, v1::ReviewRecord& record, const std::string& cause) {
   if (day_of(context.now) >= record.from_day())
-    return fail(Reason::TOO_LATE, "consents", concat({"the review began on ", format_date(record.from_day())}));
+    return fail(
+        Reason::TOO_LATE, "consents",
+        concat({"the team can no longer be declined, because the review began on ", format_date(record.from_day())}));
   record.set_state(v1::REVIEW_STATE_INVITED);
   record.set_cause(cause);
   record.clear_leader();
@@ -69,7 +79,8 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event) {
   v1::ReviewRecord record;
   if (const auto before = context.transaction.find<v1::ReviewRecord>(event.id())) {
     if (before->participant() != context.signer.party() || before->kind() != v1::REVIEW_KIND_VISIT)
-      return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
+      return fail(Reason::EXISTS_ALREADY, "id",
+                  concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
     const bool postpones = context.has(RulesFeature::kVisitPostponement) &&
                            before->state() == v1::REVIEW_STATE_TEAM_NAMED && day_of(context.now) < before->from_day();
     if (!postpones) TRY(check_state(*before, v1::REVIEW_STATE_INVITED));
@@ -90,15 +101,21 @@ Result<void> apply(Context& context, const v1::ReviewHistory& event) {
   TRY(require_participant(context));
   const std::string& participant = context.signer.party();
   if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is on the ledger"}));
-  if (event.to_day() < event.from_day()) return fail(Reason::BAD_DATES, "to_day", "a review ends after it begins");
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
+  if (event.to_day() < event.from_day())
+    return fail(Reason::BAD_DATES, "to_day", "the last day of the review must not be before its first day");
   const std::int32_t first = day_of(joined_ledger_at(context, participant));
   if (event.to_day() >= first)
-    return fail(Reason::BAD_DATES, "to_day",
-                concat({"what happens since ", format_date(first), " is put on the ledger as it happens"}));
+    return fail(
+        Reason::BAD_DATES, "to_day",
+        concat({"this event is only for reviews that ended before ", format_date(first),
+                ", when the participant joined the ledger. Start a later review with review.invite or review.call."}));
   const bool is_visit = event.kind() == v1::REVIEW_KIND_UNSPECIFIED || event.kind() == v1::REVIEW_KIND_VISIT;
   if (is_visit != (event.round() > 0))
-    return fail(Reason::MISSING_FIELD, "round", "a visit belongs to a round, and a mission to none");
+    return fail(Reason::MISSING_FIELD, "round",
+                "the round does not fit the kind of review. Give a round for a review visit, and leave it out for "
+                "other kinds.");
   v1::ReviewRecord record;
   record.set_id(event.id());
   record.set_participant(participant);
@@ -144,7 +161,8 @@ Result<void> apply(Context& context, const v1::ReviewAnswer& event) {
   TRY(require_root_of(context, record.participant()));
   const bool has_team = record.state() == v1::REVIEW_STATE_TEAM_NAMED && !event.consents();
   if (!has_team) TRY(check_state(record, v1::REVIEW_STATE_CALLED));
-  if (!event.consents() && event.cause().empty()) return fail(Reason::MISSING_FIELD, "cause", "who declines says why");
+  if (!event.consents() && event.cause().empty())
+    return fail(Reason::MISSING_FIELD, "cause", "a reason is required to decline a review or its team");
   if (has_team) return decline_team(context, record, event.cause());
   record.set_state(event.consents() ? v1::REVIEW_STATE_INVITED : v1::REVIEW_STATE_DECLINED);
   record.set_cause(event.cause());

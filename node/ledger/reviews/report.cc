@@ -40,8 +40,8 @@ Result<void> check_responses_complete(const Context& context, const v1::ReviewRe
                               !applied_with_key(context, record.participant());
   if (all_signed && (record.commented() || cannot_comment)) return {};
   return fail(Reason::PERIOD_NOT_ENDED, "id",
-              concat({all_signed ? record.participant() : "the team", " has until ", format_time(end),
-                      all_signed ? " to comment" : " to sign"}));
+              concat({"the report cannot be published yet, because ", all_signed ? record.participant() : "the team",
+                      " has until ", format_time(end), all_signed ? " to comment" : " to sign"}));
 }
 
 /// Fails with WRONG_STATE unless more than half of the team members have signed without dissent.
@@ -50,8 +50,9 @@ Result<void> check_team_majority(const v1::ReviewRecord& record) {
       record.signatures(), [](const v1::ReviewSignature& signature) { return signature.dissent().empty(); });
   if (2 * agree > team_size(record)) return {};
   return fail(Reason::WRONG_STATE, "id",
-              concat({std::to_string(agree), " of ", std::to_string(team_size(record)),
-                      " members agree. More than half must: file a text that they sign"}));
+              concat({"only ", std::to_string(agree), " of ", std::to_string(team_size(record)),
+                      " team members have signed without dissent, but more than half must. Collect more signatures, or "
+                      "file a revised report."}));
 }
 
 }  // namespace
@@ -61,7 +62,9 @@ Result<void> apply(Context& context, const v1::ReviewReport& event) {
   if (record.state() != v1::REVIEW_STATE_REPORTED) TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
   TRY(require_root_of(context, record.leader()));
   if (day_of(context.now) < record.to_day())
-    return fail(Reason::PERIOD_NOT_ENDED, "id", concat({"the review lasts until ", format_date(record.to_day())}));
+    return fail(
+        Reason::PERIOD_NOT_ENDED, "id",
+        concat({"the report cannot be filed before the last day of the review, ", format_date(record.to_day())}));
   record.set_digest(event.digest());
   *record.mutable_findings() = event.findings();
   if (context.has(RulesFeature::kSignedFindings)) {
@@ -83,12 +86,15 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
   TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   const std::string& party = context.signer.party();
   if (!signed_by_root_or_observer(context) || !is_team_member(record, party))
-    return refuse_signer(context.signer, "a member of the team, other than its leader,");
+    return refuse_signer(context.signer, "a member of the review team other than its leader");
   if (event.digest() != record.digest())
-    return fail(Reason::WRONG_STATE, "digest", "the leader put another text before the team: read that one first");
+    return fail(Reason::WRONG_STATE, "digest",
+                "the digest is not that of the report that the team leader filed last. Read the current report, and "
+                "sign with its digest.");
   // Without this check, the leader could change the findings while a member's signature is in flight.
   if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())
-    return fail(Reason::WRONG_STATE, "findings_digest", "the findings are others than those signed: read them first");
+    return fail(Reason::WRONG_STATE, "findings_digest",
+                "the digest does not match the report's current findings. Read the current findings, and sign again.");
   auto& signatures = *record.mutable_signatures();
   const auto earlier = std::ranges::find(signatures, party, &v1::ReviewSignature::party);
   v1::ReviewSignature& signature = earlier == signatures.end() ? *signatures.Add() : *earlier;
@@ -104,7 +110,8 @@ Result<void> apply(Context& context, const v1::ReviewComment& event) {
   TRY(require_root_of(context, record.participant()));
   if (record.state() != v1::REVIEW_STATE_PUBLISHED) TRY(check_state(record, v1::REVIEW_STATE_REPORTED));
   if (record.comments_size() >= kCommentsMax)
-    return fail(Reason::RECORD_FULL, "id", concat({"at most ", std::to_string(kCommentsMax), " comments fit"}));
+    return fail(Reason::RECORD_FULL, "id",
+                concat({"the review already has the maximum of ", std::to_string(kCommentsMax), " comments"}));
   v1::ReviewRemark& comment = *record.add_comments();
   comment.set_text(event.text());
   comment.set_digest(event.digest());

@@ -18,7 +18,8 @@ Result<void> check_state(const v1::ReviewRecord& record, v1::ReviewState wanted)
   const auto name = [](int state) { return value_name(*v1::ReviewState_descriptor()->FindValueByNumber(state)); };
   if (record.state() == wanted) return {};
   return fail(Reason::WRONG_STATE, "id",
-              concat({"the review ", record.id(), " is ", name(record.state()), ", not ", name(wanted)}));
+              concat({"the review ", record.id(), " is in the state ", name(record.state()),
+                      ", but this event requires the state ", name(wanted)}));
 }
 
 Result<void> require_root_of(const Context& context, std::string_view participant) {

@@ -3,6 +3,8 @@
 #include <string>
 #include <string_view>
 
+#include <absl/strings/str_join.h>
+
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
@@ -26,10 +28,11 @@ Result<void> check_impartial(const v1::ReviewRecord& record, std::set<std::strin
   const auto refuse = [&](std::string_view why) {
     return fail(Reason::NOT_ELIGIBLE, std::string(field), concat({party, why}));
   };
-  if (party == record.participant()) return refuse(" is the participant that is looked at");
+  if (party == record.participant()) return refuse(" is the participant under review. Name another team member.");
   if (std::ranges::find(record.recused(), party, &v1::Recusal::party) != record.recused().end())
-    return refuse(" left the team for a conflict of interests");
-  if (!team.insert(party).second) return refuse(" is in the team twice");
+    return refuse(" left this team because of a conflict of interest. Name another team member.");
+  if (!team.insert(party).second)
+    return refuse(" appears twice in the team. List each member once, and do not repeat the leader.");
   return {};
 }
 
@@ -37,7 +40,8 @@ Result<void> check_governments(const Context& context, const v1::ReviewRecord& r
                                std::set<std::string>& team) {
   const auto check = [&](const std::string& code, std::string_view field) -> Result<void> {
     if (is_member(context, code)) return check_impartial(record, team, code, field);
-    return fail(Reason::NOT_A_PARTICIPANT, std::string(field), concat({code, " is not on the roll at this time"}));
+    return fail(Reason::NOT_A_PARTICIPANT, std::string(field),
+                concat({code, " is not currently a participant. Name a current participant."}));
   };
   TRY(check(event.leader(), "leader"));
   for (const std::string& code : event.governments()) TRY(check(code, "governments"));
@@ -50,7 +54,7 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
   for (const std::string& code : event.observers()) {
     const auto observer = context.transaction.find<v1::ObserverRecord>(code);
     if (!observer || observer->left_ms() != 0)
-      return fail(Reason::NOT_FOUND, "observers", concat({"no observer ", code, " is there at this time"}));
+      return fail(Reason::NOT_FOUND, "observers", concat({code, " is not currently an observer"}));
     TRY(check_impartial(record, team, code, "observers"));
     kinds.insert(observer->kind());
   }
@@ -59,8 +63,9 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
                             : kinds.size() >= kKindsNeeded;
   if (is_mixed) return {};
   return fail(Reason::MISSING_FIELD, "observers",
-              concat({"a team has observers of industry and of civil society in it; those named are all of ",
-                      kinds.empty() ? "no kind" : *kinds.begin()}));
+              concat({"a review team needs observers from both industry and civil society, but the list has ",
+                      kinds.empty() ? "no observers" : "only ", absl::StrJoin(kinds, " and "),
+                      ". Add an observer of each missing kind."}));
 }
 
 /// Removes the party from the team. Returns false if it was not in the team.
@@ -99,7 +104,8 @@ Result<void> apply(Context& context, const v1::ReviewRecuse& event) {
   TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
   if (!signed_by_root_or_observer(context) || !leave_team(record, context.signer.party()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({describe_signer(context.signer), " is not in the team of ", event.id()}));
+                concat({describe_signer(context.signer), " does not represent a member of the team of the review ",
+                        event.id(), ". Sign with a team member's root key or observer key."}));
   v1::Recusal& recusal = *record.add_recused();
   recusal.set_party(context.signer.party());
   recusal.set_cause(event.cause());

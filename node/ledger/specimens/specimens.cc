@@ -24,13 +24,15 @@ constexpr int kSpecimensMax = 100;
 Result<void> check_follows(const Context& context, const v1::Specimen& last, const v1::SpecimenPublish& event) {
   const std::int32_t today = day_of(context.now);
   if (event.digest() == last.digest())
-    return fail(Reason::EXISTS_ALREADY, "digest", concat({"it is in use from ", format_date(last.from_day()), " on"}));
+    return fail(Reason::EXISTS_ALREADY, "digest",
+                concat({"this specimen is already published, for use from ", format_date(last.from_day())}));
   if (event.from_day() < today)
     return fail(Reason::BAD_DATES, "from_day",
-                concat({"a new paper is shown before its first day; today is ", format_date(today)}));
+                concat({"the first day of a new specimen must not be before today, ", format_date(today)}));
   if (event.from_day() <= last.from_day())
     return fail(Reason::BAD_DATES, "from_day",
-                concat({"the paper before is in use from ", format_date(last.from_day()), " on"}));
+                concat({"the first day of a new specimen must be after that of the previous specimen, ",
+                        format_date(last.from_day())}));
   return {};
 }
 
@@ -41,12 +43,12 @@ std::size_t digits_of(const auto& message) {
 
 Result<void> check_prefix_free(const Context& context, const v1::PrefixRegister& event) {
   if (event.digits() != 0 && (event.digits() < kNumberDigits || event.digits() > kNumberDigitsMax))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "numbers have 7 or 8 digits");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "certificate numbers must have 7 or 8 digits");
   const v1::DatedHolder last = last_prefix_holder(context, event.prefix());
   const std::string& holder = last.participant();
   if (holder.empty() || (holder == event.participant() && digits_of(last) != digits_of(event))) return {};
   const Reason reason = holder == event.participant() ? Reason::EXISTS_ALREADY : Reason::PREFIX_TAKEN;
-  return fail(reason, "prefix", concat({"the register gives ", event.prefix(), " to ", holder}));
+  return fail(reason, "prefix", concat({"the prefix ", event.prefix(), " is already assigned to ", holder}));
 }
 
 }  // namespace
@@ -56,7 +58,9 @@ Result<void> apply(Context& context, const v1::SpecimenPublish& event) {
   const std::string& party = context.signer.party();
   v1::SpecimensRecord record = context.transaction.find<v1::SpecimensRecord>(party).value_or(v1::SpecimensRecord());
   if (record.papers_size() >= kSpecimensMax)
-    return fail(Reason::RECORD_FULL, "digest", concat({"at most ", std::to_string(kSpecimensMax), " papers fit"}));
+    return fail(
+        Reason::RECORD_FULL, "digest",
+        concat({"the participant has already published the maximum of ", std::to_string(kSpecimensMax), " specimens"}));
   if (record.papers_size() > 0) {
     v1::Specimen& last = *record.mutable_papers()->rbegin();
     TRY(check_follows(context, last, event));
@@ -73,10 +77,11 @@ Result<void> apply(Context& context, const v1::SpecimenPublish& event) {
 
 Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   if (!is_member(context, event.participant()))
-    return fail(Reason::NOT_A_PARTICIPANT, "participant", concat({event.participant(), " is not on the roll"}));
+    return fail(Reason::NOT_A_PARTICIPANT, "participant",
+                concat({event.participant(), " is not currently a participant. Name a current participant."}));
   const bool own = signed_by_root_of(context, event.participant());
   if (!own && !require_impartial_chair(context, event.participant()))
-    return refuse_signer(context.signer, concat({"the root key of ", event.participant(), ", or the Chair,"}));
+    return refuse_signer(context.signer, concat({"the root key of ", event.participant(), " or of the Chair"}));
   TRY(check_prefix_free(context, event));
   auto record = context.transaction.find<v1::PrefixRequestRecord>(event.prefix());
   // Start a new request unless a matching one is still pending.
@@ -85,7 +90,11 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
     record = v1::PrefixRequestRecord();
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
-    return fail(Reason::EXISTS_ALREADY, "", concat({signer, " agreed before"}));
+    return fail(
+        Reason::EXISTS_ALREADY, "",
+        concat(
+            {signer,
+             " has already agreed to this prefix. Wait for the other side (the participant or the Chair) to agree."}));
   const bool other_agreed = std::ranges::any_of(
       record->agreed(), [&](const std::string& party) { return (party == event.participant()) != own; });
   record->set_prefix(event.prefix());
