@@ -106,7 +106,7 @@ std::string_view time_prefix(std::string_view text) {
 
 std::unexpected<Error> impossible_value(const Condition& condition, const std::string& allowed) {
   return fail(Reason::BAD_REQUEST, condition.column,
-              quoted_excerpt(condition.value) + " can stand in no row: " + allowed);
+              quoted_excerpt(condition.value) + " is not a valid value, because " + allowed);
 }
 
 }  // namespace
@@ -123,7 +123,8 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
     std::ranges::copy_if(tables, std::back_inserter(alike),
                          [&](const std::string& name) { return name.find(table) != std::string::npos; });
     return fail(Reason::NOT_FOUND, "table",
-                quoted_excerpt(table) + " is none of " + listed(table.empty() || alike.empty() ? tables : alike));
+                "there is no table " + quoted_excerpt(table) +
+                    ". Use one of these tables: " + listed(table.empty() || alike.empty() ? tables : alike) + ".");
   }
   // The name is safe to embed in SQL, because it matched an existing table above.
   TRY_ASSIGN(const auto rows, database.prepare("SELECT * FROM \"" + table + "\""));
@@ -158,7 +159,8 @@ Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns,
   std::vector<std::string> names;
   for (const TableColumn& column : columns) names.push_back(column.name);
   return fail(Reason::BAD_REQUEST, "column",
-              table + " has no column " + quoted_excerpt(name) + ", but " + listed(names));
+              "the table " + table + " has no column " + quoted_excerpt(name) +
+                  ". Use one of these columns: " + listed(names) + ".");
 }
 
 // A computed column has no declared type, so the SQL checks the type of each cell and compares numbers with numbers and
@@ -173,21 +175,26 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
   if (column.value_kind == ValueKind::kTimes) {
     const std::string_view begins = time_prefix(condition.value);
     if (begins.empty())
-      return impossible_value(condition, "days and times are written 2007-01-31 and 2007-01-31T12:00:00Z");
+      return impossible_value(
+          condition,
+          "the column contains dates or times. Write a date like 2007-01-31, or a time like 2007-01-31T12:00:00Z.");
     std::string sql = compared + value;
     if (condition.kind == Kind::kTo) sql += " || '~'";
     if (condition.kind == Kind::kEquals) sql = name + " BETWEEN " + value + " AND " + value + " || '~'";
     return Comparison{std::move(sql), std::string(begins)};
   }
   if (column.value_kind == ValueKind::kNumbers && !is_whole_number(condition.value))
-    return impossible_value(condition, column.name + " has whole numbers, such as 1050 for 10.50 carats or dollars");
+    return impossible_value(
+        condition,
+        column.name +
+            " contains whole numbers. Write amounts in hundredths, such as 1050 for 10.50 carats or US dollars.");
   if (column.enum_type != nullptr && condition.kind == Kind::kEquals) {
     const auto* word = enum_value_named(*column.enum_type, condition.value);
     if (word != nullptr && word->number() != 0) return Comparison{compared + value, value_name(*word)};
     std::vector<std::string> words;
     for (int index = 0; index < column.enum_type->value_count(); ++index)
       if (column.enum_type->value(index)->number() != 0) words.push_back(value_name(*column.enum_type->value(index)));
-    return impossible_value(condition, column.name + " is one of " + listed(words));
+    return impossible_value(condition, column.name + " must be one of " + listed(words));
   }
   if (column.typed) return Comparison{compared + value, condition.value};
   const std::string numbers = is_number(condition.value) ? compared + "CAST(" + value + " AS NUMERIC)" : "0";
@@ -212,8 +219,11 @@ Result<void> explain_empty_result(Database& database, const std::string& table, 
   if (checks_membership) found.bind(0, std::string_view(condition.value));
   TRY_ASSIGN(const auto row, found.step());
   if (row) return {};
-  return impossible_value(condition, checks_membership ? "no such code is on the roll, which /v1/participants lists"
-                                                       : condition.column + " has numbers");
+  return impossible_value(
+      condition,
+      checks_membership
+          ? "no participant, observer or applicant has this code. Look up the code in the table participants."
+          : condition.column + " contains numbers");
 }
 
 }  // namespace kimberlite::tables

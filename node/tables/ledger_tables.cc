@@ -56,7 +56,7 @@ LedgerTables::LedgerTables(Database database, const Digest& chain_id, Names only
 
 Result<LedgerTables> LedgerTables::load(const std::filesystem::path& file, const Digest& chain_id, Names only) {
   if (std::error_code ignored; !std::filesystem::exists(file, ignored))
-    return fail(Reason::NOT_FOUND, file.string(), "there is no such file");
+    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist");
   TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
   LedgerTables tables(std::move(database), chain_id, std::move(only));
   TRY(tables.database_.run(kSettings));
@@ -97,7 +97,7 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
                                                     std::function<bool()> cancel) {
   Result<LedgerTables> found = load(file, chain_id, {});
   if (!found) return found;
-  if (found->clock_ == TimeMs{}) return fail(Reason::NOT_FOUND, file.string(), "nothing was added yet");
+  if (found->clock_ == TimeMs{}) return fail(Reason::NOT_FOUND, file.string(), "the tables are still empty");
   found->database_.cancel_when(std::move(cancel));
   if (!found->outdated_.empty()) return found;
   if (!found->schema_matches_) TRY(found->in_transaction([&] { return found->migrate_schema(); }));
@@ -106,7 +106,7 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
 }
 
 Result<void> LedgerTables::read_metadata() {
-  const auto none = fail(Reason::NOT_FOUND, "tables", "there are none of this network");
+  const auto none = fail(Reason::NOT_FOUND, "tables", "the file has no tables for this network and release");
   // Read the schema first, to detect corruption. If the next statement then fails, the cause is that the metadata table
   // `tables` is missing or has other columns.
   TRY(read_schema(database_));
@@ -248,12 +248,12 @@ Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>
 
 Result<void> LedgerTables::put_record(const std::string& key, const std::string& value) {
   const RecordKind* kind = record_kind_of_key(key);
-  KIMBERLITE_ASSERT(kind != nullptr, "the rules write records of the schemas");
+  KIMBERLITE_ASSERT(kind != nullptr, "every state key belongs to a record type in the schema");
   const auto tables = records_.find(kind->prefix);
   if (tables == records_.end()) return {};
   const std::unique_ptr<google::protobuf::Message> record(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
-  KIMBERLITE_ASSERT(record->ParseFromString(value), "the rules write records that parse");
+  KIMBERLITE_ASSERT(record->ParseFromString(value), "every state record can be parsed");
   const std::string_view own =
       kind->key_suffix.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
   return write(tables->second, {}, own, *record);
@@ -264,7 +264,7 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
   for (int position = 0; position < envelope.envelope().events_size(); ++position) {
     const v1::Event& event = envelope.envelope().events(position);
     const auto content = open_event(event);
-    KIMBERLITE_ASSERT(content, "an accepted event is of a kind that is known");
+    KIMBERLITE_ASSERT(content, "every accepted event is of a known kind");
     if (event.has_advance_clock()) clock_ = TimeMs{event.advance_clock().to_ms()};
     const std::vector<std::int64_t> place{static_cast<std::int64_t>(log_index), position};
     if (const auto tables = events_.find(content->kind->type); tables != events_.end())
@@ -282,7 +282,7 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
 }
 
 Result<void> LedgerTables::add_block(const TableBlock& block) {
-  KIMBERLITE_ASSERT(block.height.value == position_.height.value + 1, "blocks follow one another");
+  KIMBERLITE_ASSERT(block.height.value == position_.height.value + 1, "blocks are added in order of height");
   std::uint64_t log_index = block.first_index.value;
   for (const EnvelopePtr& envelope : block.envelopes) TRY(add_envelope(block, log_index++, *envelope));
   position_ = {block.height, LogSize{log_index + 1}};  // The block's own log entry follows its envelopes.
@@ -316,7 +316,7 @@ Result<void> LedgerTables::in_transaction(const std::function<Result<void>()>& w
 }
 
 Result<void> LedgerTables::add_genesis(const StateChanges& state, TimeMs genesis_time) {
-  KIMBERLITE_ASSERT(position_ == Position{}, "genesis comes first");
+  KIMBERLITE_ASSERT(position_ == Position{}, "the genesis state is added before any block");
   return in_transaction([&]() -> Result<void> {
     v1::NetworkRecord network;
     network.ParseFromString(state.at("network"));

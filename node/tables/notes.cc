@@ -23,7 +23,7 @@ Result<Notes> Notes::open(const std::filesystem::path& file) {
 std::string notes_file_warning(const std::filesystem::path& file) {
   const std::string subject = "the offices' notes in " + file.string();
   if (is_inaccessible(file))
-    return subject + " cannot be opened: make it a file that the node's user can read and write";
+    return subject + " cannot be opened: make sure that it is a regular file that the node's user can read and write";
   const auto notes = Notes::open(file);
   if (notes) return {};
   const bool is_corrupt = notes.error().reason == Reason::STORE_CORRUPT;
@@ -35,7 +35,8 @@ Result<std::int64_t> Notes::add(const Note& note) {
   TRY_ASSIGN(const auto before, about(note.about));
   if (before.size() >= kNotesPerSubjectMax)
     return fail(Reason::OVERLOADED, "about",
-                "there are " + std::to_string(kNotesPerSubjectMax) + " notes already: take one away first");
+                "this subject already has the maximum of " + std::to_string(kNotesPerSubjectMax) +
+                    " notes. Remove a note first.");
   TRY_ASSIGN(auto insert,
              database_.prepare(
                  "INSERT INTO notes (about, at, public_key, text, picture) VALUES (?, ?, ?, ?, ?) RETURNING id"));
@@ -62,7 +63,7 @@ Result<std::vector<Note>> Notes::about(const std::string& about) {
 Result<void> Notes::remove(std::int64_t id) {
   TRY_ASSIGN(auto found, database_.prepare("DELETE FROM notes WHERE id = ? RETURNING id"));
   TRY_ASSIGN(const auto removed, found.bind(0, id).step());
-  return removed ? Result<void>() : fail(Reason::NOT_FOUND, "remove", "there is no such note");
+  return removed ? Result<void>() : fail(Reason::NOT_FOUND, "remove", "the note does not exist");
 }
 
 }  // namespace kimberlite::tables

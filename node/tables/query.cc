@@ -32,7 +32,9 @@ Result<std::string> decoded(std::string_view text) {
       continue;
     }
     const auto byte = from_hex(text.substr(at + 1, 2));
-    if (!byte || byte->size() != 1) return fail(Reason::BAD_REQUEST, "query", "a % is followed by two hex digits");
+    if (!byte || byte->size() != 1)
+      return fail(Reason::BAD_REQUEST, "query",
+                  "a % in the query must be followed by two hexadecimal digits. Write a literal % as %25.");
     plain += *byte;
     at += 2;
   }
@@ -43,7 +45,7 @@ Result<std::size_t> count_of(const std::string& name, const std::string& text, s
   std::size_t count = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
   if (error == std::errc() && end == text.data() + text.size() && count <= most) return count;
-  return fail(Reason::BAD_REQUEST, name, "a whole number up to " + std::to_string(most));
+  return fail(Reason::BAD_REQUEST, name, "the value must be a whole number from 0 to " + std::to_string(most));
 }
 
 }  // namespace
@@ -58,7 +60,8 @@ Result<Query> parse_query(std::string_view target) {
     const std::string_view part = rest.substr(0, rest.find('&'));
     rest.remove_prefix(std::min(rest.size(), part.size() + 1));
     const std::size_t equals = part.find('=');
-    if (equals == std::string_view::npos) return fail(Reason::BAD_REQUEST, "query", "conditions are column=value");
+    if (equals == std::string_view::npos)
+      return fail(Reason::BAD_REQUEST, "query", "each condition must have the form column=value");
     auto name = decoded(part.substr(0, equals));
     auto value = decoded(part.substr(equals + 1));
     if (!name || !value) return std::unexpected(name ? value.error() : name.error());
@@ -73,7 +76,8 @@ Result<Query> parse_query(std::string_view target) {
       query.wait_for = height;
     } else if (*name == "format") {
       const auto known = std::ranges::find(kFormats, *value, &std::pair<std::string_view, Format>::first);
-      if (known == std::end(kFormats)) return fail(Reason::BAD_REQUEST, "format", "json, csv, sheet, html or atom");
+      if (known == std::end(kFormats))
+        return fail(Reason::BAD_REQUEST, "format", "the format must be json, csv, sheet, html or atom");
       query.format = known->second;
     } else if (*name == "limit" || *name == "offset") {
       constexpr std::size_t kOffsetMax = 100'000'000;
@@ -89,7 +93,8 @@ Result<Query> parse_query(std::string_view target) {
         condition.kind = kind;
       }
       if (query.conditions.size() == kConditionsMax)
-        return fail(Reason::BAD_REQUEST, "query", "at most " + std::to_string(kConditionsMax) + " conditions");
+        return fail(Reason::BAD_REQUEST, "query",
+                    "a query can have at most " + std::to_string(kConditionsMax) + " conditions");
       query.conditions.push_back(std::move(condition));
     }
   }

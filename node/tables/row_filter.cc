@@ -115,7 +115,7 @@ Result<void> may_query(const Reader& reader, const Query& query) {
   return access_denied(reader, "table",
                        reader.scope == AccessScope::kOwnParcels
                            ? "a participant or observer"
-                           : "a participant or observer, or of a trader for his own parcels");
+                           : "a participant, an observer or a trader named on the certificates");
 }
 
 Result<void> apply_row_filter(Database& database, const Reader& reader) {

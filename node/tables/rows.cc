@@ -27,7 +27,7 @@ constexpr std::string_view kCents = "cents";
 Result<Statement> trace(Database& database, const std::string& number) {
   TRY_ASSIGN(auto certificate, database.prepare("SELECT 1 FROM certificates WHERE key = ?"));
   TRY_ASSIGN(const auto found, certificate.bind(0, std::string_view(number)).step());
-  if (!found) return fail(Reason::NOT_FOUND, "number", "no certificate " + quoted_excerpt(number));
+  if (!found) return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found");
   // UNION removes duplicates. With UNION ALL, the number of paths through mixed parcels would grow exponentially.
   // Negative depths are sources, and positive depths are re-exports.
   TRY_ASSIGN(
@@ -139,9 +139,9 @@ struct VirtualTable {
   Result<Statement> (*rows)(Database& database, const std::string& value);
 };
 constexpr VirtualTable kVirtualTables[] = {
-    {kTrace, "number", "the number of a certificate", trace},
-    {kCheck, "number", "the number of a certificate", check},
-    {kSearch, "text", "a text to look for", search},
+    {kTrace, "number", "a certificate number", trace},
+    {kCheck, "number", "a certificate number", check},
+    {kSearch, "text", "the text to search for", search},
 };
 
 /// Returns true if a total of this column is meaningful. Weights, values and counts add up, but prices per carat do
@@ -218,7 +218,9 @@ Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   const boost::json::value after = boost::json::parse(builder.query.after, error);
   if (error || !after.is_array() || after.as_array().size() != builder.cursor_columns.size() ||
       builder.cursor_columns.empty())
-    return fail(Reason::BAD_REQUEST, "after", "take it from the link `next` of an answer, with the rest of the link");
+    return fail(
+        Reason::BAD_REQUEST, "after",
+        "the paging cursor is not valid for this query. Use the link `next` from the previous response unchanged.");
   const std::string sign = builder.query.order.starts_with('-') ? " < " : " > ";
   std::string text;
   for (std::size_t at = builder.cursor_columns.size(); at-- > 0;) {
@@ -282,7 +284,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   // Stepping this statement starts a read transaction, so all later reads see the same snapshot.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
-  if (!made) return fail(Reason::STORE_IO, "tables", "nothing was added to them yet");
+  if (!made) return fail(Reason::STORE_IO, "tables", "the tables are still being built. Try again in a minute.");
   const auto* list = std::ranges::find(kVirtualTables, query.table, &VirtualTable::name);
   const bool is_virtual = list != std::end(kVirtualTables);
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> cursor_columns = {}) -> Result<Rows> {
@@ -298,7 +300,8 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   if (is_virtual) {
     if (query.conditions.size() != 1 || query.conditions[0].column != list->argument || !query.order.empty())
       return fail(Reason::BAD_REQUEST, std::string(list->argument),
-                  query.table + " takes " + std::string(list->what) + " and nothing else");
+                  "the table " + query.table + " requires exactly one condition and cannot be sorted. Set " +
+                      std::string(list->argument) + " to " + std::string(list->what) + ".");
     const std::string value = query.conditions[0].value;
     return rows(list->rows(database, value));
   }

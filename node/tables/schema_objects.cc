@@ -40,9 +40,9 @@ std::string statements() {
 const SchemaObjects& expected_schema() {
   static const SchemaObjects kObjects = [] {
     auto memory = Database::open(":memory:", Database::Mode::kWrite);
-    KIMBERLITE_ASSERT(memory && memory->run(statements()), "the tables and views can be made");
+    KIMBERLITE_ASSERT(memory && memory->run(statements()), "the SQL for the tables and views is valid");
     auto objects = read_schema(*memory);
-    KIMBERLITE_ASSERT(objects, "memory can be read");
+    KIMBERLITE_ASSERT(objects, "the schema of an in-memory database can be read");
     return *std::move(objects);
   }();
   return kObjects;
