@@ -47,7 +47,7 @@ class WordStream {
 }  // namespace
 
 LeaderOrder::LeaderOrder(const Digest& seed, std::size_t validators) {
-  KIMBERLITE_ASSERT(validators > 0, "at least one validator");
+  KIMBERLITE_ASSERT(validators > 0, "there is at least one validator");
   order_.reserve(validators);
   for (std::size_t i = 0; i < validators; ++i) order_.push_back(static_cast<ValidatorIndex>(i));
   WordStream words(seed);

@@ -16,23 +16,25 @@ struct MessageChecker {
   [[nodiscard]] Result<void> subject(VoteKind kind, Epoch of_epoch, View view, const Digest& block,
                                      const std::string& field) const {
     if (kind != VoteKind::kNotarize && kind != VoteKind::kNullify && kind != VoteKind::kFinalize)
-      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".kind", "notarize, nullify or finalize");
+      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".kind", "the kind must be notarize, nullify or finalize");
     if (of_epoch != epoch)
       return fail(Reason::FIELD_OUT_OF_RANGE, field + ".epoch",
-                  "epoch " + std::to_string(epoch.value) + ", found " + std::to_string(of_epoch.value));
+                  "expected epoch " + std::to_string(epoch.value) + ", found " + std::to_string(of_epoch.value));
     if (view.value == 0) return fail(Reason::FIELD_OUT_OF_RANGE, field + ".view", "views are numbered from 1");
     if (block.is_zero() != (kind == VoteKind::kNullify))
-      return fail(Reason::MALFORMED, field + ".block", "a digest, except in a vote to nullify");
+      return fail(Reason::MALFORMED, field + ".block",
+                  "the block digest must be zero in a nullify vote, and set in any other vote");
     return {};
   }
 
   [[nodiscard]] Result<void> vote(const Vote& vote, const std::string& field) const {
     TRY(subject(vote.kind, vote.epoch, vote.view, vote.block, field));
     if (vote.validator >= validators)
-      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validator", "an index below " + std::to_string(validators));
+      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validator",
+                  "the validator index must be below " + std::to_string(validators));
     if (!verifier.verify(vote))
       return fail(Reason::BAD_SIGNATURE, field + ".signature",
-                  "the signature of validator " + std::to_string(vote.validator));
+                  "invalid signature of validator " + std::to_string(vote.validator));
     return {};
   }
 
@@ -45,22 +47,24 @@ struct MessageChecker {
       return checked;
     const auto& signers = certificate.validators;
     if (signers.size() != certificate.signatures.size())
-      return fail(Reason::MALFORMED, field + ".signatures", "one signature a validator");
+      return fail(Reason::MALFORMED, field + ".signatures", "there must be one signature for each listed validator");
     for (std::size_t i = 0; i < signers.size(); ++i) {
       if (signers[i] >= validators)
-        return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validators", "indices below " + std::to_string(validators));
+        return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validators",
+                    "validator indices must be below " + std::to_string(validators));
       if (i > 0 && signers[i - 1] >= signers[i])
-        return fail(Reason::MALFORMED, field + ".validators", "ascending and distinct");
+        return fail(Reason::MALFORMED, field + ".validators", "validator indices must be ascending and distinct");
     }
     if (signers.size() < quorum(validators))
       return fail(Reason::MALFORMED, field + ".validators",
-                  "at least " + std::to_string(quorum(validators)) + " votes, found " + std::to_string(signers.size()));
+                  "expected at least " + std::to_string(quorum(validators)) + " votes, found " +
+                      std::to_string(signers.size()));
     for (std::size_t i = 0; i < signers.size(); ++i) {
       const Vote one{certificate.kind,  certificate.epoch, certificate.view,
                      certificate.block, signers[i],        certificate.signatures[i]};
       if (!verifier.verify(one))
         return fail(Reason::BAD_SIGNATURE, field + ".signatures[" + std::to_string(i) + "]",
-                    "the signature of validator " + std::to_string(signers[i]));
+                    "invalid signature of validator " + std::to_string(signers[i]));
     }
     return {};
   }
@@ -68,20 +72,24 @@ struct MessageChecker {
   Result<void> operator()(const Proposal& proposal) const {
     const auto& block = proposal.block;
     if (proposal.vote.kind != VoteKind::kNotarize || proposal.vote.block != block.digest)
-      return fail(Reason::WRONG_PARTY, "proposal.vote", "the proposer's notarize vote on the block proposed");
-    if (block.height.value == 0) return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.height", "at least 1");
+      return fail(Reason::WRONG_PARTY, "proposal.vote",
+                  "a proposal must contain the proposer's notarize vote for the proposed block");
+    if (block.height.value == 0)
+      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.height", "the height must be at least 1");
     if (block.view.value == 0 || block.view > proposal.vote.view)
-      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.view", "from 1 to the view of the vote");
+      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.view",
+                  "the block's view must be from 1 to the vote's view");
     const bool is_reproposal = block.view < proposal.vote.view;
     if (proposal.parent_view >= proposal.vote.view || (is_reproposal && proposal.parent_view < block.view))
-      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.parent_view", "a view between the block's and the vote's");
+      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.parent_view",
+                  "the parent view must be below the vote's view and, in a re-proposal, not below the block's view");
     return vote(proposal.vote, "proposal.vote");
   }
 
   Result<void> operator()(const QuorumCertificateRequest& request) const {
     if (request.epoch != epoch)
       return fail(Reason::FIELD_OUT_OF_RANGE, "request.epoch",
-                  "epoch " + std::to_string(epoch.value) + ", found " + std::to_string(request.epoch.value));
+                  "expected epoch " + std::to_string(epoch.value) + ", found " + std::to_string(request.epoch.value));
     return {};
   }
 };

@@ -35,11 +35,11 @@ Replica::Impl::Impl(Config config, Recovered recovered)
       certificates_(recovered.final_block.digest, final_view_of(recovered), recovered.finalization),
       blocks_(root_of(recovered)),
       peers_(validators_) {
-  KIMBERLITE_ASSERT(config_.delta_ms > 0, "a positive delta");
+  KIMBERLITE_ASSERT(config_.delta_ms > 0, "delta_ms is positive");
   KIMBERLITE_ASSERT(!recovered.finalization || !recovered.final_block.closes_epoch,
                     "an epoch begins without a finalization of its own");
   KIMBERLITE_ASSERT(!config_.self || (*config_.self < validators_ && config_.signer != nullptr),
-                    "a validator of the set with a signer, or a follower");
+                    "a replica is either a follower, or a member of the validator set with a signer");
   if (recovered.finalization) {
     view_ = View{recovered.finalization->view.value + 1};
     entered_by_ = recovered.finalization;
@@ -54,7 +54,7 @@ Replica::Impl::Impl(Config config, Recovered recovered)
 
 Replica::Impl::Impl(Config config, BlockRef closing, const Impl& before)
     : Impl(std::move(config), Recovered{closing, std::nullopt, {}, before.later_journal_, {}}) {
-  KIMBERLITE_ASSERT(config_.epoch.value == before.config_.epoch.value + 1, "epochs follow one another");
+  KIMBERLITE_ASSERT(config_.epoch.value == before.config_.epoch.value + 1, "epoch numbers are consecutive");
   const bool same_key = config_.self && before.config_.self &&
                         config_.validators[*config_.self].key == before.config_.validators[*before.config_.self].key;
   // Continue the journal's sequence numbers from the previous epoch. The exception is a journal that already held votes

@@ -143,8 +143,8 @@ void Replica::Impl::on(const Built& input) {
   round_.building.reset();
   round_.build_again_at = later(now_, std::max<std::int64_t>(1, config_.delta_ms / 2));
   if (!input.block || !may_vote() || !own_.may_notarize(view_)) return;
-  KIMBERLITE_ASSERT(input.block->view == view_, "a block built for the view asked for");
-  KIMBERLITE_ASSERT(input.block->height.value == parent.height.value + 1, "a block built on the parent asked for");
+  KIMBERLITE_ASSERT(input.block->view == view_, "a built block is for the requested view");
+  KIMBERLITE_ASSERT(input.block->height.value == parent.height.value + 1, "a built block extends the requested parent");
   propose(*input.block, round_.building_on);
 }
 
@@ -224,16 +224,17 @@ ReplicaStatus Replica::Impl::status() const {
 
 std::string Replica::Impl::wait_reason() const {
   if (blocks_.root().closes_epoch) return "storing the block that closed the epoch";
-  if (rolled_back_) return "this key signed votes that the journal does not hold: it must not vote again";
+  if (rolled_back_)
+    return "this node key signed votes that are missing from the vote journal, so it must not vote again";
   if (catching_up_) return "catching up with the final log";
   if (!missing_.empty()) return "fetching the bodies of " + std::to_string(missing_.size()) + " certified blocks";
   if (round_.wanted_above) return "fetching certificates above view " + std::to_string(round_.wanted_above->value);
-  return needs_progress() ? "" : "quiet: nothing to order";
+  return needs_progress() ? "" : "idle: no envelopes are waiting";
 }
 
 // Describes what the replica is waiting for in this view. The caller appends the leader's name.
 std::string Replica::Impl::wait_reason_in_view() const {
-  if (own_.nullified(view_)) return "waiting for votes to give up the view of";
+  if (own_.nullified(view_)) return "waiting for votes to skip the view led by";
   const auto proposal = proposals_.find(view_);
   if (proposal == proposals_.end()) return "waiting for the proposal of";
   if (verifying_.contains(proposal->second.block.digest)) return "verifying the proposal of";

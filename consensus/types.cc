@@ -20,7 +20,7 @@ std::string_view vote_tag(VoteKind kind) {
     case VoteKind::kFinalize:
       return kFinalizeTag;
   }
-  KIMBERLITE_ASSERT(false, "one of the three kinds of vote");
+  KIMBERLITE_ASSERT(false, "a vote's kind is notarize, nullify or finalize");
 }
 
 Ed25519VoteSigner::Ed25519VoteSigner(Digest chain_id, const SecretKey& key) : chain_id_(chain_id), key_(key) {}
@@ -33,7 +33,7 @@ Ed25519VoteVerifier::Ed25519VoteVerifier(Digest chain_id, ValidatorSet validator
     : chain_id_(chain_id), validators_(std::move(validators)) {}
 
 bool Ed25519VoteVerifier::verify(const Vote& vote) const {
-  KIMBERLITE_ASSERT(vote.validator < validators_.size(), "a validator of the set");
+  KIMBERLITE_ASSERT(vote.validator < validators_.size(), "the validator index is within the validator set");
   return verify_tagged(validators_[vote.validator].key, vote_tag(vote.kind), vote_payload(chain_id_, vote),
                        vote.signature);
 }

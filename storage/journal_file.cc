@@ -54,7 +54,7 @@ class PosixJournalFile final : public JournalFile {
           ::pread(descriptor_.number(), bytes.data() + done, size - done, static_cast<off_t>(offset + done));
       if (got < 0 && errno == EINTR) continue;
       if (got < 0) return system_error(path_, "pread");
-      if (got == 0) return fail(Reason::STORE_IO, path_.string(), "the file ends early");
+      if (got == 0) return fail(Reason::STORE_IO, path_.string(), "the file is shorter than expected");
       done += static_cast<std::size_t>(got);
     }
     return bytes;
@@ -104,14 +104,16 @@ Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::
     std::error_code error;
     return std::filesystem::exists(path, error) || error;
   };
-  if (exists()) return fail(Reason::STORE_IO, path.string(), "there is a vote journal: it is never written over");
+  if (exists())
+    return fail(Reason::STORE_IO, path.string(), "a vote journal already exists and will not be overwritten");
   // Fill the file under a temporary name, so that a file with the final name is always complete.
   const std::filesystem::path unfinished = path.string() + ".new";
   Descriptor descriptor(::open(unfinished.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kOwnerOnly));
   if (!descriptor.is_open()) return system_error(unfinished, "open");
   TRY(lock(descriptor, path));
   // Check again under the lock: another process may have finished creating the journal in the meantime.
-  if (exists()) return fail(Reason::STORE_IO, path.string(), "there is a vote journal: it is never written over");
+  if (exists())
+    return fail(Reason::STORE_IO, path.string(), "a vote journal already exists and will not be overwritten");
   if (::ftruncate(descriptor.number(), 0) != 0) return system_error(unfinished, "ftruncate");
 
   auto file = std::make_unique<PosixJournalFile>(path, std::move(descriptor), bytes);

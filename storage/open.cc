@@ -151,24 +151,29 @@ Result<bool> body_keys_are_valid(const OpenedStore& opened) {
 }
 
 constexpr std::array kConsistencyChecks = {
-    ConsistencyCheck{
-        Family::kMeta,
-        "the tip does not agree with its height: an empty log and the genesis state at height 0, leaves above",
-        genesis_is_empty},
-    ConsistencyCheck{Family::kLeaves, "the tip's last leaf is missing", last_leaf_is_there},
-    ConsistencyCheck{Family::kLeaves, "there is a leaf after the tip", no_leaf_after_the_tip},
-    ConsistencyCheck{Family::kLeaves, "the last leaf is not the record that the tip was written from",
+    ConsistencyCheck{Family::kMeta,
+                     "the stored height does not match the log: height 0 requires an empty log and the genesis state, "
+                     "and any other height requires log entries",
+                     genesis_is_empty},
+    ConsistencyCheck{Family::kLeaves, "the last log entry is missing", last_leaf_is_there},
+    ConsistencyCheck{Family::kLeaves, "there is a log entry after the last block", no_leaf_after_the_tip},
+    ConsistencyCheck{Family::kLeaves, "the last log entry is not the record of the last block",
                      last_leaf_is_the_tips_record},
-    ConsistencyCheck{Family::kBlocks, "the block index does not lead to the tip", block_index_has_the_tip},
-    ConsistencyCheck{Family::kBlocks, "there is a block after the tip", no_block_after_the_tip},
-    ConsistencyCheck{Family::kBlocks, "the tip's parent is missing or another", parent_is_there},
-    ConsistencyCheck{Family::kTiles, "the stored hashes do not lead to the tip's log root", tiles_have_the_tips_root},
-    ConsistencyCheck{Family::kTiles, "the stored hashes do not lead to the events root in the tip's record",
+    ConsistencyCheck{Family::kBlocks, "the block index does not match the last block", block_index_has_the_tip},
+    ConsistencyCheck{Family::kBlocks, "the block index has an entry after the last block", no_block_after_the_tip},
+    ConsistencyCheck{Family::kBlocks, "the parent of the last block is missing or has the wrong digest",
+                     parent_is_there},
+    ConsistencyCheck{Family::kTiles, "the stored hashes do not match the log root of the last block",
+                     tiles_have_the_tips_root},
+    ConsistencyCheck{Family::kTiles, "the stored hashes do not match the events root of the last block",
                      record_names_the_log_before_it},
-    ConsistencyCheck{Family::kTiles, "there is a hash after the tip", no_hash_after_the_tip},
-    ConsistencyCheck{Family::kMap, "the map does not have the tip's state root", map_has_the_tips_root},
-    ConsistencyCheck{Family::kCertificates, "a finalization belongs to every tip but genesis", finalization_is_there},
-    ConsistencyCheck{Family::kBodies, "the key of a body is not its height and digest", body_keys_are_valid},
+    ConsistencyCheck{Family::kTiles, "there is a stored hash beyond the end of the log", no_hash_after_the_tip},
+    ConsistencyCheck{Family::kMap, "the state map does not match the state root of the last block",
+                     map_has_the_tips_root},
+    ConsistencyCheck{Family::kCertificates,
+                     "the finalization of the last block is missing, or one is stored although the log is empty",
+                     finalization_is_there},
+    ConsistencyCheck{Family::kBodies, "a block body is stored under an invalid key", body_keys_are_valid},
 };
 
 std::string name_of(Family family) {
@@ -188,11 +193,12 @@ Result<std::optional<std::uint32_t>> read_format(const Database& database) {
   TRY_ASSIGN(const std::optional<std::string> bytes, database.get({}, Family::kMeta, kFormatKey));
   if (!bytes) return std::optional<std::uint32_t>();
   const std::optional<std::uint32_t> format = decode_format(*bytes);
-  if (!format || *format == 0) return fail(Reason::STORE_CORRUPT, "default", "the format record is not a format");
+  if (!format || *format == 0)
+    return fail(Reason::STORE_CORRUPT, "default", "the record of the store's format version is damaged");
   if (*format > kStoreFormat) {
     return fail(Reason::STORE_NEWER_FORMAT, "default",
-                "the store has format " + std::to_string(*format) + ", this release knows formats up to " +
-                    std::to_string(kStoreFormat));
+                "the store has format version " + std::to_string(*format) +
+                    ", but this release supports only versions up to " + std::to_string(kStoreFormat));
   }
   return format;
 }
@@ -203,7 +209,7 @@ Result<void> check_holds_nothing(const Database& database) {
     const auto family = static_cast<Family>(index);
     if (!database.has(family)) continue;
     TRY_ASSIGN(const bool empty, database.is_empty(family));
-    if (!empty) return fail(Reason::STORE_CORRUPT, name_of(family), "there is data, but no format record");
+    if (!empty) return fail(Reason::STORE_CORRUPT, name_of(family), "the store has data, but no format version");
   }
   return {};
 }
@@ -213,27 +219,28 @@ Result<TipRecord> read_tip(const Database& database, const std::filesystem::path
   const std::optional<Digest> stored = Digest::from_bytes(chain.value_or(""));
   if (!stored) return fail(Reason::STORE_CORRUPT, "default", "the chain id is missing or damaged");
   if (*stored != chain_id) {
-    return fail(Reason::STORE_OTHER_NETWORK, directory.string(),
-                "the store belongs to the network " + stored->hex() + ", expected " + chain_id.hex() +
-                    ". If the genesis document and the data folder are the intended ones, move this store folder away, "
-                    "keep the vote journal, and start the node: it fetches the log from its peers");
+    return fail(
+        Reason::STORE_OTHER_NETWORK, directory.string(),
+        "the store belongs to the network " + stored->hex() + ", but the genesis document is for " + chain_id.hex() +
+            ". Check the paths of the genesis document and the data folder. If both are correct, move this store "
+            "folder away, keep the vote journal, and start the node, which then fetches the log from its peers.");
   }
   TRY_ASSIGN(const std::optional<std::string> tip, database.get({}, Family::kMeta, kTipKey));
   std::optional<TipRecord> record = decode_tip(tip.value_or(""));
-  if (!record) return fail(Reason::STORE_CORRUPT, "default", "the tip is missing or damaged");
+  if (!record) return fail(Reason::STORE_CORRUPT, "default", "the record of the last block is missing or damaged");
   return std::move(*record);
 }
 
 Result<void> check_current_file(const Database::Contents& contents, const std::filesystem::path& directory) {
   if (!contents.files_without_current) return {};
-  return fail(Reason::STORE_CORRUPT, directory.string(), "there are tables or logs, but no CURRENT file");
+  return fail(Reason::STORE_CORRUPT, directory.string(), "the folder has RocksDB data files, but no CURRENT file");
 }
 
 Result<void> check_families(const Database::Contents& contents, const std::filesystem::path& directory) {
   if (contents.unknown_family)
-    return fail(Reason::STORE_CORRUPT, directory.string(), "there is a column family that no format has");
+    return fail(Reason::STORE_CORRUPT, directory.string(), "the store has an unknown RocksDB column family");
   if (contents.family_missing)
-    return fail(Reason::STORE_CORRUPT, directory.string(), "a column family of this format is missing");
+    return fail(Reason::STORE_CORRUPT, directory.string(), "a RocksDB column family is missing from the store");
   return {};
 }
 

@@ -56,8 +56,7 @@ std::uint32_t chunk_of(std::string_view key, unsigned depth) {
 }
 
 ChunkTop ChunkTop::from_state(const StateSource& state, unsigned depth) {
-  KIMBERLITE_ASSERT(depth <= kChunkDepthMax,
-                    "a state is cut at most " + std::to_string(kChunkDepthMax) + " steps deep");
+  KIMBERLITE_ASSERT(depth <= kChunkDepthMax, "the chunk depth is at most " + std::to_string(kChunkDepthMax));
   ChunkTop top(depth, state.state_root());
   if (state.state_root().is_zero()) return top;
   const bool whole = walk(
@@ -73,7 +72,8 @@ ChunkTop ChunkTop::from_state(const StateSource& state, unsigned depth) {
 
 Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std::span<const std::string> pages) {
   if (depth > kChunkDepthMax)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "depth", "at most " + std::to_string(kChunkDepthMax));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "depth",
+                "the chunk depth must be at most " + std::to_string(kChunkDepthMax));
   ChunkTop top(depth, state_root);
   if (state_root.is_zero()) return top;
   std::optional<Error> wrong;
@@ -82,29 +82,30 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
       [&](const MapPageId& id, const Digest& hash) -> std::optional<MapPage> {
         const std::string field = "pages[" + std::to_string(top.pages_.size()) + "]";
         if (pages.empty()) {
-          wrong = Error{Reason::PROOF_TRUNCATED, field, "not there"};
+          wrong = Error{Reason::PROOF_TRUNCATED, field, "the page is missing"};
           return std::nullopt;
         }
         auto page = MapPage::decode(pages.front());
         pages = pages.subspan(1);
-        if (!page) wrong = Error{Reason::MALFORMED, field, "not a page of the map"};
+        if (!page) wrong = Error{Reason::MALFORMED, field, "the bytes are not a page of the state map"};
         if (page && page->hash() != hash)
-          wrong = Error{Reason::PROOF_INVALID, field, "not the page that its hash names"};
+          wrong = Error{Reason::PROOF_INVALID, field, "the page does not match its hash"};
         // Check that each leaf is in the slot that its path selects. The page's hash does not prove this, because a
         // leaf without neighbours gives the same hash in nearby slots. A moved leaf would make its real chunk appear
         // empty.
         for (unsigned slot = 0; page && slot < kPageSlots; ++slot)
           if (page->is_leaf(slot) && !is_below(page->leaf(slot).path, id.child(slot)))
-            wrong = Error{Reason::PROOF_INVALID, field, "a leaf in another's place"};
+            wrong = Error{Reason::PROOF_INVALID, field, "a leaf is in the wrong slot for its path"};
         // A page with a single leaf has the same hash as the leaf itself, but a valid map has no such page below the
         // root.
         if (page && id.nibbles > 0 && page->lone_leaf(0, kPageSlots))
-          wrong = Error{Reason::PROOF_INVALID, field, "a page of one leaf"};
+          wrong = Error{Reason::PROOF_INVALID, field, "a page below the root has only one leaf"};
         return wrong ? std::nullopt : std::move(page);
       },
       top.pages_);
   if (!whole) return std::unexpected(*wrong);
-  if (!pages.empty()) return fail(Reason::MALFORMED, "pages", "more pages than the map has above its chunks");
+  if (!pages.empty())
+    return fail(Reason::MALFORMED, "pages", "the manifest has more pages than the state map has above its chunks");
   return top;
 }
 
@@ -143,7 +144,8 @@ ChunkTop::Expected ChunkTop::expected(std::uint32_t chunk) const {
 
 Result<MapPages> ChunkTop::check(std::uint32_t chunk, std::span<const StateItem> items) const {
   if (chunk >= chunk_count(depth_))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "chunk", "there are " + std::to_string(chunk_count(depth_)));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
+                "the chunk index must be below " + std::to_string(chunk_count(depth_)));
   std::vector<MapLeaf> leaves;
   for (const StateItem& item : items) leaves.emplace_back(map_path(item.key), map_value_digest(item.value));
   std::ranges::sort(leaves, {}, &MapLeaf::path);
@@ -165,7 +167,7 @@ Result<MapPages> ChunkTop::check(std::uint32_t chunk, std::span<const StateItem>
   }
   if (!right)
     return fail(Reason::PROOF_INVALID, "chunk",
-                "the items of chunk " + std::to_string(chunk) + " do not give its hash");
+                "the items of chunk " + std::to_string(chunk) + " do not match its hash");
   return pages;
 }
 

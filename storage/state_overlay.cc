@@ -36,7 +36,7 @@ StateMapProof prove_state(const StateSource& source, std::string_view key) {
 }
 
 StateOverlay::StateOverlay(std::shared_ptr<const StateSource> parent) {
-  KIMBERLITE_ASSERT(parent != nullptr, "an overlay stands on something");
+  KIMBERLITE_ASSERT(parent != nullptr, "an overlay has a parent");
   set_parent(std::move(parent));
 }
 
@@ -128,17 +128,17 @@ MapPagePtr StateOverlay::page(const MapPageId& id) const {
 }
 
 Digest StateOverlay::state_root() const {
-  KIMBERLITE_ASSERT(root_.has_value(), "an overlay has a root once it is sealed or deferred");
+  KIMBERLITE_ASSERT(root_.has_value(), "an overlay is sealed or deferred before its root is read");
   return *root_;
 }
 
 const MapPages& StateOverlay::page_changes() const {
-  KIMBERLITE_ASSERT(root_.has_value(), "an overlay has pages once it is sealed or deferred");
+  KIMBERLITE_ASSERT(root_.has_value(), "an overlay is sealed or deferred before its pages are read");
   return pages_;
 }
 
 const Digest& StateOverlay::base_root() const {
-  KIMBERLITE_ASSERT(root_.has_value(), "an overlay knows its base once it is sealed or deferred");
+  KIMBERLITE_ASSERT(root_.has_value(), "an overlay is sealed or deferred before its base root is read");
   return base_root_;
 }
 

@@ -193,20 +193,21 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   const auto disk = fs::space(folder, error);
   if (error || disk.available < bytes + overhead + kFreeBytesMin)
     return fail(Reason::STORE_IO, folder.string(),
-                "no room for " + std::to_string(bytes + overhead) + " bytes beside the store's");
+                "the disk has too little free space for a state snapshot of " + std::to_string(bytes + overhead) +
+                    " bytes. Free some disk space.");
 
   const auto older = complete_snapshots(folder);
   const fs::path whole = folder / file_name(state.tip().height.value);
   const fs::path unfinished = whole.string() + std::string(kUnfinished);
   fs::remove_all(unfinished, error);
   if (!fs::create_directories(unfinished, error))
-    return fail(Reason::STORE_IO, unfinished.string(), "cannot be created: " + error.message());
+    return fail(Reason::STORE_IO, unfinished.string(), "the folder cannot be created: " + error.message());
   ChunkWriter writer(unfinished);
   for_each_item(state, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
   const SnapshotManifest manifest{*record, std::move(finalization), depth, ChunkTop::from_state(state, depth).encode()};
   if (!writer.finish() || !append_file(unfinished / kManifestFile, encode_manifest(manifest))) {
     fs::remove_all(unfinished, error);  // free the disk space for the store
-    return fail(Reason::STORE_IO, unfinished.string(), "cannot be written");
+    return fail(Reason::STORE_IO, unfinished.string(), "the state snapshot cannot be written");
   }
   fs::remove_all(whole, error);
   fs::rename(unfinished, whole, error);
@@ -214,7 +215,7 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   for (const auto& one : older)
     if (one != whole) fs::remove_all(one, error);
   auto taken = open(whole);
-  if (!taken) return fail(Reason::STORE_CORRUPT, whole.string(), "what was written cannot be read");
+  if (!taken) return fail(Reason::STORE_CORRUPT, whole.string(), "the new state snapshot cannot be read back");
   return taken;
 }
 
@@ -238,11 +239,13 @@ std::shared_ptr<const StateSnapshot> StateSnapshot::newest(const fs::path& folde
 
 Result<std::vector<StateItem>> StateSnapshot::chunk(std::uint32_t chunk) const {
   if (chunk >= chunk_count(manifest_.depth))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "chunk", "there are " + std::to_string(chunk_count(manifest_.depth)));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
+                "the chunk index must be below " + std::to_string(chunk_count(manifest_.depth)));
   // A chunk without items has no file.
   const fs::path file = folder_ / file_name(chunk);
   auto items = decode_items(read_file(file).value_or(std::string()));
-  if (!items || !top_.check(chunk, *items)) return fail(Reason::STORE_CORRUPT, file.string(), "not what was written");
+  if (!items || !top_.check(chunk, *items))
+    return fail(Reason::STORE_CORRUPT, file.string(), "the snapshot chunk is missing or damaged");
   return *std::move(items);
 }
 

@@ -89,7 +89,7 @@ Result<void> DatabaseStore::keep_certificates(std::span<const std::string> certi
   for (const std::string& certificate : certificates) {
     keys.push_back(kept_key(sha256(certificate)));
     const rocksdb::Status status = batch.Put(database_->family(Family::kCertificates), keys.back(), certificate);
-    KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
+    KIMBERLITE_ASSERT(status.ok(), "adding a value to an in-memory batch succeeds");
   }
   TRY(write(batch, true));
   kept_keys_.insert(keys.begin(), keys.end());
@@ -115,7 +115,7 @@ Result<void> DatabaseStore::put_bodies(std::span<const Body> bodies) {
   for (const Body& body : bodies) {
     const std::string key = body_key(body.height, body.block);
     const rocksdb::Status status = batch.Put(database_->family(Family::kBodies), key, body.bytes);
-    KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
+    KIMBERLITE_ASSERT(status.ok(), "adding a value to an in-memory batch succeeds");
   }
   TRY(write(batch, true));
   for (const Body& body : bodies) body_keys_.insert(body_key(body.height, body.block));
@@ -131,7 +131,7 @@ std::optional<std::string> DatabaseStore::body(Height height, const Digest& bloc
 void DatabaseStore::for_each_body(const std::function<void(Body)>& each) const {
   scan(Family::kBodies, {}, [&each](std::string_view bytes, std::string_view body) {
     const std::optional<BodyKey> key = decode_body_key(bytes);
-    KIMBERLITE_ASSERT(key.has_value(), "the key of a body is its height and digest");
+    KIMBERLITE_ASSERT(key.has_value(), "a block body's key consists of its height and digest");
     each({key->block, key->height, std::string(body)});
     return true;
   });
@@ -141,7 +141,7 @@ Result<void> DatabaseStore::put_checkpoint(std::string_view note) {
   rocksdb::WriteBatch batch;
   const rocksdb::Status status =
       batch.Put(database_->family(Family::kCertificates), slice(kCheckpointKey), slice(note));
-  KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
+  KIMBERLITE_ASSERT(status.ok(), "adding a value to an in-memory batch succeeds");
   return write(batch, false);
 }
 
@@ -153,7 +153,7 @@ Result<void> DatabaseStore::put_evidence(std::string_view evidence) {
   rocksdb::WriteBatch batch;
   const Digest key = sha256(evidence);
   const rocksdb::Status status = batch.Put(database_->family(Family::kEvidence), slice(key.view()), slice(evidence));
-  KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
+  KIMBERLITE_ASSERT(status.ok(), "adding a value to an in-memory batch succeeds");
   return write(batch, true);
 }
 
@@ -185,7 +185,7 @@ Result<void> DatabaseStore::retire_key(const PublicKey& node_key) {
 Result<void> DatabaseStore::set_flag(const std::string& key) {
   rocksdb::WriteBatch batch;
   const rocksdb::Status status = batch.Put(database_->family(Family::kMeta), slice(key), slice(kSet));
-  KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
+  KIMBERLITE_ASSERT(status.ok(), "adding a value to an in-memory batch succeeds");
   TRY(write(batch, true));
   // Flush to table files, so that the flag survives even the loss of the newest write-ahead log.
   return database_->flush_memtables();

@@ -44,17 +44,18 @@ class DatabaseImport final : public StoreImport {
     TRY_ASSIGN(const auto log, database_->get({}, Family::kMeta, kLogKey));
     if (log) {
       auto record = decode_tip(*log);
-      if (!record) return fail(Reason::STORE_CORRUPT, "import", "how far the log is cannot be read");
+      if (!record)
+        return fail(Reason::STORE_CORRUPT, "import", "the saved progress of the log download cannot be read");
       record_ = *std::move(record);
     }
     TRY_ASSIGN(const auto stored, database_->get({}, Family::kMeta, kManifestKey));
     TRY(clear_unwanted(!log, !stored));
     if (!stored) return {};
     auto manifest = decode_manifest(*stored);
-    if (!manifest) return fail(Reason::STORE_CORRUPT, "import", "the manifest cannot be read");
+    if (!manifest) return fail(Reason::STORE_CORRUPT, "import", "the saved snapshot manifest cannot be read");
     TRY(select_snapshot(*std::move(manifest)));
     if (log_size() > header_->log_size())
-      return fail(Reason::STORE_CORRUPT, "import", "the log is beyond the block that it leads to");
+      return fail(Reason::STORE_CORRUPT, "import", "the downloaded log extends beyond the snapshot's block");
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk) {
       TRY_ASSIGN(const auto done, database_->get({}, Family::kMeta, chunk_key(chunk)));
       if (done) missing_.erase(chunk);
@@ -111,7 +112,8 @@ class DatabaseImport final : public StoreImport {
   }
 
   Result<void> finish(std::span<const std::string> epoch_links) override {
-    KIMBERLITE_ASSERT(missing_.empty() && record_.range.size() == header_->log_size(), "an import is whole at its end");
+    KIMBERLITE_ASSERT(missing_.empty() && record_.range.size() == header_->log_size(),
+                      "an import has all chunks and log entries before it finishes");
     LogBatch batch(*database_, record_);
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk)
       batch.remove(Family::kMeta, chunk_key(chunk));
@@ -173,7 +175,8 @@ class DatabaseImport final : public StoreImport {
     if (!signed_bytes) return fail(Reason::LEAF_ALTERED, "leaves", signed_bytes.error().to_string());
     if (!signed_bytes->empty()) {
       v1::SignedEnvelope envelope;
-      if (!envelope.ParseFromString(*signed_bytes)) return fail(Reason::LEAF_ALTERED, "leaves", "not an envelope");
+      if (!envelope.ParseFromString(*signed_bytes))
+        return fail(Reason::LEAF_ALTERED, "leaves", "a log entry cannot be parsed as an envelope");
       batch.append_envelope(leaf, envelope_id(*signed_bytes));
       return {};
     }
@@ -181,7 +184,8 @@ class DatabaseImport final : public StoreImport {
     const auto header = decode_block_leaf(leaf);
     if (!header || header->chain_id != options_.chain_id || header->height.value != before.tip.height.value + 1)
       return fail(Reason::LEAF_ALTERED, "leaves",
-                  "the record at " + std::to_string(before.range.size().value) + " does not follow");
+                  "the block record at log index " + std::to_string(before.range.size().value) +
+                      " does not follow the previous block");
     batch.append_record(leaf, *header);
     return {};
   }

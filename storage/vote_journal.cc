@@ -42,7 +42,9 @@ Result<std::unique_ptr<VoteJournal>> VoteJournal::open(std::unique_ptr<JournalFi
 }
 
 Result<void> VoteJournal::append(std::span<const JournalEntry> entries) {
-  if (failed_) return fail(Reason::STORE_IO, "vote journal", "an earlier write failed: what the disk holds is unknown");
+  if (failed_)
+    return fail(Reason::STORE_IO, "vote journal",
+                "an earlier write failed, so the contents of the journal are unknown");
   while (!entries.empty()) {
     std::size_t count = 0;
     std::uint64_t blocks = 0;
@@ -63,7 +65,7 @@ Result<void> VoteJournal::write_group(std::span<const JournalEntry> entries, std
   const std::uint64_t group_first = next_block_;
   const std::uint64_t group_last = next_block_ + blocks - 1;
   for (const JournalEntry& entry : entries) {
-    KIMBERLITE_ASSERT(entry.sequence == next_sequence_, "sequences ascend by one");
+    KIMBERLITE_ASSERT(entry.sequence == next_sequence_, "journal entries have consecutive sequence numbers");
     KIMBERLITE_ASSERT(entry.payload.size() <= kJournalPayloadMax, "a payload has at most kJournalPayloadMax bytes");
     const std::uint64_t parts = blocks_of(entry);
     for (std::uint64_t part = 0; part < parts; ++part) {

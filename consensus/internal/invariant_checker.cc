@@ -69,9 +69,10 @@ void InvariantChecker::record_body(const BlockRef& block) {
 
 void InvariantChecker::check_and_record_vote(const JournalRecord& record) {
   const Vote& vote = record.vote;
-  KIMBERLITE_ASSERT(record.sequence == last_sequence_ + 1, "journal records follow one another");
+  KIMBERLITE_ASSERT(record.sequence == last_sequence_ + 1, "journal records have consecutive sequence numbers");
   last_sequence_ = record.sequence;
-  KIMBERLITE_ASSERT(vote.epoch == epoch_ && vote.validator == self_, "only our own votes of this epoch are journalled");
+  KIMBERLITE_ASSERT(vote.epoch == epoch_ && vote.validator == self_,
+                    "only the replica's own votes of this epoch are journalled");
   const ViewVotes& votes = votes_[vote.view];
   const auto& notarized = slot(votes, VoteKind::kNotarize);
   const auto& nullified = slot(votes, VoteKind::kNullify);
@@ -79,14 +80,17 @@ void InvariantChecker::check_and_record_vote(const JournalRecord& record) {
   switch (vote.kind) {
     case VoteKind::kNotarize:
       KIMBERLITE_ASSERT(!notarized && !nullified && !finalized,
-                        "S3: one notarize vote a view, and none after giving it up");
+                        "S3: a replica votes to notarize at most once in a view, and only as its first vote");
       break;
     case VoteKind::kNullify:
-      KIMBERLITE_ASSERT(!nullified && !finalized, "S3: no view is given up twice, or after finalize");
+      KIMBERLITE_ASSERT(!nullified && !finalized,
+                        "S3: a replica votes to nullify at most once in a view, and never after voting to finalize");
       break;
     case VoteKind::kFinalize:
-      KIMBERLITE_ASSERT(!finalized && !nullified, "S3: one finalize vote a view, and none beside nullify");
-      KIMBERLITE_ASSERT(!notarized || notarized->block == vote.block, "S3: finalize what was notarized");
+      KIMBERLITE_ASSERT(!finalized && !nullified,
+                        "S3: a replica votes to finalize at most once in a view, and never after voting to nullify");
+      KIMBERLITE_ASSERT(!notarized || notarized->block == vote.block,
+                        "S3: a finalize vote is for the same block as the replica's notarize vote");
       KIMBERLITE_ASSERT(record.justification && proves(&*record.justification, VoteKind::kNotarize, vote.view) &&
                             record.justification->block == vote.block,
                         "a finalize vote is journalled with its notarization");
@@ -100,12 +104,14 @@ void InvariantChecker::check_sent(const Outgoing& outgoing, std::uint64_t durabl
   const Vote* vote = vote_in(outgoing.message);
   if (vote == nullptr) return;
   if (vote->validator != self_ && vote->validator == outgoing.to) return;  // echoed back to its signer (rule 18)
-  KIMBERLITE_ASSERT(vote->validator == self_ && vote->epoch == epoch_, "a replica speaks for itself");
+  KIMBERLITE_ASSERT(vote->validator == self_ && vote->epoch == epoch_,
+                    "a replica sends only its own votes of this epoch");
   const auto found = votes_.find(vote->view);
-  KIMBERLITE_ASSERT(found != votes_.end(), "a vote that is sent was journalled");
+  KIMBERLITE_ASSERT(found != votes_.end(), "every vote is journalled before it is sent");
   const auto& journalled = slot(found->second, vote->kind);
-  KIMBERLITE_ASSERT(journalled && journalled->block == vote->block, "S3: what is sent is what was journalled");
-  KIMBERLITE_ASSERT(journalled->sequence <= durable, "S3: a vote leaves after it is durable");
+  KIMBERLITE_ASSERT(journalled && journalled->block == vote->block,
+                    "S3: a sent vote is for the same block as the journalled vote");
+  KIMBERLITE_ASSERT(journalled->sequence <= durable, "S3: a vote is sent only after it is durable");
 }
 
 // Checks the base of a block that we vote to notarize. The base is the certified block that the proposal relies on: the
@@ -113,7 +119,8 @@ void InvariantChecker::check_sent(const Outgoing& outgoing, std::uint64_t durabl
 void InvariantChecker::check_notarized(const Vote& vote, const ReplicaState& state) {
   if (vote.block == root_.digest) return check_base(vote.view, vote.block, state);
   const auto body = bodies_.find(vote.block);
-  KIMBERLITE_ASSERT(body != bodies_.end() && body->second.executed, "S2: what is notarized was executed here");
+  KIMBERLITE_ASSERT(body != bodies_.end() && body->second.executed,
+                    "S2: a replica executes a block before voting to notarize it");
   const BlockRef& block = body->second.block;
   check_base(vote.view, block.view < vote.view ? block.digest : block.parent, state);
 }
@@ -139,28 +146,29 @@ void InvariantChecker::check_base(View view, const Digest& base, const ReplicaSt
       certificate == nullptr
           ? base == root_.digest
           : certificate->block == base && proves(certificate, is_final ? VoteKind::kFinalize : VoteKind::kNotarize, at),
-      "S1: what is built and notarized stands on a certified block");
+      "S1: a block that is built or notarized extends a certified block");
   checked_view_ = view;
   checked_base_ = base;
 }
 
 void InvariantChecker::check_final(const Actions& actions, const ReplicaState& state) {
   KIMBERLITE_ASSERT(!catching_up_ || (actions.finalized.empty() && !actions.catch_up),
-                    "while the log is caught up with, nothing else becomes final and no second one begins");
+                    "during a catch-up, no block becomes final and no second catch-up starts");
   for (const BlockRef& block : actions.finalized) {
     KIMBERLITE_ASSERT(!root_.closes_epoch, "nothing becomes final after the block that closed the epoch");
     KIMBERLITE_ASSERT(block.parent == root_.digest && block.height.value == root_.height.value + 1,
-                      "S1: a final block stands on the one before it");
+                      "S1: a final block is the child of the previous final block");
     root_ = block;
   }
   if (!actions.finalized.empty()) {
     KIMBERLITE_ASSERT(actions.finalization && actions.finalization->kind == VoteKind::kFinalize &&
                           actions.finalization->block == root_.digest && actions.finalization->epoch == epoch_ &&
                           has_quorum(*actions.finalization),
-                      "final blocks come with the finalization of the last by a quorum");
+                      "a batch of final blocks has a quorum's finalization of its last block");
   }
   catching_up_ = catching_up_ || actions.catch_up.has_value();
-  KIMBERLITE_ASSERT(state.root.digest == root_.digest, "the last final block is the one that was handed out last");
+  KIMBERLITE_ASSERT(state.root.digest == root_.digest,
+                    "the replica's root is the last block that it reported as final");
 }
 
 void InvariantChecker::check_requests(const Actions& actions, const ReplicaState& state) {
@@ -173,15 +181,16 @@ void InvariantChecker::check_requests(const Actions& actions, const ReplicaState
   for (const VerifyRequest& request : actions.verify) {
     KIMBERLITE_ASSERT(request.block.height > root_.height &&
                           request.block.height.value <= root_.height.value + kCertifiedAboveFinalMax,
-                      "rule 20: nobody votes for a height beyond");
+                      "rule 20: a block to verify is within the allowed distance above the last final block");
     bodies_.try_emplace(request.block.digest, Body{request.block, false});
     if (request.view == state.view) check_base(request.view, request.block.parent, state);
   }
   for (const Evidence& evidence : actions.evidence) {
     KIMBERLITE_ASSERT(evidence.validator == evidence.first.validator && contradict(evidence.first, evidence.second),
-                      "evidence is two votes that no honest validator casts");
+                      "evidence consists of two conflicting votes of the accused validator");
   }
-  KIMBERLITE_ASSERT(actions.persist.empty() || state.may_vote || may_vote_, "who may not vote does not");
+  KIMBERLITE_ASSERT(actions.persist.empty() || state.may_vote || may_vote_,
+                    "a replica that may not vote journals no votes");
 }
 
 void InvariantChecker::check_bounds(const ReplicaState& state) const {
@@ -189,12 +198,13 @@ void InvariantChecker::check_bounds(const ReplicaState& state) const {
   KIMBERLITE_ASSERT(state.vote_views <= window, "B1: votes of at most 4n + 1 views are held");
   KIMBERLITE_ASSERT(state.proposals <= window, "B1: proposals of at most 4n + 1 views are held");
   KIMBERLITE_ASSERT(state.certificates->size() <= 2 * (state.view.value - state.final_view.value + window),
-                    "B1: at most two certificates a view");
+                    "B1: at most two certificates are held for each view");
 }
 
 void InvariantChecker::record_input(const Input& input) {
   if (const auto* durable = std::get_if<Durable>(&input)) {
-    KIMBERLITE_ASSERT(durable->sequence <= last_sequence_, "what is durable was handed out");
+    KIMBERLITE_ASSERT(durable->sequence <= last_sequence_,
+                      "a record that is reported as durable was passed to the journal");
     durable_ = std::max(durable_, durable->sequence);
   }
   if (const auto* caught_up = std::get_if<CaughtUp>(&input)) {
@@ -226,10 +236,11 @@ void InvariantChecker::check(const Input* input, const Actions& actions, const R
   check_requests(actions, state);
   for (const JournalRecord& record : actions.persist)
     if (record.vote.kind == VoteKind::kNotarize) check_notarized(record.vote, state);
-  KIMBERLITE_ASSERT(state.view >= view_ && state.final_view >= final_view_, "views only advance");
+  KIMBERLITE_ASSERT(state.view >= view_ && state.final_view >= final_view_,
+                    "the current view and the final view never decrease");
   if (state.entered_by != nullptr)
     KIMBERLITE_ASSERT(state.entered_by->view.value + 1 == state.view.value && has_quorum(*state.entered_by),
-                      "rule 1: a view is entered by a quorum's certificate of the view before");
+                      "rule 1: a view is entered with a quorum certificate of the previous view");
   else
     KIMBERLITE_ASSERT(state.view == View{1}, "only the first view of an epoch is entered without a certificate");
   check_bounds(state);

@@ -28,7 +28,7 @@ View highest_view_dropped(const std::vector<JournalRecord>& journal, Epoch epoch
 OwnVotes::OwnVotes(const std::vector<JournalRecord>& journal, Epoch epoch,
                    const std::function<bool(const Digest&)>& has_body) {
   for (const JournalRecord& record : journal) {
-    KIMBERLITE_ASSERT(record.sequence > last_sequence_, "journal records in ascending sequence");
+    KIMBERLITE_ASSERT(record.sequence > last_sequence_, "journal records have ascending sequence numbers");
     last_sequence_ = record.sequence;
     if (record.vote.epoch != epoch) continue;
     remember(record.vote);
@@ -101,7 +101,7 @@ JournalRecord OwnVotes::record(const Vote& vote, std::optional<QuorumCertificate
   KIMBERLITE_ASSERT(vote.kind == VoteKind::kNotarize  ? may_notarize(vote.view)
                     : vote.kind == VoteKind::kNullify ? may_nullify(vote.view)
                                                       : may_finalize(vote.view, vote.block),
-                    "a vote that contradicts nothing said before");
+                    "a new vote does not conflict with an earlier vote");
   remember(vote);
   pending_.emplace_back(++last_sequence_, vote);
   return JournalRecord{last_sequence_, vote, std::move(justification)};

@@ -18,7 +18,7 @@ VoteSet::VoteSet(std::size_t validators)
     : validators_(validators), votes_(kKinds * validators), contradicted_(validators) {}
 
 const std::optional<Vote>& VoteSet::slot(VoteKind kind, ValidatorIndex validator) const {
-  KIMBERLITE_ASSERT(validator < validators_, "a validator of the set");
+  KIMBERLITE_ASSERT(validator < validators_, "the validator index is within the validator set");
   return votes_[kind_index(kind) * validators_ + validator];
 }
 

@@ -21,17 +21,18 @@ void BlockBatch::put_page(const MapPageId& id, const ChangedPage& changed) {
 void BlockBatch::check_follows(const FinalBlock& block) const {
   const BlockHeader& header = block.header;
   const Tip& tip = record().tip;
-  KIMBERLITE_ASSERT(header.chain_id == chain_id_, "a final block is of this network");
+  KIMBERLITE_ASSERT(header.chain_id == chain_id_, "a final block has this network's chain id");
   KIMBERLITE_ASSERT(header.height.value == tip.height.value + 1, "a final block has the height after the tip's");
   KIMBERLITE_ASSERT(header.parent == tip.block, "a final block's parent is the tip");
   KIMBERLITE_ASSERT(header.time_ms > tip.block_time_ms, "a final block is later than its parent");
   KIMBERLITE_ASSERT(header.first_index.value == tip.log_size.value, "a final block begins where the log ends");
-  KIMBERLITE_ASSERT(header.count == block.envelope_leaves.size(), "a final block has as many envelopes as it says");
+  KIMBERLITE_ASSERT(header.count == block.envelope_leaves.size(), "a final block's envelope count matches its header");
   KIMBERLITE_ASSERT(header.count == block.envelope_ids.size(), "each envelope has an id");
-  KIMBERLITE_ASSERT(encode_block_leaf(header) == block.record_leaf, "the record leaf is the header's");
+  KIMBERLITE_ASSERT(encode_block_leaf(header) == block.record_leaf,
+                    "a block's record leaf is the encoding of its header");
   KIMBERLITE_ASSERT(block.state != nullptr && block.state->base_root() == tip.state_root,
-                    "a final block's state stands on its parent's");
-  KIMBERLITE_ASSERT(header.state_root == block.state->state_root(), "a final block names the root of its state");
+                    "a final block's state is based on its parent's state");
+  KIMBERLITE_ASSERT(header.state_root == block.state->state_root(), "a final block's header has the root of its state");
 }
 
 void BlockBatch::add(const FinalBlock& block) {
@@ -40,10 +41,10 @@ void BlockBatch::add(const FinalBlock& block) {
   for (std::size_t at = 0; at < block.envelope_leaves.size(); ++at)
     append_envelope(block.envelope_leaves[at], block.envelope_ids[at]);
   KIMBERLITE_ASSERT(header.events_root == record().range.root(),
-                    "a final block names the log root after its envelopes");
+                    "a final block's header has the log root after its envelopes");
   append_record(block.record_leaf, header);
   KIMBERLITE_ASSERT(block.epoch_link.empty() == header.next_validators.is_zero(),
-                    "a block that closes an epoch comes with its link, and no other does");
+                    "a block has an epoch link if and only if it closes an epoch");
   if (!block.epoch_link.empty()) put(Family::kCertificates, epoch_key(header.epoch), block.epoch_link);
   for (const auto& [key, value] : block.state->changes()) values_.insert_or_assign(key, value);
   for (const auto& [id, changed] : block.state->page_changes()) {
@@ -56,7 +57,7 @@ void BlockBatch::add(const FinalBlock& block) {
 
 void BlockBatch::finish(std::string_view finalization) {
   KIMBERLITE_ASSERT(has_map_pages_,
-                    "the last block of a commit has its map pages, and those of deferred blocks before");
+                    "the last block of a commit has the map pages for itself and for earlier deferred blocks");
   ChangedRecord note{first_, record().tip.height, {}};
   for (const auto& [key, value] : values_) {
     put(Family::kState, key, value);

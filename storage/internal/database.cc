@@ -144,8 +144,8 @@ Result<void> check_free_space(const std::filesystem::path& directory, rocksdb::E
   std::uint64_t free_bytes = 0;
   if (!env.GetFreeSpace(directory.string(), &free_bytes).ok() || free_bytes >= kFreeBytesMin) return {};
   return fail(Reason::STORE_IO, directory.string(),
-              "the disk has " + std::to_string(free_bytes >> 20) + " MiB free, and " +
-                  std::to_string(kFreeBytesMin >> 20) + " MiB are needed");
+              "the disk has only " + std::to_string(free_bytes >> 20) + " MiB free, but " +
+                  std::to_string(kFreeBytesMin >> 20) + " MiB are needed. Free some disk space.");
 }
 
 Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& directory, rocksdb::Env& env,
@@ -271,7 +271,7 @@ Result<void> Database::flush_memtables() const {
 }
 
 Result<void> Database::clear(Family family_to_clear) {
-  KIMBERLITE_ASSERT(family_to_clear != Family::kMeta, "RocksDB's default family stays");
+  KIMBERLITE_ASSERT(family_to_clear != Family::kMeta, "RocksDB's default column family is never cleared");
   const std::string name(kFamilyNames[static_cast<std::size_t>(family_to_clear)]);
   rocksdb::ColumnFamilyHandle*& handle = families_[static_cast<std::size_t>(family_to_clear)];
   rocksdb::Status status = rocks_->DropColumnFamily(family(family_to_clear));

@@ -36,7 +36,8 @@ class Recovery {
   Result<JournalRecovery> run() {
     if (file_.size() % (kHalves * kJournalBlockBytes) != 0 ||
         half_bytes_ / kJournalBlockBytes < 1 + kJournalHalfBlocksMin) {
-      return corrupt("the file has " + std::to_string(file_.size()) + " bytes, which no journal has");
+      return corrupt("the file has " + std::to_string(file_.size()) +
+                     " bytes, which is not a valid size for a vote journal");
     }
     blocks_ = half_bytes_ / kJournalBlockBytes - 1;
     TRY_ASSIGN(const bool has_header, read_header());
@@ -78,16 +79,17 @@ class Recovery {
     if (!header) {
       const bool untouched = is_zero(file_.substr(kJournalBlockBytes, half_bytes_ - kJournalBlockBytes)) &&
                              is_zero(file_.substr(half_bytes_ + kJournalBlockBytes));
-      if (!untouched) return corrupt("both headers are damaged");
+      if (!untouched) return corrupt("both copies of the header are damaged");
       result_.is_new = true;
       return false;
     }
     if (header->identity != identity_) {
       return fail(Reason::JOURNAL_OTHER_KEY, "vote journal",
-                  "written by the key " + header->identity.hex() + ", expected " + identity_.hex());
+                  "the journal was written with the key " + header->identity.hex() + ", but the node's key is " +
+                      identity_.hex());
     }
     if (header->file_bytes != file_.size()) {
-      return corrupt("the file has " + std::to_string(file_.size()) + " bytes, its header says " +
+      return corrupt("the file has " + std::to_string(file_.size()) + " bytes, but the size in its header is " +
                      std::to_string(header->file_bytes));
     }
     return true;
@@ -102,7 +104,8 @@ class Recovery {
         if (!read) continue;
         if (read->identity != identity_) {
           return fail(Reason::JOURNAL_OTHER_KEY, "vote journal",
-                      "a block was written by the key " + read->identity.hex() + ", expected " + identity_.hex());
+                      "a journal block was written with the key " + read->identity.hex() + ", but the node's key is " +
+                          identity_.hex());
         }
         if (position_of(read->block.number) != position) {
           misplaced_.emplace(std::pair(half, position), read->block.number);
@@ -137,7 +140,7 @@ class Recovery {
       const auto& [half, position] = place;
       const bool other_copy = newest_.contains(position) || is_zero(stored(kHalves - 1 - half, position));
       if (number > last_ || !other_copy)
-        return corrupt("block " + std::to_string(number) + " stands where it was never written");
+        return corrupt("journal block " + std::to_string(number) + " is at the wrong position in the file");
     }
     return {};
   }
@@ -149,11 +152,12 @@ class Recovery {
     const std::uint64_t may_be_torn = last_ + kJournalGroupBlocksMax;
     const std::uint64_t first = may_be_torn > blocks_ ? may_be_torn - blocks_ + 1 : 1;
     for (std::uint64_t number = first; number <= last_; ++number)
-      if (!holds(number)) return corrupt("block " + std::to_string(number) + " is damaged, later ones are not");
+      if (!holds(number))
+        return corrupt("journal block " + std::to_string(number) + " is damaged, although later blocks are intact");
     for (std::uint64_t number = may_be_torn + 1; number <= blocks_; ++number) {
       for (std::size_t half = 0; half < kHalves; ++half)
         if (!is_zero(stored(half, position_of(number))) && !misplaced_.contains({half, position_of(number)}))
-          return corrupt("block " + std::to_string(number) + " was never written, but is not zero");
+          return corrupt("journal block " + std::to_string(number) + " was never written, but is not zero");
     }
     // A torn write might have overwritten the blocks before `first`. Keep those that survived, back to the first gap.
     first_ = first;
@@ -172,15 +176,15 @@ class Recovery {
         parts_read = 0;
       }
       if (open->sequence != block.sequence || block.part != parts_read)
-        return corrupt("the parts of record " + std::to_string(open->sequence) + " do not follow one another");
+        return corrupt("the parts of record " + std::to_string(open->sequence) + " are not consecutive");
       open->payload.append(block.payload);
       if (++parts_read < block.parts) continue;
       if (!result_.entries.empty() && result_.entries.back().sequence + 1 != open->sequence)
-        return corrupt("record " + std::to_string(open->sequence) + " does not follow the one before it");
+        return corrupt("record " + std::to_string(open->sequence) + " is out of sequence");
       result_.entries.push_back(std::move(*open));
       open.reset();
     }
-    if (open) return corrupt("the last record has no end");
+    if (open) return corrupt("the last record is incomplete");
     if (!result_.entries.empty()) result_.next_sequence = result_.entries.back().sequence + 1;
     result_.next_block = last_ + 1;
     return {};

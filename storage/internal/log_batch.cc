@@ -17,17 +17,17 @@ LogBatch::LogBatch(const Database& database, TipRecord record) : database_(datab
 
 void LogBatch::put(Family family, std::string_view key, std::string_view value) {
   const rocksdb::Status status = batch_.Put(database_.family(family), slice(key), slice(value));
-  KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a value");
+  KIMBERLITE_ASSERT(status.ok(), "adding a value to an in-memory batch succeeds");
 }
 
 void LogBatch::remove(Family family, std::string_view key) {
   const rocksdb::Status status = batch_.Delete(database_.family(family), slice(key));
-  KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a deletion");
+  KIMBERLITE_ASSERT(status.ok(), "adding a deletion to an in-memory batch succeeds");
 }
 
 void LogBatch::merge(Family family, std::string_view key, std::string_view value) {
   const rocksdb::Status status = batch_.Merge(database_.family(family), slice(key), slice(value));
-  KIMBERLITE_ASSERT(status.ok(), "a batch in memory takes a merge");
+  KIMBERLITE_ASSERT(status.ok(), "adding a merge to an in-memory batch succeeds");
 }
 
 void LogBatch::append_leaf(std::string_view leaf) {

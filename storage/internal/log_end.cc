@@ -113,7 +113,8 @@ Result<bool> truncate_torn_tail(const std::string& path, rocksdb::Env& env, LogW
   TRY_ASSIGN(const LogEnd end, find_end(path, env));
   if (end.has_later_record && writes == LogWrites::kSynced) {
     return fail(Reason::STORE_CORRUPT, path,
-                "damaged after byte " + std::to_string(end.valid_bytes) + ", and sound records follow");
+                "the file is damaged after byte " + std::to_string(end.valid_bytes) +
+                    ", and valid records follow, so the cause is not an interrupted write");
   }
   if (end.valid_bytes < end.size) {
     std::unique_ptr<rocksdb::WritableFile> file;

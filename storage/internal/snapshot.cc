@@ -20,11 +20,12 @@ T value_or_abort(Result<T> result) {
 
 std::unexpected<Error> missing(Family family, std::string_view what, std::uint64_t number) {
   return fail(Reason::STORE_CORRUPT, std::string(kFamilyNames[static_cast<std::size_t>(family)]),
-              "there should be " + std::string(what) + " " + std::to_string(number) + ", but it is missing or damaged");
+              std::string(what) + " " + std::to_string(number) + " is missing or damaged");
 }
 
 std::unexpected<Error> beyond_log(std::string_view what, LogSize size) {
-  return fail(Reason::NOT_FOUND, std::string(what), "the log has " + std::to_string(size.value) + " leaves");
+  return fail(Reason::NOT_FOUND, std::string(what),
+              "the request is beyond the end of the log, which has " + std::to_string(size.value) + " entries");
 }
 
 Digest digest_at(std::string_view hashes, std::size_t index) {
@@ -58,7 +59,7 @@ Result<MapPagePtr> DatabaseSnapshot::read_page(const MapPageId& id) const {
   TRY_ASSIGN(std::optional<std::string> bytes, read(Family::kMap, id.key()));
   if (!bytes) return MapPagePtr();
   std::optional<MapPage> page = MapPage::decode(*bytes);
-  if (!page) return fail(Reason::STORE_CORRUPT, "map", "the page at " + id.prefix.hex() + " is not in the format");
+  if (!page) return fail(Reason::STORE_CORRUPT, "map", "the page at " + id.prefix.hex() + " cannot be decoded");
   return std::make_shared<const MapPage>(std::move(*page));
 }
 
@@ -108,7 +109,7 @@ std::optional<EnvelopeLocation> DatabaseSnapshot::find_envelope(const Digest& id
   if (!bytes) return std::nullopt;
   const std::optional<EnvelopeLocation> location = decode_location(*bytes);
   KIMBERLITE_ASSERT(location && location->index.value < record_.tip.log_size.value,
-                    "an indexed envelope stands in the log");
+                    "every indexed envelope is in the log");
   return location;
 }
 
@@ -130,7 +131,7 @@ Result<std::vector<std::string>> DatabaseSnapshot::leaves(LogIndex first, std::s
                                                  return found.size() < wanted;
                                                });
   TRY(scanned);
-  if (!full && found.size() < wanted) return missing(Family::kLeaves, "leaf", first.value + found.size());
+  if (!full && found.size() < wanted) return missing(Family::kLeaves, "log entry", first.value + found.size());
   return found;
 }
 
@@ -147,7 +148,8 @@ Result<std::string> DatabaseSnapshot::hashes(unsigned tile_level, std::uint64_t 
                                                });
   TRY(scanned);
   if (next < first + count)
-    return missing(Family::kTiles, "at level " + std::to_string(kTileHeight * tile_level) + " node", next);
+    return missing(Family::kTiles, "the hash at tree level " + std::to_string(kTileHeight * tile_level) + ", index",
+                   next);
   return found;
 }
 
@@ -166,7 +168,7 @@ Result<Digest> DatabaseSnapshot::log_node(unsigned level, std::uint64_t index) c
 
 Result<std::string> DatabaseSnapshot::tile(unsigned level, std::uint64_t index, unsigned width) const {
   if (width == 0 || width > kTileWidth)
-    return fail(Reason::NOT_FOUND, "tile", "a tile has 1 to 256 hashes, not " + std::to_string(width));
+    return fail(Reason::NOT_FOUND, "tile", "a tile must have 1 to 256 hashes, not " + std::to_string(width));
   const std::uint64_t nodes = level >= 64 / kTileHeight ? 0 : record_.tip.log_size.value >> (kTileHeight * level);
   if (index > nodes >> kTileHeight || index * kTileWidth + width > nodes)
     return beyond_log("tile", record_.tip.log_size);
@@ -175,7 +177,8 @@ Result<std::string> DatabaseSnapshot::tile(unsigned level, std::uint64_t index, 
 
 Result<std::string> DatabaseSnapshot::entry_bundle(std::uint64_t index, unsigned width) const {
   if (width == 0 || width > kTileWidth)
-    return fail(Reason::NOT_FOUND, "entries", "a bundle has 1 to 256 entries, not " + std::to_string(width));
+    return fail(Reason::NOT_FOUND, "entries",
+                "an entry bundle must have 1 to 256 entries, not " + std::to_string(width));
   const std::uint64_t size = record_.tip.log_size.value;
   if (index > size >> kTileHeight || index * kTileWidth + width > size)
     return beyond_log("entries", record_.tip.log_size);
