@@ -1,8 +1,9 @@
-// The node's Prometheus metrics. metrics.cc has their names and help texts. Thread-safe.
+// The node's Prometheus metrics. metric_definitions.cc has their names and help texts. Thread-safe.
 #pragma once
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,6 +49,22 @@ struct MetricsSnapshot {
   std::vector<std::string> offline;  ///< participants whose node cannot vote now
   std::vector<ValidatorMetrics> validators;
 };
+
+enum class MetricType : std::uint8_t { kGauge, kCounter, kHistogram };
+
+struct MetricDefinition {
+  const char* name{};
+  MetricType type{};
+  const char* label = "";  ///< the name of the metric's only label; empty if it has none
+  const char* help{};
+  const char* advice = "";                    ///< when and how the operator should act; may be empty
+  std::uint64_t MetricsSnapshot::* sample{};  ///< the value's source; null if Metrics computes the value itself
+};
+
+/// Returns all metrics, the most important first.
+std::span<const MetricDefinition> metric_definitions();
+/// Returns the type's name in Prometheus, such as "gauge".
+std::string_view metric_type_name(MetricType type);
 
 class Metrics {
  public:
