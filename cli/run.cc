@@ -8,8 +8,8 @@
 #include <memory>
 #include <set>
 
+#include "cli/commands/command_overview.h"
 #include "cli/commands/commands.h"
-#include "cli/commands/help_format.h"
 #include "cli/home/passphrase.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
@@ -24,30 +24,33 @@ namespace {
 constexpr std::int64_t kTimeoutSecondsMax = 3600;
 
 void add_global_options(CLI::App& app, Context& context) {
-  app.add_option("--node", context.options.node, "gRPC address of a node (default: the home's default node)")
+  app.add_option("--node", context.options.node,
+                 "gRPC address of the node to use (default: the node set in client.toml)")
       ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
-  app.add_option("--http", context.options.http, "HTTP address of a node, for audit, mirror, log-keys and log-policy")
+  app.add_option("--http", context.options.http,
+                 "HTTP address of the node to use for audit, mirror, log-keys and log-policy")
       ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
-  app.add_option("--home", context.options.home, "folder with genesis.json, client.toml and keys/")
+  app.add_option("--home", context.options.home,
+                 "Home folder, which contains genesis.json, client.toml and keys/ (default: $KIMBERLITE_HOME, or else "
+                 "the current folder)")
       ->envname("KIMBERLITE_HOME")
-      ->type_name("DIR")
-      ->capture_default_str();
+      ->type_name("DIR");
   app.add_option("--tls", context.options.tls,
-                 "reach nodes over TLS: a file with the certificates to trust, or system for this machine's own "
-                 "(default: as client.toml says)")
+                 "Connect to nodes over TLS and trust the CA certificates in this file. Write \"system\" to use this "
+                 "machine's CA certificates (default: the setting in client.toml)")
       ->type_name("FILE");
   app.add_option("--read-as", context.options.read_as,
-                 "whose key to show where the log is for members, e.g. BW, or IN/PSEUDONYM for a trader (default: the "
-                 "home's first)")
+                 "On a members-only network, read with this party's key, such as BW, or IN/PSEUDONYM for a trader "
+                 "(default: the first key in the home folder)")
       ->type_name("PARTY");
   app.add_option("--passphrase-file", context.options.passphrase_file,
-                 "for programs: the first line opens key files that have a passphrase, the last is a new one (default: "
-                 "ask on the terminal)")
+                 "Read passphrases from this file instead of the terminal. Its first line unlocks existing key files, "
+                 "and its last line is used when you set a new passphrase")
       ->type_name("FILE");
-  app.add_flag("--json", context.options.json, "JSON on standard output, for programs");
-  app.add_option("--timeout", context.options.timeout_s, "seconds to wait for one answer of a node")
+  app.add_flag("--json", context.options.json, "Print the result as JSON");
+  app.add_option("--timeout", context.options.timeout_s, "Seconds to wait for each response from a node")
       ->check(CLI::Range(std::int64_t{1}, kTimeoutSecondsMax))
       ->capture_default_str();
 }
@@ -97,14 +100,14 @@ std::string describe_unknown_word(const CLI::App& command, const std::string& wo
   if (is_option) {
     for (const CLI::App* at = &command; at != nullptr; at = at->get_parent())
       for (const CLI::Option* option : at->get_options())
-        for (const std::string& name : option->get_lnames()) names.insert("--" + name);
+        if (option->nonpositional()) names.insert(option->get_name());
   } else {
     for (const CLI::App* each : command.get_subcommands([](const CLI::App*) { return true; }))
       names.insert(each->get_name());
   }
   const std::string meant = nearest_name(typed, names);
-  return std::string("there is no ") + (is_option ? "option" : "command") + " \"" + typed + "\"" +
-         (meant.empty() ? "" : ": did you mean " + meant + "?");
+  return std::string("unknown ") + (is_option ? "option" : "command") + " \"" + typed + "\"" +
+         (meant.empty() ? "" : ". Did you mean " + meant + "?");
 }
 
 /// Returns the message for a parse error, with a pointer to the relevant --help.
@@ -119,23 +122,23 @@ std::string describe_usage_error(const CLI::App& app, const CLI::ParseError& pro
   } else if (const std::string missing = missing_options(command);
              dynamic_cast<const CLI::RequiredError*>(&problem) != nullptr && !missing.empty()) {
     what = missing + (missing.find(',') == std::string::npos ? " is required" : " are required");
+  } else if (no_command && dynamic_cast<const CLI::RequiredError*>(&problem) != nullptr) {
+    what = "a command is required";
   }
   std::string names;
   for (const CLI::App* at = &command; at != &app; at = at->get_parent()) names.insert(0, " " + at->get_name());
-  return what + " (see `kimberlite" + names + " --help`)";
+  return what + (what.ends_with('?') || what.ends_with('.') ? "" : ".") + " See `kimberlite" + names + " --help`.";
 }
 
 }  // namespace
 
 ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::ostream& err) {
   Context context{.options = {}, .out = out, .err = err, .action = {}};
-  CLI::App app("A ledger for Kimberley Process certificates: submit events, ask nodes, verify without trusting them.",
-               "kimberlite");
+  CLI::App app("Issue, confirm and verify Kimberley Process certificates on a shared ledger", "kimberlite");
   app.require_subcommand(1);
   app.fallthrough();
-  app.footer("Exit codes: `kimberlite help exit-codes`. Reasons of refusals: `kimberlite help reasons`.");
-  app.set_version_flag("--version", version_text("kimberlite"));
-  app.formatter(std::make_shared<HelpFormat>());
+  set_help_format(app, std::make_shared<ClientHelpFormat>());
+  app.set_version_flag("--version", version_text("kimberlite"), "Show the version");
   add_global_options(app, context);
   add_all_commands(app, context);
   check_all_values(app);

@@ -1,5 +1,5 @@
-// The text of `kimberlited help TOPIC`: exit statuses, signals and files. The manual page is generated from it.
-// Thread-safe.
+// The commands `kimberlited help TOPIC` and `kimberlited settings`. The man page and the manual's reference pages are
+// generated from their output. Thread-safe.
 #pragma once
 
 namespace CLI {
@@ -13,7 +13,7 @@ inline constexpr int kExitNeedsFix = 1;
 inline constexpr int kExitUsage = 2;
 inline constexpr int kExitRefused = 3;
 
-/// Adds the `help` subcommand, which prints its topic while the command line is being parsed.
-void add_help_command(CLI::App& app);
+/// Adds the `settings` and `help` subcommands, which print their text while the command line is being parsed.
+void add_help_commands(CLI::App& app);
 
 }  // namespace kimberlite

@@ -32,6 +32,7 @@
 #include "proto/base/printable.h"
 #include "proto/base/release.h"
 #include "proto/key_file.h"
+#include "proto/text/help_format.h"
 
 namespace kimberlite {
 namespace {
@@ -66,8 +67,9 @@ int wait_briefly_for_stop(const sigset_t& signals) {
   constexpr timespec kTimeout{.tv_sec = 10, .tv_nsec = 0};
   const int received = sigtimedwait(&signals, nullptr, &kTimeout);
   if (received != SIGHUP) return std::max(received, 0);
-  runtime::log_event(runtime::Level::kInfo, "sighup_ignored",
-                     {{"why", "the node reloads its TLS certificate by itself; other settings need a restart"}});
+  runtime::log_event(
+      runtime::Level::kInfo, "sighup_ignored",
+      {{"why", "the node reloads its TLS certificate automatically. To apply other settings, restart the node"}});
   return 0;
 }
 
@@ -100,7 +102,9 @@ void raise_open_files() {
   if (limit.rlim_cur >= kOpenFilesWarningThreshold) return;
   runtime::log_event(runtime::Level::kWarn, "open_files_few",
                      {{"limit", static_cast<std::uint64_t>(limit.rlim_cur)},
-                      {"why", "a flood of connections may take them all: raise the limit of this process"}});
+                      {"why",
+                       "many connections at once could exhaust the file descriptors. Raise the open-file limit "
+                       "(LimitNOFILE or ulimit -n)"}});
 }
 
 /// The running node and its servers. The member order ensures that the node is destroyed last.
@@ -139,7 +143,7 @@ std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& co
     if (servers || !runtime::is_supervised() || !is_transient(servers.error())) return servers;
     const std::string why = servers.error().to_string();
     runtime::log_event(runtime::Level::kWarn, "start_waits", {{"why", why}});
-    runtime::notify_service_manager("STATUS=waits: " + printable(why));
+    runtime::notify_service_manager("STATUS=waiting to start: " + printable(why));
     if (wait_briefly_for_stop(signals) != 0) return std::nullopt;
   }
 }
@@ -198,22 +202,24 @@ int check(const std::string& file) {
 }
 
 int main_with(int argc, char** argv) {
-  CLI::App app{"Runs one participant's node of a Kimberlite network."};
-  app.set_version_flag("--version", version_text("kimberlited"));
+  CLI::App app{"Run one participant's node of a Kimberlite network", "kimberlited"};
+  set_help_format(app, std::make_shared<HelpFormat>());
+  app.set_version_flag("--version", version_text("kimberlited"), "Show the version");
   app.require_subcommand(1);
   std::string file = "kimberlited.toml";
-  auto* run_command = app.add_subcommand("run", "join the network and serve until SIGTERM");
-  auto* check_command = app.add_subcommand("check", "validate the configuration without opening anything");
-  auto* doctor_command = app.add_subcommand(
-      "doctor", "check what the node needs, whether it runs or not; exit status 1 if something needs a fix");
+  auto* run_command = app.add_subcommand("run", "Run the node until it receives SIGTERM");
+  auto* check_command = app.add_subcommand("check", "Validate the configuration file without starting the node");
+  auto* doctor_command =
+      app.add_subcommand("doctor", "Diagnose a running or stopped node, and exit with status 1 if there is a problem");
   std::string service_user;
-  doctor_command->add_option("--user", service_user,
-                             "account that runs the node; as root, doctor checks with its permissions (default: the "
-                             "owner of node.data_dir, or kimberlite before that folder exists)");
-  auto* settings_command = app.add_subcommand("settings", "list every setting with its default and meaning");
-  add_help_command(app);
+  doctor_command
+      ->add_option("--user", service_user,
+                   "Account that runs the node. When you run doctor as root, it uses this account's permissions "
+                   "(default: the owner of node.data_dir, or kimberlite if that folder does not exist yet)")
+      ->type_name("NAME");
+  add_help_commands(app);
   for (auto* command : {run_command, check_command, doctor_command})
-    command->add_option("--config", file, "configuration file")->capture_default_str();
+    command->add_option("--config", file, "Path of the configuration file")->type_name("FILE")->capture_default_str();
   std::function<Result<void>()> recovery_command;
   add_recovery_commands(app, file, recovery_command);
   try {
@@ -221,11 +227,7 @@ int main_with(int argc, char** argv) {
   } catch (const CLI::ParseError& problem) {
     return app.exit(problem) == 0 ? 0 : kExitUsage;
   }
-  if (app.got_subcommand("help")) return 0;
-  if (settings_command->parsed()) {
-    std::fputs(runtime::format_settings().c_str(), stdout);
-    return 0;
-  }
+  if (app.got_subcommand("help") || app.got_subcommand("settings")) return 0;
   if (recovery_command) {
     const auto done = recovery_command();
     return done ? 0 : report_fatal_error(done.error(), kExitRefused);

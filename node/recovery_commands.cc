@@ -230,12 +230,15 @@ using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&
 }  // namespace
 
 void add_recovery_commands(CLI::App& app, std::string& configuration, std::function<Result<void>()>& chosen) {
-  auto* recovery = app.add_subcommand("rescue", "Recover a network that has permanently lost its quorum");
+  auto* recovery =
+      app.add_subcommand("recovery", "Recover a network that has permanently lost its quorum")->alias("rescue");
   recovery->require_subcommand(1);
   const auto arguments = std::make_shared<Arguments>();
   const auto add = [&](const char* name, const char* help, Command run) {
     auto* command = recovery->add_subcommand(name, help);
-    command->add_option("--config", configuration, "The node's configuration file")->capture_default_str();
+    command->add_option("--config", configuration, "Path of the configuration file")
+        ->type_name("FILE")
+        ->capture_default_str();
     command->callback([&configuration, &chosen, arguments, run] {
       chosen = [&configuration, arguments, run]() -> Result<void> {
         const auto settings = runtime::read_configuration(configuration);
@@ -245,9 +248,13 @@ void add_recovery_commands(CLI::App& app, std::string& configuration, std::funct
     return command;
   };
   auto* statement =
-      add("testify", "Write a stopped node's recovery statement, which irreversibly stops it from voting in this epoch",
-          write_statement);
-  statement->add_option("--out", arguments->out, "New file to write the recovery statement to")->required();
+      add("statement",
+          "Write a stopped node's recovery statement, which irreversibly stops it from voting in this epoch",
+          write_statement)
+          ->alias("testify");
+  statement->add_option("--out", arguments->out, "New file to write the recovery statement to")
+      ->type_name("FILE")
+      ->required();
   statement->add_flag("--new-key", arguments->new_key,
                       "Declare that the node's key is new and has never voted on any machine");
   statement->add_flag("--dry-run", arguments->dry_run,
@@ -256,7 +263,9 @@ void add_recovery_commands(CLI::App& app, std::string& configuration, std::funct
 
   auto* proposal =
       add("propose", "Build a recovery proposal from recovery statements and new node registrations", propose);
-  proposal->add_option("--out", arguments->out, "New file to write the recovery proposal to")->required();
+  proposal->add_option("--out", arguments->out, "New file to write the recovery proposal to")
+      ->type_name("FILE")
+      ->required();
   proposal->add_option("FILES", arguments->files, "Recovery statements and signed node registrations")->required();
   add_bound_options(*proposal, arguments->bounds);
 

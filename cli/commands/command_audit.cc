@@ -327,8 +327,7 @@ void add_source_options(CLI::App& command, AuditOptions& options) {
 }  // namespace
 
 void add_audit_commands(CLI::App& app, Context& context) {
-  auto* audit_command =
-      app.add_subcommand("audit", "Verify the whole log, trusting only the genesis document")->group("Verification");
+  auto* audit_command = app.add_subcommand("audit", "Verify the whole log, trusting only the genesis document");
   const auto audit_options = std::make_shared<AuditOptions>();
   add_source_options(*audit_command, *audit_options);
   audit_command
@@ -351,8 +350,7 @@ void add_audit_commands(CLI::App& app, Context& context) {
     context.action = [&context, audit_options] { return audit(context, *audit_options); };
   });
   auto* mirror_command =
-      app.add_subcommand("mirror", "Copy the log to a folder that you can audit or publish (C2SP tlog-tiles format)")
-          ->group("Verification");
+      app.add_subcommand("mirror", "Copy the log to a folder that you can audit or publish (C2SP tlog-tiles format)");
   const auto mirror_options = std::make_shared<AuditOptions>();
   add_source_options(*mirror_command, *mirror_options);
   mirror_command->add_option("--out", mirror_options->out, "Folder to create or update")->required()->type_name("DIR");
@@ -360,7 +358,7 @@ void add_audit_commands(CLI::App& app, Context& context) {
     context.action = [&context, mirror_options] { return mirror(context, *mirror_options); };
   });
   const auto add_signers_command = [&](const char* name, const char* help, const PrintSigners& print) {
-    auto* command = app.add_subcommand(name, help)->group("Verification");
+    auto* command = app.add_subcommand(name, help);
     const auto options = std::make_shared<AuditOptions>();
     add_source_options(*command, *options);
     command->callback([&context, options, print] {

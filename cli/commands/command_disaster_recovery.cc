@@ -1,5 +1,5 @@
-// The command `network rescue`. It shows a disaster recovery proposal, checks it against the signer's own evidence, and
-// signs it with a root key.
+// The command `network recovery`. It shows a disaster recovery proposal, checks it against the signer's own evidence,
+// and signs it with a root key.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
@@ -128,8 +128,11 @@ ExitCode review_and_sign_recovery(const Context& context, const RecoveryArgument
 }  // namespace
 
 void add_disaster_recovery_command(CLI::App& app, Context& context) {
-  auto* command = app.get_subcommand("network")->add_subcommand(
-      "rescue", "Check and sign a proposal to recover a network that has permanently lost its quorum");
+  auto* command =
+      app.get_subcommand("network")
+          ->add_subcommand("recovery",
+                           "Check and sign a proposal to recover a network that has permanently lost its quorum")
+          ->alias("rescue");
   const auto options = std::make_shared<RecoveryArguments>();
   command->add_option("FILE", options->file, "Proposal file written by `kimberlited recovery propose`")->required();
   auto* party = command

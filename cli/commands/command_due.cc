@@ -77,8 +77,9 @@ void print_overdue(const Context& context, const std::vector<Row>& all, const st
                  one.at("next"), one.at("remarks")});
   if (context.options.json) return;
   if (!all.empty()) table.print(context.out);
-  context.out << (all.empty() ? "" : "\n") << format_count(all.size()) << (all.size() == 1 ? " duty is" : " duties are")
-              << " overdue as of " << day << '\n';
+  // Installed copies of the example kimberlite-due.service from release 0.3.0 look for the words "0 things".
+  context.out << (all.empty() ? "" : "\n") << format_count(all.size())
+              << (all.size() == 1 ? " thing is" : " things are") << " overdue as of " << day << '\n';
 }
 
 ExitCode show_overdue(const Context& context, const std::string& wanted, const std::string& file) {
@@ -97,8 +98,7 @@ ExitCode show_overdue(const Context& context, const std::string& wanted, const s
 }  // namespace
 
 void add_due_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("due", "List overdue duties, such as late reports and unconfirmed receipts")
-                      ->group("Questions");
+  auto* command = app.add_subcommand("due", "List overdue duties, such as late reports and unconfirmed receipts");
   const auto wanted = std::make_shared<std::string>();
   const auto file = std::make_shared<std::string>();
   command

@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "cli/commands/commands.h"
+#include "cli/commands/event_groups.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/event_verbs.h"
 #include "cli/home/token_key.h"
@@ -55,13 +56,13 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
                           ExitCode::kRefused);
   }
   if (dry_run) {
-    if (!context.options.json) context.out << "the ledger would accept it; nothing was sent\n";
+    if (!context.options.json) context.out << "The ledger would accept this event. Nothing was sent.\n";
     return ExitCode::kOk;
   }
   if (!context.options.json) {
     context.out << coloured("accepted", Colour::kGood, context.out) << ' ' << submission.action()
                 << (submission.number().empty() ? "" : " of ") << submission.number() << ": final in block "
-                << verdict.height << " as leaf " << verdict.log_index << "\nenvelope " << verdict.id.hex() << '\n';
+                << verdict.height << ", log entry " << verdict.log_index << "\nenvelope " << verdict.id.hex() << '\n';
     if (const std::string next_step_text = submission.next_step_text(); !next_step_text.empty())
       context.out << next_step_text << '\n';
   }
@@ -81,7 +82,8 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
   EventSubmission submission(context, std::move(*config), std::move(*genesis));
   const auto verdict = submit(submission, arguments);
   if (submission.saved()) {
-    context.err << "signed, and not sent: wrote " << arguments.save << ", which holds for a day\n";
+    context.err << "Saved the signed event to " << arguments.save
+                << " without submitting it. The file is valid for one day.\n";
     return ExitCode::kOk;
   }
   if (submission.declined()) {
@@ -117,6 +119,13 @@ std::string value_name_of(const FieldDescriptor& field) {
   }
 }
 
+/// Returns the schema's help for a field, capitalized like the other help texts.
+std::string field_help(const FieldDescriptor& field) {
+  std::string help = help_of(field);
+  if (!help.empty()) help.front() = absl::ascii_toupper(static_cast<unsigned char>(help.front()));
+  return help;
+}
+
 /// Returns whether the option names the motion that authorizes the event.
 bool is_motion(const EventOption& option) {
   return option.field->name() == "motion";
@@ -124,15 +133,16 @@ bool is_motion(const EventOption& option) {
 
 void add_option(CLI::App& command, const EventOption& option, EventArguments& arguments) {
   const FieldDescriptor& field = *option.field;
-  const std::string help = help_of(field);
+  const std::string help = field_help(field);
+  const std::string names = option.flag + (option.alias.empty() ? "" : "," + option.alias);
   CLI::Option* added = nullptr;
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) {
-    added = command.add_flag(option.flag, arguments.switches[option.flag], help);
+    added = command.add_flag(names, arguments.switches[option.flag], help);
   } else if (field.is_repeated()) {
-    added = command.add_option(option.flag, arguments.lists[option.flag], help)->expected(1)->take_all();
+    added = command.add_option(names, arguments.lists[option.flag], help)->expected(1)->take_all();
     if (field.message_type() == nullptr) added->delimiter(',');
   } else {
-    added = command.add_option(option.flag, arguments.texts[option.flag], help);
+    added = command.add_option(names, arguments.texts[option.flag], help);
   }
   added->required(option.required && !is_motion(option));
   if (field.cpp_type() != FieldDescriptor::CPPTYPE_BOOL) added->type_name(value_name_of(field));
@@ -143,11 +153,10 @@ void add_option(CLI::App& command, const EventOption& option, EventArguments& ar
 CLI::App& parent_of(CLI::App& app, const EventVerb& verb) {
   if (verb.group.empty()) return app;
   const auto known = app.get_subcommands([&](const CLI::App* command) { return command->get_name() == verb.group; });
-  if (!known.empty()) {
-    known.front()->description(known.front()->get_description() + ", " + verb.name);
-    return *known.front();
-  }
-  return *app.add_subcommand(verb.group, verb.name)->group("Governance")->require_subcommand(1);
+  if (!known.empty()) return *known.front();
+  auto* parent = app.add_subcommand(verb.group, std::string(event_group_description(verb.group)));
+  if (!verb.group_alias.empty()) parent->alias(verb.group_alias);
+  return *parent->require_subcommand(1);
 }
 
 /// Returns whether the command may take several certificate numbers and submit the same event for each. It may not if
@@ -181,14 +190,15 @@ ExitCode submit_all(const Context& context, const EventVerb& verb, EventArgument
 /// Adds --propose, --closes and --meeting to the command of an event that a motion can authorize.
 void add_proposal(CLI::App& command, ProposalArguments& arguments) {
   auto* propose = command.add_option("--propose", arguments.motion,
-                                     "open a motion of this id that is to allow it, and "
-                                     "send it once that was adopted (motion carry-out)");
+                                     "Propose this event in a new motion with this id. After the motion is adopted, "
+                                     "submit the event with `kimberlite motion carry-out`");
   propose->type_name("MOTION");
   command
-      .add_option("--closes", arguments.closes, "until when others can object (default: as soon as the network allows)")
+      .add_option("--closes", arguments.closes,
+                  "Deadline for objections to the motion (default: the earliest time allowed)")
       ->type_name("TIME")
       ->needs(propose);
-  command.add_option("--meeting", arguments.meeting, "the meeting that decides on the motion while it sits")
+  command.add_option("--meeting", arguments.meeting, "Id of the meeting in session that decides the motion")
       ->type_name("ID")
       ->needs(propose);
 }
@@ -215,33 +225,36 @@ void require_motion(const EventVerb& verb, const EventArguments& arguments) {
 }
 
 void add_send_options(CLI::App& command, EventArguments& arguments) {
-  command.add_flag("--yes,-y", arguments.yes, "send without asking, where a person would be asked");
-  command.add_flag("--dry-run", arguments.dry_run, "ask the rules, and send nothing");
-  command.add_option("--save", arguments.save, "sign and write the envelope to this file, for others to send")
+  command.add_flag("--yes,-y", arguments.yes, "Submit without asking for confirmation");
+  command.add_flag("--dry-run", arguments.dry_run,
+                   "Check whether the ledger would accept the event, without submitting it");
+  command.add_option("--save", arguments.save, "Save the signed event to this file instead of submitting it")
       ->type_name("FILE");
 }
 
 void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const v1::EventOption& event = *verb.event->option;
-  auto* command = parent_of(app, verb)
-                      .add_subcommand(verb.name, event.help() + " (" + signer_description(*verb.event) + ")")
-                      ->group(verb.group.empty() ? "Certificates" : "Events");
+  auto* command = parent_of(app, verb).add_subcommand(verb.name, event.help());
+  if (!verb.alias.empty()) command->alias(verb.alias);
+  command->footer("Signed by: " + signer_description(*verb.event) + ".");
   const auto arguments = std::make_shared<EventArguments>();
-  command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, field_option(*verb.first).help())
+  command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, field_help(*verb.first))
       ->required();
   const bool named = event.signed_by() == v1::EventOption::OWN_KEY || verb.about_no_certificate;
   command
       ->add_option("--as", arguments->party,
-                   std::string("party on whose behalf to sign") + (named ? "" : " (default: whom the event concerns)"))
+                   std::string("Code of the party that signs, such as BW") +
+                       (named ? "" : " (default: the party responsible for this event)"))
       ->type_name("CODE")
       ->required(named);
   const bool by_trader = event.signed_by() == v1::EventOption::TRADER;
   if (verb.group.empty() || by_trader) {
     command
-        ->add_option("--body", arguments->holder,
-                     !by_trader                   ? "body that signs (default: the party's first with that role)"
-                     : is_about_certificate(verb) ? "trader that signs (default: the one that the certificate names)"
-                                                  : "trader that signs (default: whose key the home has)")
+        ->add_option(by_trader ? "--trader,--body" : "--office,--body", arguments->holder,
+                     !by_trader ? "Office that signs (default: the party's first office with the required role)"
+                     : is_about_certificate(verb)
+                         ? "Trader that signs (default: the trader named on the certificate)"
+                         : "Trader that signs (default: the trader whose key is in the home folder)")
         ->type_name("NAME");
   }
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
@@ -249,14 +262,16 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
     for (const EventOption& option : verb.options)
       if (option.flag != kDecisionFlag) command->get_option(option.flag)->required(false);
     command
-        ->add_option("--offer", arguments->offer, "the participant's offer (kimberlite offer), which says all the rest")
+        ->add_option(
+            "--offer", arguments->offer,
+            "The applicant's signed offer from `kimberlite offer`, which supplies the participant's details and keys")
         ->type_name("FILE");
   }
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
   add_send_options(*command, *arguments);
   const auto others = std::make_shared<std::vector<std::string>>();
   if (accepts_several_certificates(verb))
-    command->add_option("NUMBERS", *others, "further certificates, for the same event")
+    command->add_option("NUMBERS", *others, "More certificate numbers to submit the same event for")
         ->excludes(command->get_option("--save"));
   command->callback([&context, &verb, arguments, others] {
     require_without_offer(verb, *arguments);
@@ -268,10 +283,12 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
 /// Adds `motion carry-out`. REQUIRES: the `motion` command exists.
 void add_carry_out(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("motion")->add_subcommand(
-      "carry-out", "Send the event that an adopted motion holds, as anybody on the roll");
+      "carry-out", "Submit the event that an adopted motion has authorized");
   const auto arguments = std::make_shared<EventArguments>();
-  command->add_option("ID", arguments->first, "the motion")->required();
-  command->add_option("--as", arguments->party, "participant on whose behalf to sign")->type_name("CODE")->required();
+  command->add_option("ID", arguments->first, "Id of the adopted motion")->required();
+  command->add_option("--as", arguments->party, "Code of the participant that signs. Any participant may do so")
+      ->type_name("CODE")
+      ->required();
   add_send_options(*command, *arguments);
   command->callback([&context, arguments] {
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::carry_out, *arguments); };
@@ -282,13 +299,15 @@ void add_carry_out(CLI::App& app, Context& context) {
 
 void add_event_commands(CLI::App& app, Context& context) {
   for (const EventVerb& verb : event_verbs()) add_verb(app, context, verb);
-  auto* send = app.add_subcommand("send", "Submit any event, given as JSON")->group("Certificates");
-  send->footer("`kimberlite help events` lists the events, `kimberlite help cert.ship` the fields of one.");
+  auto* send = app.add_subcommand("send", "Submit any event, written as JSON");
+  send->footer(
+      "Run `kimberlite help events` to list the events, and `kimberlite help EVENT` to list an event's fields.");
   const auto arguments = std::make_shared<EventArguments>();
-  send->add_option("EVENT", arguments->raw, R"({"action":"key.revoke","public_key":"..."})")->required();
-  send->add_option("--as", arguments->party, "party on whose behalf to sign (default: \"actor\" of the event)")
+  send->add_option("EVENT", arguments->raw, "The event as a JSON object, with its name in the field \"action\"")
+      ->required();
+  send->add_option("--as", arguments->party, "Code of the party that signs (default: the event's \"actor\" field)")
       ->type_name("CODE");
-  send->add_option("--body", arguments->holder, "body or trader that signs")->type_name("NAME");
+  send->add_option("--office,--body", arguments->holder, "Office or trader that signs")->type_name("NAME");
   add_send_options(*send, *arguments);
   send->callback([&context, arguments] {
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::submit_raw, *arguments); };

@@ -237,10 +237,8 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
 }  // namespace
 
 void add_evidence_command(CLI::App& app, Context& context) {
-  auto* command =
-      app.add_subcommand("evidence",
-                         "List and verify evidence of conflicting votes, checkpoints and disaster recoveries")
-          ->group("Verification");
+  auto* command = app.add_subcommand(
+      "evidence", "List and verify evidence of conflicting votes, checkpoints and disaster recoveries");
   command->footer(
       "For each pair of conflicting messages, the command verifies both signatures and the owner of the key, trusting "
       "only the genesis document.\nThe exit code is 4 if any evidence fails verification, 5 if only some nodes "
@@ -251,7 +249,7 @@ void add_evidence_command(CLI::App& app, Context& context) {
                                   "Record the verified evidence on the ledger, signing as this participant")
                      ->type_name("CODE");
   command
-      ->add_option("--body", arguments->office,
+      ->add_option("--office,--body", arguments->office,
                    "Office that signs the report (default: the participant's first office)")
       ->type_name("NAME")
       ->needs(report);

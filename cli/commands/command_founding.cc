@@ -337,7 +337,7 @@ void add_offer(CLI::App& app, Context& context) {
                    "Public key of your node, if you generated the key on the node's machine")
       ->type_name("KEY");
   command
-      ->add_option("--body", arguments->offices,
+      ->add_option("--office,--body", arguments->offices,
                    "Office that handles exports and imports, optionally with its public key (repeatable; default: "
                    "CODE-AUTHORITY)")
       ->type_name("NAME[:KEY]");

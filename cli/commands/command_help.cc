@@ -7,15 +7,19 @@
 #include <array>
 #include <boost/json.hpp>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "cli/commands/command_overview.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/completion.h"
 #include "cli/event/event_verbs.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
+#include "kimberlite/v1/certificate_state.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/reason.h"
 #include "proto/schema.h"
@@ -49,94 +53,175 @@ struct ColumnHelp {
 
 constexpr std::array kImportColumns{
     ColumnHelp{"action",
-               "the event's name, e.g. cert.ship (`kimberlite help events`); in CSV also under \"event\". Required"},
-    ColumnHelp{"actor", "the party that signs, e.g. BW; without it that of --as"},
+               "Required. The event's name, such as cert.ship (see `kimberlite help events`). In a spreadsheet, the "
+               "column may be named \"event\"."},
+    ColumnHelp{"actor", "The party that signs, such as BW. The default is the value of --as."},
     ColumnHelp{"t",
-               "when it happened, e.g. 2007-01-31T12:00:00Z: moves the clock of a replay network first, and dates a "
-               "certificate that has no issue_date; elsewhere the ledger records its own time"},
-    ColumnHelp{"expect", "accepted or refused: what the ledger should say; without it accepted"},
-    ColumnHelp{"reason", "with refused: the reason, e.g. DUPLICATE_NUMBER (`kimberlite help reasons`)"},
-    ColumnHelp{"seq", "any number of the file's own; not read"},
-    ColumnHelp{"number, ...", "the event's fields by their names (`kimberlite help cert.ship`)"},
-    ColumnHelp{"body", "the body that signs; without it the party's first one with that role"},
-    ColumnHelp{"hs", "CSV: CODE:CARATS:USD;CODE:CARATS:USD;..., or one CODE for all the goods"},
-    ColumnHelp{"sources", "CSV: NUMBER:CARATS;NUMBER:CARATS;..., or one NUMBER for all the carats"},
-    ColumnHelp{"seals, approvers", "CSV: separated by semicolons or commas"},
+               "When the event happened, such as 2007-01-31T12:00:00Z. It supplies a missing issue_date and advances "
+               "the clock of a replay network. Other networks record their own time."},
+    ColumnHelp{"expect", "For test data only. The result that the row should get: accepted (the default) or refused."},
+    ColumnHelp{"reason",
+               "For test data only. The reason code that a refused row should get, such as DUPLICATE_NUMBER."},
+    ColumnHelp{"seq", "A row number for your own use. The import ignores it."},
+    ColumnHelp{"number, ...", "One column for each field of the event (see `kimberlite help cert.ship`)."},
+    ColumnHelp{"body", "The office that signs. The default is the party's first office with the required role."},
+    ColumnHelp{"hs",
+               "In a spreadsheet: CODE:CARATS:USD entries separated by semicolons, or one HS code for all goods."},
+    ColumnHelp{"sources",
+               "In a spreadsheet: NUMBER:CARATS entries separated by semicolons, or one number for the whole weight."},
+    ColumnHelp{"seals, approvers", "In a spreadsheet: values separated by semicolons or commas."},
 };
 
 constexpr std::string_view kImportExample =
-    "\nWorkbooks (.xlsx, .ods) and CSV are read as they were saved, with a title above the columns' names, and\n"
-    "with amounts and days as the country writes them. Other columns are left out and named. What may mean two\n"
-    "things, such as 1,234 or 01/02/2007 where no other cell of the column tells, is refused with what to write.\n"
+    "\nYou can import workbooks (.xlsx, .ods) and CSV files as you saved them, with a title above the column headings\n"
+    "and with your country's notation for amounts and dates. The import lists any columns that it ignores. If a\n"
+    "value is ambiguous, such as 1,234 or 01/02/2007, the import stops and explains how to resolve it.\n"
     "\nCSV:     event,actor,number,seals\n         cert.ship,BW,BW-0002601,S1;S2\n"
     "NDJSON:  {\"action\":\"cert.ship\",\"actor\":\"BW\",\"number\":\"BW-0002601\",\"seals\":[\"S1\",\"S2\"]}\n";
 
-/// Returns the subcommand that `words` names, such as "review team", or null if there is none.
+/// Returns the subcommand that `words` names, such as "review team", or null if there is none. Accepts aliases.
 const CLI::App* command_named(const CLI::App& app, const std::string& words) {
   const CLI::App* command = &app;
   for (const std::string& word : std::vector<std::string>(absl::StrSplit(words, ' '))) {
-    const auto found = command->get_subcommands([&word](const CLI::App* one) { return one->get_name() == word; });
+    const auto found = command->get_subcommands([&word](const CLI::App* one) { return one->check_name(word); });
     if (found.empty()) return nullptr;
     command = found.front();
   }
   return command;
 }
 
-ExitCode help(const Context& context, const CLI::App& app, const std::string& topic) {
-  if (const CLI::App* command = command_named(app, topic); command != nullptr && topic != "import") {
-    const std::size_t own = topic.rfind(' ');
-    const std::string group = own == std::string::npos ? std::string() : " " + topic.substr(0, own);
-    context.out << command->help(app.get_name() + group);
-    return ExitCode::kOk;
-  }
+void print_commands(const Context& context, const CLI::App& app) {
+  context.out << list_commands(app);
+}
+
+void print_global_options(const Context& context, const CLI::App& app) {
+  context.out << list_global_options(app);
+}
+
+void print_exit_codes(const Context& context, const CLI::App& /*app*/) {
+  Table table({">code", "name", "meaning"});
   json::array list;
-  if (topic == "exit-codes") {
-    Table table({">code", "name", "meaning"});
-    for (const auto& row : kExitCodes) {
-      table.add({std::to_string(static_cast<int>(row.code)), std::string(row.name), std::string(row.meaning)});
-      list.push_back(json::object{{"code", static_cast<int>(row.code)}, {"name", row.name}, {"meaning", row.meaning}});
-    }
-    show_table(context, table, list);
-  } else if (topic == "reasons") {
-    Table table({"reason", "what to do"});
-    for (const Reason reason : kReasonNames) {
-      table.add({std::string(reason_name(reason)), std::string(reason_remedy(reason))});
-      list.push_back(json::object{{"reason", reason_name(reason)}, {"remedy", reason_remedy(reason)}});
-    }
-    show_table(context, table, list);
-  } else if (topic == "events") {
-    Table table({"event", ">rules", "signed by", "what it does"});
-    for (const EventKind& event : event_kinds()) {
-      const std::string signers = signer_description(event);
-      const std::string& help = event.option->help();
-      table.add({std::string(event.name), std::to_string(event.since), signers, help});
-      list.push_back(json::object{{"event", event.name},
-                                  {"since_rules", event.since},
-                                  {"signed_by", signing_key_kind(event)},
-                                  {"signers", signers},
-                                  {"from", states_to_json(event.option->from())},
-                                  {"to", states_to_json(event.option->to())},
-                                  {"help", help}});
-    }
-    show_table(context, table, list);
-  } else if (topic == "import") {
-    Table table({"column", "meaning"});
-    for (const auto& [name, meaning] : kImportColumns) {
-      table.add({std::string(name), std::string(meaning)});
-      list.push_back(json::object{{"column", name}, {"meaning", meaning}});
-    }
-    show_table(context, table, list);
-    if (!context.options.json) context.out << kImportExample;
-  } else if (const EventKind* event = event_kind_named(topic)) {
-    Table table({"field", "value", "meaning"});
-    for (const auto& [name, value, meaning] : fields_of(*event->type)) {
-      table.add({name, value, meaning});
-      list.push_back(json::object{{"field", name}, {"value", value}, {"help", meaning}});
-    }
-    show_table(context, table, list);
-    if (!event->option->from().empty() && !context.options.json)
-      context.out << "\nThe certificate is " << json_text(states_to_json(event->option->from())) << " before, and "
-                  << json_text(states_to_json(event->option->to())) << " after.\n";
+  for (const auto& row : kExitCodes) {
+    table.add({std::to_string(static_cast<int>(row.code)), std::string(row.name), std::string(row.meaning)});
+    list.push_back(json::object{{"code", static_cast<int>(row.code)}, {"name", row.name}, {"meaning", row.meaning}});
+  }
+  show_table(context, table, list);
+}
+
+void print_reasons(const Context& context, const CLI::App& /*app*/) {
+  Table table({"reason", "what to do"});
+  json::array list;
+  for (const Reason reason : kReasonNames) {
+    table.add({std::string(reason_name(reason)), std::string(reason_remedy(reason))});
+    list.push_back(json::object{{"reason", reason_name(reason)}, {"remedy", reason_remedy(reason)}});
+  }
+  show_table(context, table, list);
+}
+
+void print_events(const Context& context, const CLI::App& /*app*/) {
+  Table table({"event", ">rules version", "signed by", "description"});
+  json::array list;
+  for (const EventKind& event : event_kinds()) {
+    const std::string signers = signer_description(event);
+    const std::string& help = event.option->help();
+    const auto verb = std::ranges::find(event_verbs(), &event, &EventVerb::event);
+    table.add({std::string(event.name), std::to_string(event.since), signers, help});
+    list.push_back(json::object{{"event", event.name},
+                                {"command", verb == event_verbs().end() ? "" : verb->command()},
+                                {"since_rules", event.since},
+                                {"signed_by", signing_key_kind(event)},
+                                {"signers", signers},
+                                {"from", states_to_json(event.option->from())},
+                                {"to", states_to_json(event.option->to())},
+                                {"help", help}});
+  }
+  show_table(context, table, list);
+}
+
+void print_certificate_states(const Context& context, const CLI::App& /*app*/) {
+  Table table({"state", "verdict", "instruction to the officer"});
+  json::array list;
+  const auto& states = *v1::CertificateState_descriptor();
+  for (int index = 1; index < states.value_count(); ++index) {
+    const std::string name = value_name(*states.value(index));
+    const v1::PaperVerdict verdict = states.value(index)->options().GetExtension(v1::means).verdict();
+    const auto& shown = v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->options().GetExtension(v1::says);
+    table.add({name, shown.title(), shown.order()});
+    list.push_back(json::object{{"state", name}, {"verdict", shown.title()}, {"instruction", shown.order()}});
+  }
+  show_table(context, table, list);
+}
+
+void print_import_columns(const Context& context, const CLI::App& /*app*/) {
+  Table table({"column", "meaning"});
+  json::array list;
+  for (const auto& [name, meaning] : kImportColumns) {
+    table.add({std::string(name), std::string(meaning)});
+    list.push_back(json::object{{"column", name}, {"meaning", meaning}});
+  }
+  show_table(context, table, list);
+  if (!context.options.json) context.out << kImportExample;
+}
+
+/// Adds each alias below `command` to `aliases`, with the standard name that it stands for.
+void collect_aliases(const CLI::App& command, const std::string& path,
+                     std::set<std::pair<std::string, std::string>>& aliases) {
+  for (const CLI::Option* option : command.get_options())
+    for (std::size_t index = 1; index < option->get_lnames().size(); ++index)
+      aliases.emplace("--" + option->get_lnames()[index], option->get_name());
+  for (const CLI::App* each : command.get_subcommands({})) {
+    for (const std::string& alias : each->get_aliases()) aliases.emplace(path + alias, path + each->get_name());
+    collect_aliases(*each, path + each->get_name() + " ", aliases);
+  }
+}
+
+void print_aliases(const Context& context, const CLI::App& app) {
+  std::set<std::pair<std::string, std::string>> aliases;
+  collect_aliases(app, app.get_name() + " ", aliases);
+  Table table({"alias", "standard name"});
+  json::array list;
+  for (const auto& [alias, name] : aliases) {
+    table.add({alias, name});
+    list.push_back(json::object{{"alias", alias}, {"name", name}});
+  }
+  show_table(context, table, list);
+}
+
+void print_event_fields(const Context& context, const EventKind& event) {
+  Table table({"field", "value", "meaning"});
+  json::array list;
+  for (const auto& [name, value, meaning] : fields_of(*event.type)) {
+    table.add({name, value, meaning});
+    list.push_back(json::object{{"field", name}, {"value", value}, {"help", meaning}});
+  }
+  show_table(context, table, list);
+  if (!event.option->from().empty() && !context.options.json)
+    context.out << "\nState of the certificate before the event: " << json_text(states_to_json(event.option->from()))
+                << "\nState of the certificate after the event: " << json_text(states_to_json(event.option->to()))
+                << '\n';
+}
+
+struct HelpTopic {
+  std::string_view name;
+  void (*print)(const Context& context, const CLI::App& app);
+};
+
+constexpr std::array kHelpTopics{
+    HelpTopic{"commands", print_commands},     HelpTopic{"options", print_global_options},
+    HelpTopic{"exit-codes", print_exit_codes}, HelpTopic{"reasons", print_reasons},
+    HelpTopic{"events", print_events},         HelpTopic{"states", print_certificate_states},
+    HelpTopic{"import", print_import_columns}, HelpTopic{"aliases", print_aliases},
+};
+
+/// Prints the help for a topic, a command or an event. Prints the overview if `name` is empty.
+ExitCode print_help(const Context& context, const CLI::App& app, const std::string& name) {
+  if (const auto topic = std::ranges::find(kHelpTopics, name, &HelpTopic::name); topic != kHelpTopics.end()) {
+    topic->print(context, app);
+  } else if (const CLI::App* command = command_named(app, name)) {
+    const CLI::App& parent = *command->get_parent();
+    context.out << command->help(app.get_name() + (&parent == &app ? "" : " " + parent.get_name()));
+  } else if (const EventKind* event = event_kind_named(name)) {
+    print_event_fields(context, *event);
   } else {
     // app.help() would print the help of the running subcommand, `help`, so format the top-level help directly.
     context.out << app.get_formatter()->make_help(&app, app.get_name(), CLI::AppFormatMode::Normal);
@@ -147,10 +232,10 @@ ExitCode help(const Context& context, const CLI::App& app, const std::string& to
 }  // namespace
 
 void add_help_commands(CLI::App& app, Context& context) {
-  auto* completion =
-      app.add_subcommand("completion", "Print a completion script, e.g. source <(kimberlite completion bash)");
+  auto* completion = app.add_subcommand("completion", "Print a script that completes commands in your shell");
+  completion->footer("To enable completion in bash, run: source <(kimberlite completion bash)");
   const auto shell = std::make_shared<std::string>();
-  completion->add_option("SHELL", *shell, "bash, zsh or fish")
+  completion->add_option("SHELL", *shell, "Your shell: bash, zsh or fish")
       ->required()
       ->check(CLI::IsMember({"bash", "zsh", "fish"}));
   completion->callback([&app, &context, shell] {
@@ -159,18 +244,19 @@ void add_help_commands(CLI::App& app, Context& context) {
       return ExitCode::kOk;
     };
   });
-  auto* help_command =
-      app.add_subcommand("help", "Explain exit-codes, reasons, events, an event's fields, import, or a command");
+  auto* help_command = app.add_subcommand("help", "Show help for a command, an event or a topic");
   const auto words = std::make_shared<std::vector<std::string>>();
-  const std::string topics =
-      "exit-codes, reasons, events, import, the name of an event, such as cert.ship, or a command, such as ship";
-  help_command->add_option("TOPIC", *words, topics);
-  help_command->callback([&app, &context, words, topics] {
+  std::vector<std::string> topics;
+  for (const HelpTopic& topic : kHelpTopics) topics.emplace_back(topic.name);
+  const std::string choices =
+      "command such as ship, an event such as cert.ship, or one of these topics: " + absl::StrJoin(topics, ", ");
+  help_command->add_option("TOPIC", *words, "A " + choices);
+  help_command->callback([&app, &context, words, topics, choices] {
     const std::string name = absl::StrJoin(*words, " ");
-    const bool known = name.empty() || name == "exit-codes" || name == "reasons" || name == "events" ||
+    const bool known = name.empty() || std::ranges::find(topics, name) != topics.end() ||
                        event_kind_named(name) != nullptr || command_named(app, name) != nullptr;
-    if (!known) throw CLI::ValidationError("TOPIC", "\"" + name + "\" is none of " + topics);
-    context.action = [&app, &context, name] { return help(context, app, name); };
+    if (!known) throw CLI::ValidationError("TOPIC", "there is no help for \"" + name + "\". Name a " + choices);
+    context.action = [&app, &context, name] { return print_help(context, app, name); };
   });
 }
 

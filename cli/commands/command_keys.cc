@@ -207,9 +207,9 @@ void add_key_commands(CLI::App& app, Context& context) {
       context.action = [&context, which, protect] { return change_passphrase(context, *which, protect); };
     });
   }
-  app.add_subcommand("whoami", "Show the owner and permissions of each key in the home folder")
-      ->group("Questions")
-      ->callback([&context] { context.action = [&context] { return who_am_i(context); }; });
+  app.add_subcommand("whoami", "Show the owner and permissions of each key in the home folder")->callback([&context] {
+    context.action = [&context] { return who_am_i(context); };
+  });
   auto* show = keys->add_subcommand("show", "Show the public keys of key files, never the secret keys");
   const auto files = std::make_shared<std::vector<std::string>>();
   show->add_option("FILE", *files, "Key files to show (default: all key files in the home folder)");

@@ -1,4 +1,4 @@
-// The command `desk`, which runs the local console: the web console, served on this machine with the home folder's
+// The command `console`, which runs the local console: the web console, served on this machine with the home folder's
 // keys.
 #include <CLI/CLI.hpp>
 #include <cstdint>
@@ -39,18 +39,18 @@ ExitCode run_local_console(const Context& context, const LocalConsoleArguments& 
 
 void add_local_console_command(CLI::App& app, Context& context) {
   auto* command =
-      app.add_subcommand("desk", "Open the pages for people here, with the keys of this home")->group("Questions");
+      app.add_subcommand("console", "Serve the web console on this machine, and sign with the keys in the home folder")
+          ->alias("desk");
   const auto options = std::make_shared<LocalConsoleArguments>();
-  command->add_option("--port", options->port, "port of this machine; 0 takes any that is free")
+  command->add_option("--port", options->port, "Local port to listen on. Use 0 for any free port")
       ->check(CLI::Range(0, 65'535))
       ->capture_default_str();
-  command->add_flag("--open", options->open, "open the browser, too");
+  command->add_flag("--open", options->open, "Open the console in your web browser");
   command->add_flag("--root-keys", options->root_keys,
-                    "sign also with participants' root keys, which register all others; daily work needs none");
+                    "Also allow signing with root keys. Daily work does not need them");
   command->footer(
-      "No other machine reaches the desk. A browser is let in by a code that is printed here and good once; --open "
-      "lets "
-      "it in by itself. What was signed is printed here.");
+      "The console accepts connections only from this machine. To sign in, enter the single-use code that this command "
+      "prints, or use --open. The command also prints every event that it signs.");
   command->callback(
       [&context, options] { context.action = [&context, options] { return run_local_console(context, *options); }; });
 }

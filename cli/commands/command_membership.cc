@@ -1,4 +1,4 @@
-// The command `roll show`, which lists each participant's membership status and powers on a given day.
+// The command `membership show`, which lists each participant's membership status and powers on a given day.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <map>
@@ -68,7 +68,7 @@ ExitCode show_membership(const Context& context, const std::string& day) {
   if (!chair_state) return context.report(chair_state.error());
   chair.ParseFromString(chair_state->value());
 
-  Table table({"code", "name", "standing", "powers"});
+  Table table({"code", "name", "status", "powers"});
   std::uint64_t member_count = 0;
   read = for_each_parsed_record<v1::ParticipantRecord>(
       context, *config, "participant/", [&](const v1::ParticipantRecord& one) {
@@ -91,16 +91,17 @@ ExitCode show_membership(const Context& context, const std::string& day) {
   if (!read) return context.report(read.error());
   if (context.options.json) return ExitCode::kOk;
   table.print(context.out);
-  context.out << '\n' << format_count(member_count) << " on the roll at " << format_time(*time) << '\n';
+  context.out << '\n' << format_count(member_count) << " participants at " << format_time(*time) << '\n';
   return ExitCode::kOk;
 }
 
 }  // namespace
 
 void add_membership_command(CLI::App& app, Context& context) {
-  auto* show = app.get_subcommand("roll")->add_subcommand("show", "Show who stood where on a day, with which powers");
+  auto* show = app.get_subcommand("membership")
+                   ->add_subcommand("show", "List the participants with their membership status and rights");
   const auto day = std::make_shared<std::string>();
-  show->add_option("--on", *day, "the day (default: now)")->type_name("DATE");
+  show->add_option("--on", *day, "Show the membership at the end of this day (default: now)")->type_name("DATE");
   show->callback([&context, day] { context.action = [&context, day] { return show_membership(context, *day); }; });
 }
 

@@ -183,8 +183,7 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
 
 void add_proof_commands(CLI::App& app, Context& context) {
   auto* prove_command =
-      app.add_subcommand("prove", "Write a proof that a certificate or other record is, or is not, on the ledger")
-          ->group("Verification");
+      app.add_subcommand("prove", "Write a proof that a certificate or other record is, or is not, on the ledger");
   const auto prove_options = std::make_shared<ProveOptions>();
   prove_command
       ->add_option("NUMBER", prove_options->key,
@@ -195,8 +194,7 @@ void add_proof_commands(CLI::App& app, Context& context) {
   prove_command->callback([&context, prove_options] {
     context.action = [&context, prove_options] { return prove(context, *prove_options); };
   });
-  auto* verify_command = app.add_subcommand("verify", "Verify a proof file offline, using only the genesis document")
-                             ->group("Verification");
+  auto* verify_command = app.add_subcommand("verify", "Verify a proof file offline, using only the genesis document");
   const auto verify_options = std::make_shared<VerifyOptions>();
   verify_command->add_option("FILE", verify_options->file, "Proof file written by `kimberlite prove`")->required();
   verify_command

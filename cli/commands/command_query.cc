@@ -335,8 +335,7 @@ ExitCode show_envelope_outcome(const Context& context, const std::string& id_tex
 }  // namespace
 
 void add_query_commands(CLI::App& app, Context& context) {
-  auto* show_command =
-      app.add_subcommand("show", "Show a certificate and its history, or any other ledger record")->group("Questions");
+  auto* show_command = app.add_subcommand("show", "Show a certificate and its history, or any other ledger record");
   const auto key = std::make_shared<std::string>();
   show_command
       ->add_option(
@@ -345,7 +344,7 @@ void add_query_commands(CLI::App& app, Context& context) {
       ->required();
   show_command->callback([&context, key] { context.action = [&context, key] { return show(context, *key); }; });
 
-  auto* list_command = app.add_subcommand("list", "List certificates or other ledger records")->group("Questions");
+  auto* list_command = app.add_subcommand("list", "List certificates or other ledger records");
   const auto options = std::make_shared<ListOptions>();
   const auto capitals = [](const std::string& code) { return absl::AsciiStrToUpper(code); };
   std::vector<std::string> names;
@@ -368,8 +367,8 @@ void add_query_commands(CLI::App& app, Context& context) {
   list_command->callback(
       [&context, options] { context.action = [&context, options] { return list(context, *options); }; });
 
-  auto* tx = app.add_subcommand("tx", "Show whether a submitted envelope (transaction) is accepted, refused or pending")
-                 ->group("Questions");
+  auto* tx =
+      app.add_subcommand("tx", "Show whether a submitted envelope (transaction) is accepted, refused or pending");
   const auto id = std::make_shared<std::string>();
   tx->add_option("ID", *id, "Envelope id (64 hexadecimal digits)")->required();
   tx->callback([&context, id] { context.action = [&context, id] { return show_envelope_outcome(context, *id); }; });

@@ -34,7 +34,7 @@ struct NodeStatusResponse {
   std::optional<guidance::WriteQuota> write_quota;  ///< write quota of the node's participant
 };
 
-json::object to_json(const NodeStatusResponse& response) {
+json::object status_to_json(const NodeStatusResponse& response) {
   json::object object{{"node", response.address.name}, {"grpc", response.address.grpc}};
   if (!response.status) {
     object["error"] = response.status.error().to_string();
@@ -226,7 +226,7 @@ ExitCode show_status(const Context& context) {
   }
   if (context.options.json) {
     json::array list;
-    for (const auto& response : responses) list.push_back(to_json(response));
+    for (const auto& response : responses) list.push_back(status_to_json(response));
     context.out << list << '\n';
   } else {
     print_status_table(context, responses);
@@ -243,8 +243,7 @@ ExitCode show_status(const Context& context) {
 }  // namespace
 
 void add_status_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("status", "Show the status of each node, and any problem that stops its progress")
-                      ->group("Questions");
+  auto* command = app.add_subcommand("status", "Show the status of each node, and any problem that stops its progress");
   command->footer(
       "The exit code is 3 if no node responds, 5 if only some nodes respond, and 8 if all nodes respond but the "
       "network cannot finalize blocks.");

@@ -1,5 +1,5 @@
-// The commands `today`, `trace`, `search`, `history`, `trade`, `summary`, `odd` and `ask`. They query the tables of a
-// node, or a file written by `audit --sqlite`.
+// The commands `today`, `trace`, `search`, `history`, `trade`, `summary`, `anomalies` and `query`. They query the
+// tables of a node, or a file written by `audit --sqlite`.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
@@ -54,23 +54,26 @@ struct QueryShortcut {
   bool required;
   std::string_view order;
   std::string_view empty_message;  ///< text to print if there are no rows
+  std::string_view alias{};        ///< the command's name in earlier releases; empty if it is unchanged
 };
 
 constexpr QueryShortcut kShortcuts[] = {
-    {"today", "What somebody has to do now, soonest first", "today", "participant", "PARTICIPANT",
-     "only this one's (default: all)", false, "due", "There is nothing to do."},
-    {"trace", "Where the carats of a certificate came from, and where they went", tables::kTrace, "number", "NUMBER",
-     "number of the certificate, e.g. BW-0000001", true, "", ""},
-    {"search", "Certificates by a number or its last digits, a seal or a trader", tables::kSearch, "text", "TEXT",
-     "e.g. 2601, S-10234 or BW-TRADER-01", true, "", "Nothing was found."},
-    {"history", "Each step in the life of a certificate, with who signed it", "history", "number", "NUMBER",
-     "number of the certificate, e.g. BW-0000001", true, "step", "No certificate of this number is on the ledger."},
-    {"trade", "Exports and imports by quarter and partner", "flows", "participant", "PARTICIPANT",
-     "only this one's (default: all)", false, "", "Nothing was traded."},
-    {"summary", "The year of each participant: what it mined, exported and imported", "summary", "year", "YEAR",
-     "e.g. 2007 (default: all)", false, "", "Nothing was mined or traded."},
-    {"odd", "What looks odd in the trade, with its figure", "anomalies", "subject", "SUBJECT",
-     "a participant or a pair, e.g. BW or BW/EC (default: all)", false, "", "Nothing looks odd."},
+    {"today", "List a participant's pending tasks, most urgent first", "today", "participant", "PARTICIPANT",
+     "Code of a participant, such as BW (default: all participants)", false, "due", "There is nothing to do."},
+    {"trace", "Show where a certificate's diamonds came from and where they were re-exported", tables::kTrace, "number",
+     "NUMBER", "Certificate number, such as BW-0000001", true, "", ""},
+    {"search", "Find certificates by number, seal or trader", tables::kSearch, "text", "TEXT",
+     "A certificate number or its last digits, a seal number, or a trader's pseudonym", true, "",
+     "No certificates match."},
+    {"history", "List the events of a certificate and their signers", "history", "number", "NUMBER",
+     "Certificate number, such as BW-0000001", true, "step", "The ledger has no certificate with this number."},
+    {"trade", "Show exports and imports by quarter and trading partner", "flows", "participant", "PARTICIPANT",
+     "Code of a participant, such as BW (default: all participants)", false, "", "No trade is recorded."},
+    {"summary", "Show each participant's yearly production, exports and imports", "summary", "year", "YEAR",
+     "A year, such as 2007 (default: all years)", false, "", "No production or trade is recorded."},
+    {"anomalies", "List unusual patterns that may need investigation, such as price outliers", "anomalies", "subject",
+     "SUBJECT", "A participant or a pair of participants, such as BW or BW/EC (default: all)", false, "",
+     "No anomalies were found.", "odd"},
 };
 
 Result<Query> build_query(const TableOptions& options, std::string_view column) {
@@ -94,7 +97,9 @@ Result<Query> build_query(const TableOptions& options, std::string_view column) 
 
 void print(const Context& context, const QueryResult& result, std::string_view empty_message) {
   if (result.rows.empty() && !empty_message.empty()) {
-    context.out << (result.stale_reason.empty() ? empty_message : "This node cannot tell.") << '\n';
+    context.out << (result.stale_reason.empty() ? empty_message
+                                                : "No rows were found, but this node's data may be out of date.")
+                << '\n';
     return;
   }
   std::vector<std::string> headers;
@@ -110,7 +115,7 @@ void print(const Context& context, const QueryResult& result, std::string_view e
   if (!table.empty()) table.print(context.out);
   context.out << (table.empty() ? "" : "\n") << format_count(result.rows.size())
               << (result.rows.size() == 1 ? " row" : " rows")
-              << (result.more ? "; there are more: --offset, or a higher --limit" : "") << '\n';
+              << (result.more ? ". To see more, use --offset or a higher --limit." : "") << '\n';
 }
 
 /// Fails with NOT_A_PARTICIPANT if the certificate exists but the caller may not read it. Without this check it would
@@ -124,8 +129,8 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
   if (genuine == checked.columns.end() || checked.rows.empty()) return {};
   if (checked.rows.front().at(genuine - checked.columns.begin()).text != "yes") return {};
   return fail(Reason::NOT_A_PARTICIPANT, options.subject,
-              "this certificate is on the ledger, and not for this reader: ask with the key of a participant, or of a "
-              "trader that it names (--read-as CODE)");
+              "this certificate exists, but you are not allowed to read it. Use --read-as to select the key of a "
+              "participant, or of a trader named on the certificate.");
 }
 
 /// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.
@@ -136,9 +141,10 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
   if (!uses || uses->rows.empty()) return;
   std::vector<std::string> counts;
   for (const auto& use : uses->rows) counts.push_back(use.at(1).text + " " + printable(use.at(0).text));
-  context.out << "\nIn the last 30 days the root key of " << options.subject << " signed "
-              << absl::StrJoin(counts, ", ")
-              << ".\nWas it you each time? kimberlite ask root_key_uses participant=" << options.subject << '\n';
+  context.out << "\nIn the last 30 days, the root key of " << options.subject
+              << " signed these events: " << absl::StrJoin(counts, ", ")
+              << ".\nTo check that you authorized all of them, run: kimberlite query root_key_uses participant="
+              << options.subject << '\n';
 }
 
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
@@ -173,8 +179,8 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
       !context.options.json)
     print_root_key_uses(context, options);
   if (result->more && (options.csv || context.options.json))
-    context.err << "These are " << format_count(result->rows.size())
-                << " rows, and there are more: --offset, or --csv alone\n";
+    context.err << "The output is limited to " << format_count(result->rows.size())
+                << " rows. Use --offset for the next rows, or --csv without --limit and --offset for all rows.\n";
   return ExitCode::kOk;
 }
 
@@ -182,11 +188,13 @@ void add_options(CLI::App& command, TableOptions& options) {
   command
       .add_option(
           "--limit", options.limit,
-          "at most so many rows (default: all with --csv, otherwise " + std::to_string(tables::kRowsDefault) + ")")
+          "Maximum number of rows (default: all with --csv, otherwise " + std::to_string(tables::kRowsDefault) + ")")
       ->check(CLI::Range(std::size_t{1}, tables::kRowsMax));
-  command.add_option("--offset", options.offset, "leave out so many rows first");
-  command.add_flag("--csv", options.csv, "for spreadsheets");
-  command.add_option("--tables", options.file, "a file that `kimberlite audit --sqlite` wrote (default: ask a node)")
+  command.add_option("--offset", options.offset, "Number of rows to skip");
+  command.add_flag("--csv", options.csv, "Print the result as CSV");
+  command
+      .add_option("--tables", options.file,
+                  "Query this file, written by `kimberlite audit --sqlite`, instead of a node")
       ->check(CLI::ExistingFile);
 }
 
@@ -194,7 +202,8 @@ void add_options(CLI::App& command, TableOptions& options) {
 
 void add_table_commands(CLI::App& app, Context& context) {
   for (const QueryShortcut& shortcut : kShortcuts) {
-    auto* command = app.add_subcommand(std::string(shortcut.name), std::string(shortcut.about))->group("Questions");
+    auto* command = app.add_subcommand(std::string(shortcut.name), std::string(shortcut.about));
+    if (!shortcut.alias.empty()) command->alias(std::string(shortcut.alias));
     const auto options = std::make_shared<TableOptions>();
     options->table = shortcut.table;
     options->order = shortcut.order;
@@ -208,13 +217,12 @@ void add_table_commands(CLI::App& app, Context& context) {
       };
     });
   }
-  auto* command =
-      app.add_subcommand("ask", "Ask any table of the ledger, e.g. ask certificates exporter=BW issued.from=2007-03-01")
-          ->group("Questions");
+  auto* command = app.add_subcommand("query", "Query any table of the ledger")->alias("ask");
   const auto options = std::make_shared<TableOptions>();
-  command->add_option("TABLE", options->table, "a table or view (default: list them with their columns)");
-  command->add_option("CONDITION", options->conditions, "column=value, column.from=value or column.to=value");
-  command->add_option("--order", options->order, "column to sort by; -column: from the last on");
+  command->add_option("TABLE", options->table, "Name of a table. Omit it to list all tables and their columns");
+  command->add_option("CONDITION", options->conditions,
+                      "Row filters: COLUMN=VALUE for equality, or COLUMN.from=VALUE and COLUMN.to=VALUE for a range");
+  command->add_option("--order", options->order, "Column to sort by. Put - before its name for descending order");
   add_options(*command, *options);
   command->callback(
       [&context, options] { context.action = [&context, options] { return run_query(context, *options, "", ""); }; });

@@ -99,7 +99,7 @@ ExitCode watch(const Context& context, const WatchOptions& options) {
 }  // namespace
 
 void add_watch_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("watch", "Print new log entries as they become final")->group("Questions");
+  auto* command = app.add_subcommand("watch", "Print new log entries as they become final");
   const auto options = std::make_shared<WatchOptions>();
   command->add_option("--from", options->from, "Index of the first log entry to print (default: the next new entry)")
       ->check([](const std::string& text) { return check_whole_number(text, 0); })

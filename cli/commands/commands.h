@@ -16,7 +16,7 @@ void add_key_commands(CLI::App& app, Context& context);
 void add_network_commands(CLI::App& app, Context& context);
 /// Adds `offer`, `network gather` and `network check`. Call it after add_network_commands.
 void add_founding_commands(CLI::App& app, Context& context);
-/// Adds `network rescue`. Call it after add_network_commands.
+/// Adds `network recovery`. Call it after add_network_commands.
 void add_disaster_recovery_command(CLI::App& app, Context& context);
 /// Adds `sandbox`.
 void add_sandbox_command(CLI::App& app, Context& context);
@@ -26,13 +26,13 @@ void add_event_commands(CLI::App& app, Context& context);
 void add_node_key_command(CLI::App& app, Context& context);
 /// Adds `show`, `list` and `tx`.
 void add_query_commands(CLI::App& app, Context& context);
-/// Adds `roll show`. Call it after add_event_commands, which creates the `roll` group.
+/// Adds `membership show`. Call it after add_event_commands, which creates the `membership` group.
 void add_membership_command(CLI::App& app, Context& context);
 /// Adds `due`.
 void add_due_command(CLI::App& app, Context& context);
-/// Adds the table queries: `today`, `trace`, `search`, `history`, `trade`, `summary`, `odd` and `ask`.
+/// Adds the table queries: `today`, `trace`, `search`, `history`, `trade`, `summary`, `anomalies` and `query`.
 void add_table_commands(CLI::App& app, Context& context);
-/// Adds `desk`, which runs the local console.
+/// Adds `console`, which runs the local console.
 void add_local_console_command(CLI::App& app, Context& context);
 /// Adds `watch`.
 void add_watch_command(CLI::App& app, Context& context);

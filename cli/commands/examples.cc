@@ -38,12 +38,12 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExample
     {"history", "history BW-0002601"},
     {"trade", "trade BW --csv"},
     {"summary", "summary 2007"},
-    {"odd", "odd BW/EC"},
-    {"ask", "ask certificates exporter=BW issued.from=2007-03-01"},
-    {"desk", "desk --open"},
+    {"anomalies", "anomalies BW/EC"},
+    {"query", "query certificates exporter=BW issued.from=2007-03-01"},
+    {"console", "console --open"},
     {"watch", "watch --alerts"},
     {"status", "status"},
-    {"roll show", "roll show --on 2007-05-04"},
+    {"membership show", "membership show --on 2007-05-04"},
     {"send", R"(send '{"action":"cert.ship","number":"BW-0002601"}' --as BW)"},
     {"evidence", "evidence"},
     {"prove", "prove BW-0002601"},
@@ -64,7 +64,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExample
     {"node ready", "node ready new-node.key --as BW"},
     {"measure impose", "measure impose M-CI-2005 --as UNSC --target CI --kind embargo_origin --imposed-by UNSC"},
     {"plan progress", "plan progress AP-GH-2006 --as GH --step 1 --state done"},
-    {"indication weigh", "indication weigh I-GH-2006 --as EC --state credible --text TEXT"},
+    {"indication assess", "indication assess I-GH-2006 --as EC --state credible --text TEXT"},
     {"log-keys", "log-keys"},
     {"log-policy", "log-policy"},
 }};
@@ -169,9 +169,7 @@ std::string example_of(const CLI::App& command) {
     path.insert(0, at->get_name() + (path.empty() ? "" : " "));
   const auto known = std::ranges::find(kExamples, path, &std::pair<std::string_view, std::string_view>::first);
   if (known != kExamples.end()) return "kimberlite " + std::string(known->second);
-  const auto verb = std::ranges::find_if(event_verbs(), [&](const EventVerb& each) {
-    return path == (each.group.empty() ? "" : each.group + " ") + each.name;
-  });
+  const auto verb = std::ranges::find(event_verbs(), path, &EventVerb::command);
   return verb == event_verbs().end() ? "" : "kimberlite " + path + " " + example_of(*verb);
 }
 

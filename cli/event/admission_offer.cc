@@ -42,7 +42,7 @@ Result<void> fill_from_offer(const std::string& file, EventArguments& arguments)
   fill("--node-key", to_hex(own.node_key()));
   fill("--node-address", own.node_address());
   if (offer.prefixes_size() > 0) fill("--prefix", offer.prefixes(0).prefix());
-  fill_list("--first-body", keys_of(own.bodies()));
+  fill_list("--first-office", keys_of(own.bodies()));
   fill_list("--first-trader", keys_of(own.traders()));
   std::vector<std::string> stock;
   for (const v1::GenesisLot& lot : offer.lots())

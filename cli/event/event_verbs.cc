@@ -1,7 +1,10 @@
 #include "cli/event/event_verbs.h"
 
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/assert.h"
@@ -30,6 +33,27 @@ constexpr std::array kShortVerbs{
     ShortVerb{"seizure.forfeit", "forfeit"}, ShortVerb{"incident.report", "incident", true},
 };
 
+/// A standard name for a command or option whose name in the schema is not a standard term. The name from the schema
+/// remains as an alias.
+struct StandardName {
+  std::string_view in_schema;
+  std::string_view name;
+};
+
+constexpr std::array kStandardNames{
+    StandardName{"roll", "membership"},
+    StandardName{"key.seal", "set-recovery"},
+    StandardName{"cert.second_paper", "report-duplicate"},
+    StandardName{"indication.weigh", "assess"},
+    StandardName{"--first-body", "--first-office"},
+};
+
+/// If `in_schema` has a standard name, replaces `name` with it and returns the previous name. Otherwise returns "".
+std::string use_standard_name(std::string_view in_schema, std::string& name) {
+  const auto found = std::ranges::find(kStandardNames, in_schema, &StandardName::in_schema);
+  return found == kStandardNames.end() ? "" : std::exchange(name, std::string(found->name));
+}
+
 constexpr std::string_view kEventWithoutCommand = "evidence.report";
 
 std::string with_hyphens(std::string name) {
@@ -39,18 +63,23 @@ std::string with_hyphens(std::string name) {
 
 EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
   EventVerb verb{.event = &event, .group = std::move(group), .name = std::move(name), .first = event.type->field(0)};
+  verb.group_alias = use_standard_name(verb.group, verb.group);
+  verb.alias = use_standard_name(event.name, verb.name);
   for (int index = 1; index < event.type->field_count(); ++index) {
     const auto* field = event.type->field(index);
-    // The signing office (`body` in the schema) is set by the common --body option.
+    // The signing office (`body` in the schema) is set by the common --office option.
     if (field->name() == "body") continue;
     const v1::FieldOption& option = field_option(*field);
-    const std::string flag = "--" + with_hyphens(option.entry().empty() ? json_name(*field) : option.entry());
+    std::string flag = "--" + with_hyphens(option.entry().empty() ? json_name(*field) : option.entry());
+    const std::string alias = use_standard_name(flag, flag);
     const bool needed = option.form() != v1::FieldOption::ANY && !option.optional();
     // An omitted flag means false.
     const bool is_flag = field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
     const bool filled_in = option.default_() != v1::FieldOption::NOTHING;
-    verb.options.push_back(
-        {.field = field, .flag = flag, .required = !filled_in && !is_flag && (needed || option.asked())});
+    verb.options.push_back({.field = field,
+                            .flag = flag,
+                            .alias = alias,
+                            .required = !filled_in && !is_flag && (needed || option.asked())});
   }
   return verb;
 }
@@ -59,7 +88,7 @@ std::vector<EventVerb> make_verbs() {
   std::vector<EventVerb> verbs;
   for (const ShortVerb& row : kShortVerbs) {
     const EventKind* event = event_kind_named(row.event);
-    KIMBERLITE_ASSERT(event != nullptr, "a short name is of an event");
+    KIMBERLITE_ASSERT(event != nullptr, "every entry of kShortVerbs names an event");
     verbs.push_back(verb_of(*event, "", std::string(row.name)));
     verbs.back().about_no_certificate = row.about_no_certificate;
   }
@@ -81,7 +110,13 @@ bool is_about_certificate(const EventVerb& verb) {
 }
 
 std::string signer_description(const EventKind& event) {
-  return event.option->signers().empty() ? signing_key_kind(event) : event.option->signers();
+  if (!event.option->signers().empty()) return event.option->signers();
+  return absl::StrReplaceAll(signing_key_kind(event), {{"body", "office"},
+                                                       {"own key", "root key"},
+                                                       {"sealed key", "recovery key"},
+                                                       {"chair", "Chair"},
+                                                       {"clock", "clock key"},
+                                                       {"node", "node key"}});
 }
 
 std::string signing_key_kind(const EventKind& event) {

@@ -13,25 +13,31 @@ namespace kimberlite::cli {
 /// A command-line option that sets one field of an event.
 struct EventOption {
   const google::protobuf::FieldDescriptor* field{};
-  std::string flag;  ///< such as "--issue-date"
+  std::string flag;   ///< such as "--issue-date"
+  std::string alias;  ///< the flag's name in earlier releases; empty if it is unchanged
   bool required = false;
 };
 
 struct EventVerb {
   const EventKind* event{};
-  std::string group;  ///< such as "motion"; empty for a top-level command
-  std::string name;   ///< such as "open"
+  std::string group;          ///< such as "motion"; empty for a top-level command
+  std::string name;           ///< such as "open"
+  std::string group_alias{};  ///< the group's name in earlier releases; empty if it is unchanged
+  std::string alias{};        ///< the command's name in earlier releases; empty if it is unchanged
   const google::protobuf::FieldDescriptor* first{};
   std::vector<EventOption> options;
   /// whether the certificate need not exist on the ledger, as in an incident report
   bool about_no_certificate = false;
+
+  /// Returns the words that select the command, such as "motion open".
+  [[nodiscard]] std::string command() const { return group.empty() ? name : group + " " + name; }
 };
 
 /// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
-/// Returns a description of who may sign the event, such as "organ that imposed it".
+/// Returns a description of who may sign the event, such as "exporting office".
 std::string signer_description(const EventKind& event);
-/// Returns the kind of key that signs the event, such as "exporting body".
+/// Returns the schema's name for the kind of key that signs the event, such as "exporting body".
 std::string signing_key_kind(const EventKind& event);
 
 /// Returns all event commands: first the certificate events in lifecycle order, then the others. evidence.report has no

@@ -38,7 +38,7 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
                     "\". Check the code, which must be in capital letters, such as BW. For a participant that was "
                     "admitted later, name the signing office with --office.");
   }
-  return fail(Reason::BAD_REQUEST, "--body",
+  return fail(Reason::BAD_REQUEST, "--office",
               "the genesis document lists no office of " + party +
                   " that may sign this event. Name the signing office with --office.");
 }

@@ -63,7 +63,7 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "node/runtime/peers",
     "node/runtime/daemon",
 }
-MAY_INCLUDE["node"] = PROTOCOL | {"node/api", "node/registers", "node/runtime/machine", "node/runtime/daemon"}
+MAY_INCLUDE["node"] = TEXTS | {"node/api", "node/registers", "node/runtime/machine", "node/runtime/daemon"}
 add_layers(
     TEXTS,
     {"cli/terminal": set()},

@@ -1,0 +1,109 @@
+// Formats the --help output of both programs. It is header-only, so that only those programs depend on CLI11.
+// Thread-safe.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace kimberlite {
+
+inline constexpr std::size_t kHelpColumns = 80;
+
+/// Wraps `text`, which starts at `column`, and indents the continuation lines by `indent`. A line can break after any
+/// character of `breaks`.
+inline std::string wrap_help(std::string_view text, std::size_t column, std::size_t indent,
+                             std::string_view breaks = " \n") {
+  std::string lines;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find_first_of(breaks), text.size() - 1) + 1;
+    const std::string_view piece = text.substr(0, end);
+    text.remove_prefix(end);
+    if (column + piece.size() - (piece.ends_with(' ') ? 1 : 0) > kHelpColumns && column > indent) {
+      while (lines.ends_with(' ')) lines.pop_back();
+      lines.append("\n").append(indent, ' ');
+      column = indent;
+    }
+    lines += piece;
+    column = piece.ends_with('\n') ? 0 : column + piece.size();
+  }
+  return lines;
+}
+
+/// Formats the name of an option or command, with its description in a second column.
+inline std::string format_help_entry(std::string_view name, std::string_view description) {
+  constexpr std::size_t kNameColumn = 2;
+  constexpr std::size_t kNameContinuationColumn = 6;
+  constexpr std::size_t kDescriptionColumn = 30;
+  std::string text = std::string(kNameColumn, ' ') + wrap_help(name, kNameColumn, kNameContinuationColumn, " ,");
+  const std::size_t column = text.size() - (text.rfind('\n') + 1);
+  if (description.empty()) return text + "\n";
+  if (column + 1 < kDescriptionColumn)
+    text.append(kDescriptionColumn - column, ' ');
+  else
+    text.append("\n").append(kDescriptionColumn, ' ');
+  return text + wrap_help(description, kDescriptionColumn, kDescriptionColumn) + "\n";
+}
+
+/// Wraps help at kHelpColumns, and hides aliases. An option's aliases are its long names after the first.
+class HelpFormat : public CLI::Formatter {
+ public:
+  HelpFormat() {
+    label("Positionals", "Arguments");
+    label("SUBCOMMAND", "COMMAND");
+  }
+
+  std::string make_description(const CLI::App* command) const override {
+    return wrap_help(command->get_description() + "\n", 0, 0);
+  }
+
+  std::string make_option(const CLI::Option* option, bool is_positional) const override {
+    return format_help_entry(is_positional ? option->get_name(true) : option_syntax(*option), describe(*option));
+  }
+
+  std::string make_subcommands(const CLI::App* command, CLI::AppFormatMode /*mode*/) const override {
+    std::string text;
+    for (const CLI::App* each : command->get_subcommands({}))
+      text += format_help_entry(each->get_name(), each->get_description());
+    return text.empty() ? "" : "\nCommands:\n" + text;
+  }
+
+  std::string make_footer(const CLI::App* command) const override {
+    return wrap_help(CLI::Formatter::make_footer(command), 0, 0);
+  }
+
+ private:
+  /// Returns how an option is typed, such as "-y, --yes" or "--port NUMBER".
+  static std::string option_syntax(const CLI::Option& option) {
+    std::string syntax;
+    for (const std::string& letter : option.get_snames()) syntax += "-" + letter + ", ";
+    syntax += option.get_name();
+    if (option.get_type_size() == 0) return syntax;
+    // CLI11 appends a description of each validator to the type, as in "TEXT:{csv,ndjson}" or "INT:INT in [1 - 9]".
+    const std::string type = option.get_type_name();
+    if (const std::size_t choices = type.find('{'); choices != std::string::npos)
+      return syntax + " " + type.substr(choices, type.find('}') + 1 - choices);
+    if (type == "TEXT:FILE") return syntax + " FILE";
+    return syntax + " " + (type.starts_with("INT") || type.starts_with("UINT") ? "NUMBER" : type);
+  }
+
+  static std::string describe(const CLI::Option& option) {
+    std::string text = option.get_description();
+    if (option.get_required() && option.nonpositional()) text += " (required)";
+    if (!option.get_default_str().empty()) text += " (default: " + option.get_default_str() + ")";
+    for (const CLI::Option* needed : option.get_needs()) text += " (only with " + needed->get_name() + ")";
+    return text;
+  }
+};
+
+/// Sets the description of --help and the formatter. Call it before adding commands, which inherit both.
+inline void set_help_format(CLI::App& app, std::shared_ptr<HelpFormat> format) {
+  app.set_help_flag("-h,--help", "Show this help");
+  app.formatter(std::move(format));
+}
+
+}  // namespace kimberlite
