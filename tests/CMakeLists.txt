@@ -67,7 +67,7 @@ endfunction()
 
 add_subdirectory(world)
 if(KIMBERLITE_TESTS)
-  foreach(folder unit simulation twins cluster bench)
+  foreach(folder unit simulation twins cluster manual bench)
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
       add_subdirectory(${folder})
     endif()
