@@ -39,7 +39,7 @@ constexpr std::array kTaskCommands{
 std::string overview(const CLI::App& app) {
   std::string text = app.get_description() + "\nUsage: " + app.get_name() + " [OPTIONS] COMMAND\n\nCommon commands:\n";
   for (const TaskCommands& group : kTaskCommands)
-    text += format_help_entry(group.task, absl::StrReplaceAll(group.common, {{" ", ", "}}));
+    text += format_help_entry(group.task, absl::StrReplaceAll(std::string(group.common), {{" ", ", "}}));
   text += "\nMore help:\n";
   text += format_help_entry("kimberlite COMMAND --help", "Options and an example for one command");
   text += format_help_entry("kimberlite help commands", "All commands, with descriptions");
