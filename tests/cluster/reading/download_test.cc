@@ -1,6 +1,7 @@
 // A CSV download through nginx fails visibly if the node stops in the middle of it.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstdio>
@@ -73,11 +74,15 @@ class DownloadThroughNginx : public testing::Test {
                     .run("BEGIN IMMEDIATE; DROP VIEW review_terms; CREATE VIEW review_terms(kind, report_days, "
                          "comment_days) AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " +
                          std::to_string(rows) + ") SELECT '', i, i FROM n; COMMIT"));
-    const std::string command = "curl --silent --fail --insecure --noproxy '*' --unix-socket '" + folder_ +
-                                "/nginx.socket' 'https://ledger.example/v1/review_terms?format=csv'";
+    const std::string command =
+        "cd '" + folder_ +
+        "' && curl --silent --show-error --fail-with-body --insecure --noproxy '*' --unix-socket nginx.socket "
+        "'https://ledger.example/v1/review_terms?format=csv' 2>curl.log";
     Pipe curl(popen(command.c_str(), "re"));
     std::array<char, 4'096> piece{};
-    EXPECT_EQ(std::fread(piece.data(), 1, piece.size(), curl.get()), piece.size()) << read(folder_ + "/nginx.log");
+    EXPECT_EQ(std::fread(piece.data(), 1, piece.size(), curl.get()), piece.size())
+        << std::string(piece.begin(), std::ranges::find(piece, 0)) << read(folder_ + "/curl.log")
+        << read(folder_ + "/nginx.log");
     if (signal != 0) network_.signal("BW", signal);
     while (std::fread(piece.data(), 1, piece.size(), curl.get()) > 0) continue;
     return pclose(curl.release()) == 0;
