@@ -1,4 +1,5 @@
-// The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS (see HTTP.md).
+// The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
+// See deploy/manual/reference/tables.md.
 import {figureColumns} from '../parts/anomalies';
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';

@@ -1,4 +1,4 @@
-// Client for the /v1/ API of the node that serves the console (see node/api/HTTP.md).
+// Client for the /v1/ API of the node that serves the console (see deploy/manual/reference/http.md).
 import {createAccessToken, Key, signEnvelope} from '../keys/keys';
 import {encodeEnvelope, Fields, Json, Schema} from '../proof/wire';
 import {translate, translateRefusal} from '../words/words';

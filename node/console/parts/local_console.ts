@@ -1,5 +1,5 @@
-// Client for the local console (`kimberlite desk`), which serves these pages on the user's machine and signs with the
-// keys in its home folder.
+// Client for the local console (`kimberlite console`), which serves these pages on the user's machine and signs with
+// the keys in its home folder.
 import {fromHex} from '../proof/wire';
 import {translate} from '../words/words';
 

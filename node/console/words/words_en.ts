@@ -430,6 +430,6 @@ export const english = {
   becomes: '{step} → {state}',
   table_part: 'Rows {first} to {last} of {all}',
   key_browser:
-      'This browser cannot sign. Chrome and Edge can from version 137 on, Firefox from 129, Safari from 17. Older ones sign with “kimberlite desk”.',
+      'This browser cannot sign. Chrome and Edge can from version 137 on, Firefox from 129, Safari from 17. Older ones sign with “kimberlite console”.',
   key_not_kept: 'This browser keeps nothing, as in a private window. Open your key by its file each time.',
 };
