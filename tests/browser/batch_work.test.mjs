@@ -35,7 +35,7 @@ test('ten arrivals take a weight each and three clicks', async () => {
   await browser.type(`input[name="${arrivals[4]}"]`, 'much');
   await press('Go on');
   await browser.see('much');
-  assert.doesNotMatch(await browser.text(), /Sign all/, 'a fault in its row, and nothing to sign');
+  assert.doesNotMatch(await browser.text(), /Sign all/, 'a row with an error must prevent signing');
   await browser.type(`input[name="${arrivals[4]}"]`, '1500');
   clicks = 1;
   await press('Go on');

@@ -69,7 +69,7 @@ test('a browser without Ed25519 gets a list of supported browsers', async () => 
     };`);
   await browser.go(`http://${nodes.EC}/today`);
   await browser.see('Firefox from 129');
-  await browser.see('kimberlite desk');
+  await browser.see('kimberlite console');
 });
 
 test('saving a key in a private window shows an error', async () => {

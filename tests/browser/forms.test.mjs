@@ -81,5 +81,6 @@ test('a refusal shows localised advice above the node’s message', async () => 
   await browser.choose('hs_lines[0].code', '710231');
   await browser.press('Continuer');
   await browser.see('Ce numéro a déjà servi.');
-  assert.match(await faultOf('number'), /^Ce numéro a déjà servi\. .+\nthe number IN-0000501 was used before$/);
+  assert.match(
+      await faultOf('number'), /^Ce numéro a déjà servi\. .+\nthe number IN-0000501 has already been used$/);
 });

@@ -255,5 +255,5 @@ test('the importing authority prints its confirmation with the officer’s name'
   await browser.signIn(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
   await browser.go(`http://${nodes.EC}/paper/${received}?receipt`);
   await browser.see('Stamp');
-  assert.ok(!(await browser.text()).includes('Your name'), 'a trader signs for no authority');
+  assert.ok(!(await browser.text()).includes('Your name'), 'a trader must not be asked for an officer’s name');
 });

@@ -1,4 +1,4 @@
-// Starts and controls a local console (`kimberlite desk`) for tests.
+// Starts and controls a local console (`kimberlite console`) for tests.
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 
@@ -9,13 +9,13 @@ export class LocalConsole {
   /// variables.
   static async start(browser, {options = ['--port', '0'], global = [], env = {}, home = process.env.HOME_FOLDER} = {}) {
     const localConsole = new LocalConsole();
-    localConsole.process =
-        spawn(process.env.KIMBERLITE, ['--home', home, ...global, 'desk', ...options], {env: {...process.env, ...env}});
+    localConsole.process = spawn(
+        process.env.KIMBERLITE, ['--home', home, ...global, 'console', ...options], {env: {...process.env, ...env}});
     for (const stream of [localConsole.process.stdout, localConsole.process.stderr])
       stream.on('data', (text) => localConsole.output += text);
     localConsole.address = await browser.until(`the local console prints its address: ${localConsole.output}`, () => {
       if (localConsole.process.exitCode !== null) return 'nowhere';
-      return /It asks/.test(localConsole.output) && /http:\S+/.exec(localConsole.output)[0];
+      return /To sign in, enter this code/.test(localConsole.output) && /http:\S+/.exec(localConsole.output)[0];
     });
     if (localConsole.address === 'nowhere') throw new Error(localConsole.output);
     localConsole.origin = new URL(localConsole.address).origin;

@@ -1,5 +1,5 @@
-// Tests the local console (`kimberlite desk`), which serves the pages on an officer's machine and signs with its home's
-// keys.
+// Tests the local console (`kimberlite console`), which serves the pages on an officer's machine and signs with its
+// home's keys.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {createHmac} from 'node:crypto';
@@ -51,8 +51,8 @@ test('an officer signs without opening a key file', async () => {
   const paper = join(process.env.HOME_FOLDER, 'draft.pdf');
   writeFileSync(paper, await browser.print());
   const printed = execFileSync('pdftotext', ['-raw', paper, '-'], {encoding: 'utf8'});
-  assert.match(printed, /D\s*R\s*A\s*F\s*T/, 'across the sheet');
-  assert.doesNotMatch(printed, /Your key/, 'nothing of the page around it');
+  assert.match(printed, /D\s*R\s*A\s*F\s*T/, 'the sheet must have a watermark');
+  assert.doesNotMatch(printed, /Your key/, 'the surrounding page must not be printed');
   await browser.press('Sign');
   await browser.see('ship the goods');
   await browser.until(
@@ -94,7 +94,7 @@ test('rejects missing sessions, bad payloads and foreign hosts', async () => {
   assert.equal((await post('kimberlite/v1/checkpoint\nx')).status, 400);
   const large = await post('x'.repeat(1024 * 1024));
   assert.equal(large.status, 413);
-  assert.match((await large.json()).message, /at most 131072 bytes/);
+  assert.match((await large.json()).message, /larger than the limit of 131072 bytes/);
   const named = async (host) => {
     const {hostname, port} = new URL(localConsole.origin);
     const headers = {Host: `${host}:${port}`};

@@ -39,9 +39,9 @@ const head = (type, more = '') => `HTTP/1.1 200 OK\r\nContent-Type: ${type}\r\n$
 const hostileResponses = {
   'early-hints': ['HTTP/1.1 103 Early Hints\r\n\r\n' + head('text/html') + page, 'The year of Botswana'],
   'continue': ['HTTP/1.1 100 Continue\r\n\r\n'.repeat(3) + head('text/html') + page, 'The year of Botswana'],
-  'only-hints': ['HTTP/1.1 103 Early Hints\r\n\r\n'.repeat(40), 'no answer that can be read'],
-  'bare-line-feeds': [(head('text/html') + page).replace(/\r/g, ''), 'no answer that can be read'],
-  'first-line-bare': [(head('text/html') + page).replace('\r', ''), 'no answer that can be read'],
+  'only-hints': ['HTTP/1.1 103 Early Hints\r\n\r\n'.repeat(40), 'the node sent no readable response'],
+  'bare-line-feeds': [(head('text/html') + page).replace(/\r/g, ''), 'the node sent no readable response'],
+  'first-line-bare': [(head('text/html') + page).replace('\r', ''), 'the node sent no readable response'],
   'two-heads': [head('text/plain') + head('text/html') + page, 'The year of Botswana'],
   'types-twice': [head('text/plain', 'Content-Type: text/html\r\n') + page, 'The year of Botswana'],
   'own-policy':
@@ -49,7 +49,7 @@ const hostileResponses = {
   'redirect': ['HTTP/1.1 302 Found\r\nLocation: /v1/yearbook?lie=early-hints\r\n\r\n', 'status 302'],
   'drawing': [head('image/svg+xml') + drawing, ''],
   'page-as-json': [head('application/json') + page, 'The year of Botswana'],
-  'page-without-type': ['HTTP/1.1 200 OK\r\n\r\n' + page, 'something that it does not name'],
+  'page-without-type': ['HTTP/1.1 200 OK\r\n\r\n' + page, 'an unspecified content type'],
   'xhtml': [head('application/xhtml+xml') + page, 'application/xhtml+xml'],
   'parts': [head('multipart/x-mixed-replace; boundary=x') + '--x\r\n' + page, 'multipart/x-mixed-replace'],
   'script': [head('text/javascript') + hostileScript, 'text/javascript'],
@@ -130,13 +130,13 @@ test('no script from the node reported back', async () => {
 
 test('endless response headers end in an error message', async () => {
   await open('endless-head');
-  await browser.see('no answer that can be read');
+  await browser.see('the node sent no readable response');
 });
 
 test('an invalid node response becomes a JSON error', async () => {
   const {reason, message} = await (await fetch(`${localConsole.origin}/v1/participants?lie=redirect`)).json();
   assert.equal(reason, 'UNAVAILABLE');
-  assert.match(message, /status 302.*--node chooses another one/);
+  assert.match(message, /status 302.*choose another node with --node/);
 });
 
 test('only the needed response headers reach the browser', async () => {

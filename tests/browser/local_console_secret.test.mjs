@@ -165,5 +165,5 @@ test('a home with only root keys gets an error with advice', async () => {
   cpSync(join(home, 'client.toml'), join(other, 'client.toml'));
   cpSync(join(home, 'keys/BW/root.key'), join(other, 'keys/BW/root.key'));
   await assert.rejects(
-      LocalConsole.start(browser, {home: other}), /only root keys here.*kimberlite key register.*--root-keys/);
+      LocalConsole.start(browser, {home: other}), /has only root keys.*kimberlite key register.*--root-keys/);
 });

@@ -73,7 +73,7 @@ test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
   await browser.go(`http://${node}/record/motion/MO-2006-01`);
-  await browser.press('Impose a measure that was decided');
+  await browser.press('Impose an embargo, a suspension or another measure');
   await sign();
   const measure = JSON.parse(office.kimberlite('--json', 'show', 'measure/M-AE'));
   assert.deepEqual((measure.record ?? measure).approvers, ['WDC']);

@@ -111,7 +111,7 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.see('SIGNED');
   await browser.see('The authority (India) signed');
   await browser.see('1,500.00');
-  await browser.see('only the ledger knows what happened since');
+  await browser.see('only the ledger shows what has happened since');
   assert.ok(!(await browser.text()).includes('GENUINE'));
 
   // This key was registered after genesis, and the browser has verified its proof.

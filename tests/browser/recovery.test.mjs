@@ -13,16 +13,16 @@ let browser, network;
 function recover({home, bash}) {
   const file = (name) => join(home, name);
   const kimberlite = (...words) => execFileSync(process.env.KIMBERLITE, ['--home', home, ...words], {stdio: 'pipe'});
-  const rescue = (code, ...words) => execFileSync(
+  const recovery = (code, ...words) => execFileSync(
       join(realpathSync(process.env.KIMBERLITE), '../../node/kimberlited'),
-      ['rescue', ...words, '--config', file(`nodes/${code}/kimberlited.toml`)], {stdio: 'pipe'});
+      ['recovery', ...words, '--config', file(`nodes/${code}/kimberlited.toml`)], {stdio: 'pipe'});
   kimberlite('keys', 'new', file('AE.key'));
   kimberlite('node', 'register', file('AE.key'), '--as', 'AE', '--save', file('AE.registration'));
   bash('stop_network "$1"');
-  for (const code of ['BW', 'EC']) rescue(code, 'testify', '--out', file(code));
-  rescue('BW', 'propose', '--out', file('proposal'), file('BW'), file('EC'), file('AE.registration'));
-  for (const code of ['AE', 'BW', 'IN']) kimberlite('network', 'rescue', file('proposal'), '--as', code);
-  rescue('BW', 'carry-out', file('proposal'));
+  for (const code of ['BW', 'EC']) recovery(code, 'statement', '--out', file(code));
+  recovery('BW', 'propose', '--out', file('proposal'), file('BW'), file('EC'), file('AE.registration'));
+  for (const code of ['AE', 'BW', 'IN']) kimberlite('network', 'recovery', file('proposal'), '--as', code);
+  recovery('BW', 'carry-out', file('proposal'));
   rmSync(file('nodes/AE/data'), {recursive: true});
   copyFileSync(file('AE.key'), file('nodes/AE/node.key'));
   bash('start_network "$1"');

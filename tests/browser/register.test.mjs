@@ -118,7 +118,7 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   await watchFiles();
   await browser.press('Save them to correct');
   const saved = await savedFile();
-  assert.match(saved, /IN-0000321[^]*used before[^]*IN-0000323/);
+  assert.match(saved, /IN-0000321[^]*has already been used[^]*IN-0000323/);
   assert.doesNotMatch(saved, /IN-0000322/);
 
   await drop('again.csv', [names, ...rows].join('\n'));

@@ -65,7 +65,7 @@ const verdictShown = () => browser.run('return document.querySelector(".verdict"
 test('every certificate state shows its verdict and instruction', async () => {
   for (const [state, {verdict}] of Object.entries(states)) {
     if (state === 'expired') continue;
-    assert.ok(state in paths, `nothing brings a certificate into the state ${state}`);
+    assert.ok(state in paths, `the test has no path to the certificate state ${state}`);
     const number = certificateIn(state);
     await type(number);
     const {title, order, colour} = verdicts.find(({name}) => name === verdict);
@@ -121,7 +121,7 @@ test('the QR code of a receipt does not clear goods', async () => {
   await browser.go('about:blank');
   await browser.go(code);
   await browser.see('A RECEIPT');
-  await browser.see('If goods travel on this paper, hold them');
+  await browser.see('If goods travel on this document, hold them');
   assert.equal(await verdictShown(), 'verdict grey');
 });
 

@@ -39,10 +39,10 @@ const places = (text) => (text.match(/\{\w+\}/g) ?? []).sort();
 
 /// Compares two lists of keys, and reports only the differences, because the lists have hundreds of entries.
 function compareTexts(context, translated, wanted) {
-  assert.deepEqual(translated.filter((text) => !wanted.includes(text)), [], 'nobody asks for these');
+  assert.deepEqual(translated.filter((text) => !wanted.includes(text)), [], 'these translations are unused');
   const missing = wanted.filter((text) => !translated.includes(text));
-  if (process.env.KIMBERLITE_REQUIRE_WORDS) assert.deepEqual(missing, [], 'a release has every text');
-  if (missing.length > 0) context.diagnostic(`English stands in for: ${missing.join(' | ')}`);
+  if (process.env.KIMBERLITE_REQUIRE_WORDS) assert.deepEqual(missing, [], 'a release must translate every text');
+  if (missing.length > 0) context.diagnostic(`untranslated, shown in English: ${missing.join(' | ')}`);
 }
 
 const read = (file) => JSON.parse(readFileSync(new URL(file, folder)));
@@ -103,7 +103,7 @@ function checkButtons(file, words) {
   for (const [name, text] of Object.entries(words).filter(
            ([name]) => name.startsWith('do_') || buttons.includes(name))) {
     assert.ok(!states.includes(text), `${name} is a button and reads like a state: ${text}`);
-    assert.match(text, verbs[file] ?? /./, `${name} is a button and begins with a verb`);
+    assert.match(text, verbs[file] ?? /./, `${name} is a button and must begin with a verb`);
   }
 }
 
@@ -112,7 +112,9 @@ function checkNames(words) {
   const named = /\{(?:who|exporter|importer|country)\}/g;
   const alone = /(?<=^|\(|: |[→←] )\{(?:who|exporter|importer|country)\}(?=$|\s?[).,:;،؛→←])/g;
   for (const [name, text] of Object.entries(words))
-    assert.equal(text.match(alone)?.length, text.match(named)?.length, `${name}: a name stands alone: ${text}`);
+    assert.equal(
+        text.match(alone)?.length, text.match(named)?.length,
+        `${name}: a country name must not be inside a sentence: ${text}`);
 }
 
 /// Checks that translations use the glossary's terms. `pairs` holds [English text, translation].
@@ -159,7 +161,7 @@ test('the public bundle includes every text that it uses', () => {
   assert.deepEqual(missing, []);
 });
 
-test('English names stand alone, and no button reads like a state', () => {
+test('English texts keep country names outside sentences, and no button reads like a state', () => {
   checkNames(english);
   checkButtons('en', english);
 });

@@ -122,7 +122,7 @@ test('a buyer signs a purchase note', async () => {
   noted('purchase', 'note', 'AE-B-1', '--licence', 'AE-L-2', '--from', 'AE-P-1:60');
   noted('purchase', 'note', 'AE-B-2', '--licence', 'AE-L-2', '--from', 'AE-P-1:20');
   const resold = () => noted('purchase', 'note', 'AE-B-3', '--licence', 'AE-L-2', '--from', 'AE-B-1:60');
-  assert.throws(resold, /has not signed the note AE-B-1/);
+  assert.throws(resold, /has not signed the purchase note AE-B-1/);
   await signIn('AE', 'trader-AE-TRADER-01');
   await browser.press('My shipments');
   await browser.see('your signature is missing');
@@ -132,7 +132,7 @@ test('a buyer signs a purchase note', async () => {
       'one is left',
       async () => !(await browser.text()).includes('AE-B-1') && (await browser.text()).includes('AE-B-2'));
   resold();
-  noted('purchase', 'sign', 'AE-B-2', '--body', 'AE-TRADER-01');
+  noted('purchase', 'sign', 'AE-B-2', '--trader', 'AE-TRADER-01');
 });
 
 test('an officer in Mumbai finds it among today’s work, weighs it and confirms less than declared', async () => {
@@ -161,7 +161,7 @@ test('an anonymous user sees the verdicts for a used and an unknown certificate'
   await browser.see('to India · IN-AUTHORITY');
   await browser.type('#number', 'BW-0000999');
   await browser.click('.check button');
-  await browser.see('NOBODY ISSUED THIS');
+  await browser.see('NEVER ISSUED');
 });
 
 test('the QR code shows the signed values, and a modified code is reported as forged', async () => {
@@ -222,7 +222,7 @@ test('a page warns when the node’s data differs from the proof', async (contex
 test('a participant opens a motion, and another objects to it', async () => {
   await signIn('BW', 'root');
   await browser.press('Decide and report');
-  await browser.press('Put a motion to all participants');
+  await browser.press('Open a motion for all participants to decide');
   await fill({id: 'M-1', subject: 'the laws of Liberia'});
   const inAMonth = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 16);
   await browser.run('document.querySelector("[name=closes_ms]").value = arguments[0]', inAMonth);

@@ -27,10 +27,10 @@ def violations(value, schema, path):
     if "anyOf" in schema:
         return min((violations(value, each, path) for each in schema["anyOf"]), key=len)
     if not isinstance(value, PYTHON_TYPES[schema["type"]]):
-        return [f"{path} is no {schema['type']}: {value}"]
+        return [f"{path} is not of type {schema['type']}: {value}"]
     found = []
     if "pattern" in schema and not re.match(schema["pattern"], value) or value not in schema.get("enum", [value]):
-        found.append(f"{path} has another form: {value}")
+        found.append(f"{path} does not match its pattern or enumeration: {value}")
     if isinstance(value, list):
         for index, each in enumerate(value):
             found += violations(each, schema["items"], f"{path}[{index}]")
