@@ -102,8 +102,9 @@ TEST(Cluster, KilledNodeCatchesUp) {
   network.signal(victim, SIGKILL);
   ASSERT_TRUE(load.wait_more(40)) << network.describe();
   const auto status_output = network.run_cli({"status"});
-  EXPECT_NE(status_output.output.find(victim + " gets no time in its next turn as leader: it was silent"),
-            std::string::npos)
+  EXPECT_NE(
+      status_output.output.find(victim + " will be skipped in its next turn as leader, because it did not respond"),
+      std::string::npos)
       << status_output.output;
   network.start(victim);
   ASSERT_TRUE(load.wait_more(20)) << network.describe();
@@ -150,7 +151,7 @@ TEST(Cluster, TwoOfFourDown) {
   const auto waiting = test::must(survivor.envelope(id));
   EXPECT_EQ(waiting->outcome(), v1::OUTCOME_PENDING);
   const auto printed = run_cli_checked(network, {"status"}, 5);
-  const auto reason = printed.output.find("3 are needed; waits for ");
+  const auto reason = printed.output.find("3 are required; waiting for ");
   ASSERT_NE(reason, std::string::npos) << printed.output;
   for (const auto& down : {codes[2], codes[3]})
     EXPECT_NE(printed.output.find(" " + down, reason), std::string::npos) << printed.output;

@@ -54,10 +54,11 @@ TEST(Operator, DoctorReportsMissingQuorumAndStoppedNode) {
   network.signal("IN", SIGTERM);
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const auto printed = DaemonNetwork::run_daemon(doctor);
-    return printed.exit_code == 1 && printed.output.contains("MEND  node         reaches 2 votes of 4");
+    return printed.exit_code == 1 &&
+           printed.output.contains("MEND  node         no quorum: only 2 of 4 validators can vote");
   }));
   network.signal("BW", SIGTERM);
-  EXPECT_NE(DaemonNetwork::run_daemon(doctor).output.find("is it running?"), std::string::npos);
+  EXPECT_NE(DaemonNetwork::run_daemon(doctor).output.find("Check whether it is running"), std::string::npos);
 }
 
 TEST(Operator, TheNodeCreatesItsNotesFileAndReportsDamageToIt) {
@@ -195,14 +196,14 @@ TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGCONT);
   ASSERT_TRUE(network.wait_all_ready());
   const auto again = run_cli_checked(network, rest);
-  EXPECT_NE(again.output.find("counts once"), std::string::npos) << again.output;
+  EXPECT_NE(again.output.find("the event is recorded only once"), std::string::npos) << again.output;
   const auto received = [&] {
     const auto shown = run_cli_checked(network, {"--json", "show", "BW-0000001"});
     return std::string(boost::json::parse(shown.output).at("record").at("received_carats").as_string());
   };
   EXPECT_EQ(received(), "7.00");
   run_cli_checked(network, rest);
-  EXPECT_EQ(received(), "8.00") << "as much once more: the first one was answered";
+  EXPECT_EQ(received(), "8.00") << "after a response, repeating the command submits a new event";
 }
 
 TEST(Operator, InterruptedImportResumes) {
@@ -260,7 +261,7 @@ TEST_F(RunningNetwork, ImportRecognizesAFileByItsContents) {
     run_cli_checked(network_, {"import", (folder / name).string()});
     EXPECT_EQ(received(), "80.00") << name;
   }
-  std::filesystem::rename(folder / "imports", folder / "imports of another desk");
+  std::filesystem::rename(folder / "imports", folder / "imports of another home");
   const auto elsewhere = network_.run_cli({"import", (folder / "late parcels.csv").string()});
   EXPECT_NE(elsewhere.exit_code, 0) << elsewhere.output;
   EXPECT_NE(elsewhere.output.find("EXISTS_ALREADY"), std::string::npos) << elsewhere.output;
@@ -276,10 +277,10 @@ TEST_F(RunningNetwork, ImportWarnsAboutTimestampsOfAnotherDay) {
         "2020-11-02T09:00:00Z,cert.issue,BW," +
             number + ",IN,production,BW,10,500,1,710231:10:500,BW-TRADER-01,IN-TRADER-01\n");
   const auto checked = network_.run_cli({"import", "--check", file.string()});
-  EXPECT_NE(checked.output.find("1 line says with t"), std::string::npos) << checked.output;
+  EXPECT_NE(checked.output.find("1 row has a time (field t)"), std::string::npos) << checked.output;
   const auto imported = network_.run_cli({"import", file.string()});
   EXPECT_NE(imported.output.find("BAD_DATES"), std::string::npos) << imported.output;
-  EXPECT_NE(imported.output.find("1 line says with t"), std::string::npos) << imported.output;
+  EXPECT_NE(imported.output.find("1 row has a time (field t)"), std::string::npos) << imported.output;
 }
 
 TEST(Operator, ImportsAPastYearOnAReplayNetwork) {
@@ -293,8 +294,9 @@ TEST(Operator, ImportsAPastYearOnAReplayNetwork) {
   for (const std::string check : {"--check", "--json"}) {
     const auto result = network.run_cli({"import", check, file.string()});
     EXPECT_NE(result.exit_code, 0) << result.output;
-    EXPECT_NE(result.output.find(check == "--check" ? "1 line says with t" : "\"other_times\":1"), std::string::npos)
-        << "the second line goes back\n"
+    EXPECT_NE(result.output.find(check == "--check" ? "1 row has a time (field t)" : "\"other_times\":1"),
+              std::string::npos)
+        << "the second line is dated before the first\n"
         << result.output;
   }
   const auto shown = network.run_cli({"--json", "show", "BW-0000001"});
@@ -340,7 +342,7 @@ TEST_F(RunningNetwork, ImportReportsLinesThatWereNotAccepted) {
   const auto checked = run_cli_checked(network_, {"--json", "import", file.string(), "--check"}, kExitUsage);
   const auto faults = boost::json::parse(checked.output).at("faults").as_array();
   ASSERT_EQ(faults.size(), 3U) << checked.output;
-  EXPECT_EQ(faults.at(0).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << "the ledger would say so";
+  EXPECT_EQ(faults.at(0).at("reason").as_string(), "UNKNOWN_CERTIFICATE") << "the ledger would refuse this line";
   EXPECT_EQ(faults.at(1).at("line").to_number<int>(), 2);
   EXPECT_EQ(faults.at(2).at("line").to_number<int>(), 3) << "the import would find no key for it";
 }
@@ -374,7 +376,7 @@ TEST_F(RunningNetwork, ImportCheckPredictsRefusals) {
     EXPECT_EQ(found.at("faults").at(index).at("reason").as_string(), reasons[index]);
     EXPECT_EQ(found.at("faults").at(index).at("line").to_number<std::size_t>(), index + 4);
   }
-  EXPECT_FALSE(network_.client("BW").state("certificate/" + good)->found()) << "a check sends nothing";
+  EXPECT_FALSE(network_.client("BW").state("certificate/" + good)->found()) << "--check must not submit anything";
 
   const auto failed = network_.folder() / "to correct.csv";
   run_cli_checked(network_, {"import", "--failed", failed.string(), file.string()}, kExitDiffers);
@@ -396,7 +398,8 @@ TEST_F(RunningNetwork, ImportMapsTheColumnsOfAnOfficesRegister) {
       "Exportateur;Importateur;Remarques\n" +
           number + ";India;Botswana;1.234,50;50.000,25;2;7102.31;BW-TRADER-01;IN-TRADER-01;urgent\n");
   const auto proposed = run_cli_checked(network_, {"import", file.string()}, kExitUsage);
-  EXPECT_NE(proposed.output.find("nothing was sent yet"), std::string::npos) << proposed.output;
+  EXPECT_NE(proposed.output.find("nothing was sent, because the register's column layout is new"), std::string::npos)
+      << proposed.output;
   run_cli_checked(network_, {"import", "--check", file.string()});
   run_cli_checked(network_, {"import", file.string()});
   const auto shown = network_.run_cli({"--json", "show", number});
@@ -462,7 +465,7 @@ TEST(Operator, CommandsRejectANodeOfAnotherNetwork) {
     run_cli_checked(theirs, {"--node", address, "show", "participant/BW"});
   }
   const auto evidence = ours.run_cli({"--node", address, "evidence"});
-  EXPECT_NE(evidence.output.find("is not of this network"), std::string::npos) << evidence.output;
+  EXPECT_NE(evidence.output.find("belongs to a different network"), std::string::npos) << evidence.output;
 }
 
 TEST_F(RunningNetwork, TxFindsARefusalOnAnotherNode) {

@@ -60,7 +60,8 @@ TEST(SnapshotJoin, ResumesAfterKillsAndEventuallyVotes) {
   }
   network.start(joiner);
   ASSERT_TRUE(network.wait_ready(joiner, kWaitTimeoutMs)) << network.describe() << read(network.log_file(joiner));
-  EXPECT_GE(first_height(read(network.log_file(joiner))), std::uint64_t{kEveryBlocks}) << "it began from genesis";
+  EXPECT_GE(first_height(read(network.log_file(joiner))), std::uint64_t{kEveryBlocks})
+      << "the node synced from genesis instead of a snapshot";
   ASSERT_TRUE(network.wait_equal(kBlocks, kWaitTimeoutMs)) << network.describe();
   network.signal(other, SIGTERM);
   commit(joiner);  // Only three of four nodes run, so this needs the joiner's vote.

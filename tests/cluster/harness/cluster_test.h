@@ -37,7 +37,7 @@ class ReadyNetwork : public DaemonNetwork {
     for (const std::string& code : codes()) {
       cli::HttpGet http(address(code).http, kHttpMs);
       if (!wait_until(kWaitTimeoutMs, [&] { return http.get("/v1/participants?limit=1").has_value(); }))
-        throw std::runtime_error("no tables: " + code);
+        throw std::runtime_error("the node does not serve table queries: " + code);
     }
   }
 };
@@ -57,7 +57,7 @@ inline DaemonNetwork::CommandResult run_cli_checked(const DaemonNetwork& network
   if (printed.exit_code == exit_code) return printed;
   std::string words;
   for (const std::string& word : command) words += word + " ";
-  throw std::runtime_error(words + "ended with " + std::to_string(printed.exit_code) + ": " + printed.output);
+  throw std::runtime_error(words + "exited with status " + std::to_string(printed.exit_code) + ": " + printed.output);
 }
 
 /// Returns a file's contents, or an empty string if it cannot be read.

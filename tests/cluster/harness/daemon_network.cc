@@ -51,7 +51,7 @@ std::optional<LogSize> published_checkpoint_size(const std::string& http) {
 
 std::filesystem::path temporary_folder() {
   std::string pattern = (std::filesystem::temp_directory_path() / "kimberlite-cluster-XXXXXX").string();
-  if (mkdtemp(pattern.data()) == nullptr) throw_error("no temporary folder: " + pattern);
+  if (mkdtemp(pattern.data()) == nullptr) throw_error("cannot create the temporary folder " + pattern);
   return pattern;
 }
 

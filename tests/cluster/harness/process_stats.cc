@@ -24,7 +24,7 @@ ProcessMemory memory_of(pid_t process) {
     if (key == "VmRSS:") status >> memory.resident_bytes;
     if (key == "VmHWM:") status >> memory.resident_peak_bytes;
   }
-  if (memory.resident_bytes == 0) throw std::runtime_error("process " + std::to_string(process) + " is gone");
+  if (memory.resident_bytes == 0) throw std::runtime_error("process " + std::to_string(process) + " is not running");
   return {memory.resident_bytes * kKibibyte, memory.resident_peak_bytes * kKibibyte};
 }
 

@@ -38,7 +38,7 @@ TEST(Doctor, ReadsTheStoreOfAStoppedNodeWithoutChangingIt) {
   network.kill_all();
   const auto before = modification_times(network.node_folder("BW"));
   const std::string report = doctor_report(network);
-  EXPECT_THAT(report, HasSubstr("ok    store        belongs to this network, height 1"));
+  EXPECT_THAT(report, HasSubstr("ok    store        the store belongs to this network, and is at height 1"));
   EXPECT_THAT(report, HasSubstr("ok    identity"));
   EXPECT_THAT(report, HasSubstr("MiB free"));
   EXPECT_EQ(modification_times(network.node_folder("BW")), before);
@@ -48,7 +48,7 @@ TEST(Doctor, NamesTheOwnerOfAnotherParticipantsKey) {
   DaemonNetwork network({});
   create_store(network);
   write(network.node_folder("BW") / "node.key", read(network.node_folder("EC") / "node.key"));
-  const std::string finding = "MEND  identity     UNKNOWN_KEY node.participant: the key belongs to EC";
+  const std::string finding = "MEND  identity     UNKNOWN_KEY node.participant: the node key belongs to EC";
   EXPECT_THAT(doctor_report(network), HasSubstr(finding));
   fs::remove_all(network.node_folder("BW") / "data" / "store");
   EXPECT_THAT(doctor_report(network), HasSubstr(finding));

@@ -78,7 +78,7 @@ TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
   const std::string& node = network.address("BW").grpc;
   EXPECT_EQ(health_of(node, ""), kNotServing);
   EXPECT_EQ(health_of(node, "kimberlite.v1.Ledger"), kNotServing);
-  EXPECT_EQ(health_of(node, "kimberlite.v1.Node"), kServing) << "it tells why";
+  EXPECT_EQ(health_of(node, "kimberlite.v1.Node"), kServing) << "the Node service stays available to report the cause";
 }
 
 TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
@@ -103,11 +103,12 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   for (const char* code : {"AE", "BW", "EC", "IN"})
     ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return knows_both(code); })) << code << "\n" << network.describe();
   const auto readiness = cli::HttpGet(network.address("BW").http, kHttpMs).get("/readyz");
-  EXPECT_NE(test::error_of(readiness).message.find("EC (does not vote) IN (does not vote)"), std::string::npos);
+  EXPECT_NE(test::error_of(readiness).message.find("EC (does not vote), IN (does not vote)"), std::string::npos);
   const auto shown = run_cli_checked(network, {"status"}, kExitStandsStill);
-  EXPECT_NE(shown.output.find("IN cannot vote now"), std::string::npos) << shown.output;
+  EXPECT_NE(shown.output.find("IN cannot vote, because its node is unreachable or is not voting"), std::string::npos)
+      << shown.output;
   const auto shipped = run_cli_checked(network, {"--timeout", "1", "ship", "BW-0000001", "--yes"}, kExitUnreachable);
-  EXPECT_NE(shipped.output.find("not final yet; waiting up to 6 s"), std::string::npos) << shipped.output;
+  EXPECT_NE(shipped.output.find("not final yet. Waiting up to 6 s"), std::string::npos) << shipped.output;
 }
 
 }  // namespace

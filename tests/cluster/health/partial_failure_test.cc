@@ -45,7 +45,7 @@ TEST(PartialFailure, AHungValidatorCountsAsOfflineAndIsNamed) {
   EXPECT_TRUE(eventually_serves(network, "BW", "/v1/status", "\"away\":[\"AE\"]"));
 
   network.signal("IN", SIGTERM);
-  EXPECT_TRUE(eventually_serves(network, "BW", "/readyz", "waits for AE (connected, but does not respond) IN"));
+  EXPECT_TRUE(eventually_serves(network, "BW", "/readyz", "waiting for AE (connected, but does not respond), IN"));
   network.signal("AE", SIGCONT);
   EXPECT_TRUE(eventually_serves(network, "BW", "/metrics", "kimberlite_validator_away{participant=\"AE\"} 0"));
 }

@@ -79,7 +79,7 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
   const std::string bytes = shipment();
   const Error error = test::error_of(network_.client("IN").submit(bytes, kWaitTimeoutMs));
   EXPECT_EQ(error.reason, Reason::UNAVAILABLE);
-  EXPECT_THAT(error.message, HasSubstr("waits for AE BW EC"));
+  EXPECT_THAT(error.message, HasSubstr("waiting for AE, BW, EC"));
 
   v1::SignedEnvelope envelope;
   ASSERT_TRUE(envelope.ParseFromString(bytes));
@@ -87,7 +87,7 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
   const std::map<std::string, std::string> requests{
       {"/v1/envelope", bytes},
       {"/v1/envelopes", R"({"envelopes":[")" + to_base64(bytes) + R"("]})"},
-      {"/v1/trial?key=" + key, envelope.payload()},
+      {"/v1/dry-run?key=" + key, envelope.payload()},
       {"/v1/complete", R"({"key":")" + key + R"(","try":true,"day":")" +
                            format_date(day_of(TimeMs{test::must(network_.client("IN").status())->ledger_time_ms()})) +
                            R"(","events":[{"action":"cert.ship","number":"BW-0000001","seals":["S1"]}]})"}};
@@ -103,7 +103,7 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
     std::vector<std::string> only_there{"--node", network_.address("IN").grpc};
     only_there.insert(only_there.end(), command.begin(), command.end());
     constexpr int kExitUnreachable = 3;
-    EXPECT_THAT(run_cli_checked(network_, only_there, kExitUnreachable).output, Not(HasSubstr("forged")));
+    EXPECT_THAT(run_cli_checked(network_, only_there, kExitUnreachable).output, Not(HasSubstr("as an incident")));
   }
 }
 
@@ -113,7 +113,7 @@ TEST_F(CutOffNode, CommandsUseAnotherNode) {
   run_cli_checked(network_, {"confirm", "BW-0000001", "--cause", "the importer has no key"});
   EXPECT_THAT(run_cli_checked(network_, {"show", "BW-0000001"}).output, HasSubstr("S1"));
   EXPECT_TRUE(wait_until(kWaitTimeoutMs,
-                         [&] { return network_.run_cli({"ask", "certificates"}).output.contains("BW-0000001"); }));
+                         [&] { return network_.run_cli({"query", "certificates"}).output.contains("BW-0000001"); }));
 
   commit(network_, "BW", 2);
   run_cli_checked(network_, {"ship", "BW-0000002", "--seal", "S2"});
@@ -130,7 +130,7 @@ TEST_F(CutOffNode, WatchMovesToAnotherNode) {
 }
 
 TEST_F(CutOffNode, TheLocalConsoleRelaysToAnotherNode) {
-  const auto serving = in_background({"desk", "--port", "0"});
+  const auto serving = in_background({"console", "--port", "0"});
   ASSERT_TRUE(prints("/today"));
   const std::string output = read(network_.log_file("kimberlite"));
   const std::size_t host = output.find("127.0.0.1:");

@@ -43,16 +43,16 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
     std::string output;
     EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
       output = network.run_cli(command).output;
-      return output.find("being made") == std::string::npos;
+      return output.find("rebuilding its query tables") == std::string::npos;
     }));
     return output;
   };
-  EXPECT_THAT(run_query({"show", "BW-0000001"}), Not(HasSubstr("nobody issued")));
+  EXPECT_THAT(run_query({"show", "BW-0000001"}), Not(HasSubstr("never issued")));
   const std::string today = run_query({"today", "EC"});
-  EXPECT_THAT(today, HasSubstr("This node cannot tell."));
-  EXPECT_THAT(today, HasSubstr("waits for AE BW"));
-  EXPECT_THAT(run_query({"due"}), HasSubstr("this may be old"));
-  EXPECT_THAT(run_query({"list", "certificates"}), HasSubstr("this may be old"));
+  EXPECT_THAT(today, HasSubstr("No rows were found, but this node's data may be out of date."));
+  EXPECT_THAT(today, HasSubstr("waiting for AE, BW"));
+  EXPECT_THAT(run_query({"due"}), HasSubstr("this data may be out of date"));
+  EXPECT_THAT(run_query({"list", "certificates"}), HasSubstr("this data may be out of date"));
 }
 
 TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
@@ -98,7 +98,7 @@ TEST(Warnings, UnreachablePeerPortIsReported) {
     return status && !status->warnings().empty() ? status->warnings(status->warnings_size() - 1) : std::string();
   };
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return !warning().empty(); }));
-  EXPECT_THAT(warning(), testing::EndsWith("Can they reach its port at " + address + "?"));
+  EXPECT_THAT(warning(), testing::EndsWith("Check that they can reach this node's peer port at " + address + "."));
 }
 
 }  // namespace

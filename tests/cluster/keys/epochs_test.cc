@@ -1,5 +1,5 @@
-// Tests validator changes on real daemons: replacing a node key as deploy/OPERATE.md describes, recovering from a lost
-// journal with a new key, and auditing and proving across epochs.
+// Tests validator changes on real daemons: replacing a node key as deploy/manual/operations/keys.md describes,
+// recovering from a lost journal with a new key, and auditing and proving across epochs.
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -22,8 +22,8 @@ class EpochsTest : public ::testing::Test {
 
   void commit(const std::string& through) { cluster::commit(network_, through, ++number_); }
 
-  /// Follows deploy/OPERATE.md: creates a key, submits `node.register` and `node.ready`, and restarts the node with the
-  /// key.
+  /// Follows deploy/manual/operations/keys.md: creates a key, submits `node.register` and `node.ready`, and restarts
+  /// the node with the key.
   void replace_key(const std::string& code, int stop_signal) {
     const auto new_key = network_.folder() / "new.key";
     std::filesystem::remove(new_key);
@@ -79,7 +79,8 @@ TEST_F(EpochsTest, KeysAreReplacedAndTheLogIsAuditedAcrossEpochs) {
   run_cli_checked(network_, {"audit"});
   const auto proven =
       run_cli_checked(network_, {"prove", "BW-0000001", "--out", (network_.folder() / "proof").string()});
-  EXPECT_NE(proven.output.find("2 changes of the validators"), std::string::npos) << proven.output;
+  EXPECT_NE(proven.output.find("each change of validators since genesis (2 in total)"), std::string::npos)
+      << proven.output;
   run_cli_checked(network_, {"mirror", "--out", (network_.folder() / "mirror").string()});
   run_cli_checked(network_, {"audit", "--tiles", (network_.folder() / "mirror").string()});
   const auto links = network_.folder() / "mirror" / "epochs";
@@ -95,7 +96,7 @@ TEST_F(EpochsTest, KeysAreReplacedAndTheLogIsAuditedAcrossEpochs) {
   EXPECT_NE(flipped.output.find("epochs"), std::string::npos) << flipped.output;
   std::filesystem::remove(links);
   const auto without = network_.run_cli({"audit", "--tiles", (network_.folder() / "mirror").string()});
-  EXPECT_NE(without.exit_code, 0) << "a log of the third epoch is not signed by the first one's validators";
+  EXPECT_NE(without.exit_code, 0) << "the genesis validators alone cannot verify a checkpoint of epoch 3";
 }
 
 // The wiped node knows only the genesis keys, none of which is still in use.

@@ -1,5 +1,5 @@
-// Tests the procedures in deploy/KEY_IS_GONE.md. The two-week procedure in which the participants grant a new root key
-// is covered by the ledger's unit tests instead.
+// Tests the procedures in deploy/manual/operations/lost-keys.md. The two-week procedure in which the participants grant
+// a new root key is covered by the ledger's unit tests instead.
 #include <gmock/gmock.h>
 
 #include <filesystem>
@@ -50,7 +50,7 @@ class LostKeys : public ::testing::Test {
 
 TEST_F(LostKeys, OfficeKeyIsRevokedAndReplaced) {
   const std::string lost = public_key("body-BW-AUTHORITY.key");
-  EXPECT_TRUE(eventually_prints({"ask", "keys", "party=BW"}, lost)) << "without the file";
+  EXPECT_TRUE(eventually_prints({"query", "keys", "party=BW"}, lost)) << "the public key can be found without its file";
   run_ok({"key", "revoke", lost, "--as", "BW"});
   const std::vector<std::string> issue = issue_command();
   const auto thief = run_command(issue);
@@ -61,21 +61,22 @@ TEST_F(LostKeys, OfficeKeyIsRevokedAndReplaced) {
   const std::string found = public_key("body-BW-AUTHORITY.key");
   run_ok({"key", "register", found, "--as", "BW", "--kind", "body", "--holder", "BW-AUTHORITY", "--exporting"});
   run_ok(issue);
-  EXPECT_TRUE(eventually_prints({"ask", "events", "public_key=" + found}, "cert.issue")) << "what a key signed";
+  EXPECT_TRUE(eventually_prints({"query", "events", "public_key=" + found}, "cert.issue"))
+      << "events can be listed by signing key";
 }
 
 TEST_F(LostKeys, MisregisteredRecoveryKeyIsDetectedAndFixed) {
   const std::string digest = sha256(cli::public_key_for_display(keys_ / "next.key")->view()).hex();
-  run_ok({"key", "seal", sha256(read(keys_ / "next.key")).hex(), "--as", "BW"});
+  run_ok({"key", "set-recovery", sha256(read(keys_ / "next.key")).hex(), "--as", "BW"});
   EXPECT_THAT(run_ok({"keys", "show", file("next.key")}), HasSubstr(digest));
-  const std::vector<std::string> on_the_ledger{"ask", "keys", "party=BW", "kind=root"};
+  const std::vector<std::string> on_the_ledger{"query", "keys", "party=BW", "kind=root"};
   EXPECT_TRUE(eventually_prints(on_the_ledger, digest, false));
   run_ok({"keys", "new", file("next-again.key")});
   const auto refused = run_command({"key", "replace", file("next-again.key"), "--as", "BW"});
   EXPECT_NE(refused.exit_code, 0);
-  EXPECT_THAT(refused.output, HasSubstr("names another sealed key of BW"));
+  EXPECT_THAT(refused.output, HasSubstr("is not the recovery key that is registered for BW"));
 
-  run_ok({"key", "seal", file("next.key"), "--as", "BW"});
+  run_ok({"key", "set-recovery", file("next.key"), "--as", "BW"});
   EXPECT_TRUE(eventually_prints(on_the_ledger, digest));
   const std::string recovery_key = public_key("next.key");
   run_ok({"key", "replace", file("next-again.key"), "--as", "BW"});

@@ -49,9 +49,9 @@ enum Requester : std::size_t {
   kOffice,
   kRequesterCount
 };
-constexpr std::array<const char*, kRequesterCount> kRequesterNames{"nobody",         "a pass that has ended",
-                                                                   "an observer",    "the trader whom it names",
-                                                                   "another trader", "another government's office"};
+constexpr std::array<const char*, kRequesterCount> kRequesterNames{
+    "an anonymous client", "an expired access token",    "an observer", "the trader named on the certificate",
+    "another trader",      "another government's office"};
 
 /// The requesters that may read a resource. Each sees only the rows and columns in its access scope.
 enum class Audience {
@@ -222,9 +222,9 @@ class Readers : public testing::Test {
       const auto requester = static_cast<Requester>(each);
       const Exposure most = max_exposure(readers, requester, office);
       const Exposure exposure = probe(requester);
-      EXPECT_LE(exposure, most) << what << ", asked by " << kRequesterNames.at(requester);
+      EXPECT_LE(exposure, most) << what << ", requested by " << kRequesterNames.at(requester);
       EXPECT_EQ(exposure == Exposure::kRefused, most == Exposure::kRefused)
-          << what << ", asked by " << kRequesterNames.at(requester);
+          << what << ", requested by " << kRequesterNames.at(requester);
     }
     return office;
   }
@@ -236,7 +236,7 @@ TEST_F(Readers, EveryTableAndViewIsLimitedToItsAudience) {
   std::size_t with_price = 0;
   for (const auto& [name, target] : tables()) {
     const auto readers = audience_of(name);
-    ASSERT_TRUE(readers) << "who reads " << name << "? Say it in this file";
+    ASSERT_TRUE(readers) << "declare the audience of " << name << " in named_tables()";
     const auto probe = [&](Requester requester) {
       return exposure_of(http_get("BW", target, {authorization(requester, "BW")}));
     };
@@ -273,7 +273,7 @@ TEST_F(Readers, EveryRecordAndProofIsLimitedToItsAudience) {
         http_get("BW", std::string("/v1/proof/certificate/") + kNumber, {authorization(requester, "BW")}));
   };
   EXPECT_EQ(proof(kOffice), Exposure::kPrice);
-  EXPECT_EQ(proof(kNamedTrader), Exposure::kPrice) << "what he shows his bank";
+  EXPECT_EQ(proof(kNamedTrader), Exposure::kPrice) << "a trader can prove its own certificate";
   for (const Requester other : {kAnonymous, kExpiredToken, kObserver, kOtherTrader})
     EXPECT_EQ(proof(other), Exposure::kRefused);
 }
@@ -312,7 +312,7 @@ TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
     for (int i = 0; i < service->method_count(); ++i) {
       const std::string call = "/" + service->full_name() + "/" + service->method(i)->name();
       const auto row = kCalls.find(call);
-      ASSERT_NE(row, kCalls.end()) << "who may call " << call << "?";
+      ASSERT_NE(row, kCalls.end()) << "add " << call << " to kCalls";
       for (const Requester requester : {kAnonymous, kOtherTrader}) {
         const auto response = raw_call(grpc, call, "", access_token(requester, "BW"));
         EXPECT_EQ(response.status == kPermissionDenied, row->second) << call << " has status " << response.status;
@@ -328,7 +328,8 @@ TEST_F(Readers, EveryGrpcMethodEnforcesAccess) {
 }
 
 TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
-  const auto dry_run_as = [](Requester requester, Requester would_sign, const v1::Event& event) {
+  const auto dry_run_as = [](Requester requester, Requester would_sign, const v1::Event& event,
+                             const std::string& path = "/v1/dry-run") {
     v1::Envelope envelope;
     envelope.set_chain_id(std::string(network_->genesis().chain_id.view()));
     envelope.set_participant(signer(would_sign).party);
@@ -338,7 +339,7 @@ TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
     *envelope.add_events() = event;
     const std::string body = envelope.SerializeAsString();
     const std::string key = signer(would_sign).key->public_key().hex();
-    return http_request(http_port("BW"), "/v1/trial?key=" + key, {authorization(requester, "BW")}, &body);
+    return http_request(http_port("BW"), path + "?key=" + key, {authorization(requester, "BW")}, &body);
   };
   const v1::Event seen_twice =
       event_from_json(
@@ -354,14 +355,22 @@ TEST_F(Readers, DryRunIsLimitedToTheAccessTokensScope) {
     EXPECT_EQ(exposure_of(reply) == Exposure::kPrice, reads) << kRequesterNames.at(own) << ": " << reply->body;
     EXPECT_EQ(reply->body.find("BW-TRADER-01") != std::string::npos, own != kOtherTrader) << reply->body;
   }
-  EXPECT_TRUE(accepted(dry_run_as(kOffice, kObserver, seen_twice))) << "members read everything anyway";
-  for (const Requester other : {kAnonymous, kExpiredToken, kObserver, kOtherTrader})
-    EXPECT_EQ(exposure_of(dry_run_as(other, kOffice, seen_twice)), Exposure::kRefused) << kRequesterNames.at(other);
+  EXPECT_TRUE(accepted(dry_run_as(kOffice, kObserver, seen_twice)))
+      << "an office may use any key, because it can read everything";
+  // The alias /v1/trial must enforce the same access rules.
+  for (const char* path : {"/v1/dry-run", "/v1/trial"}) {
+    SCOPED_TRACE(path);
+    EXPECT_TRUE(accepted(dry_run_as(kOffice, kOffice, seen_twice, path)));
+    for (const Requester other : {kAnonymous, kExpiredToken, kObserver, kOtherTrader})
+      EXPECT_EQ(exposure_of(dry_run_as(other, kOffice, seen_twice, path)), Exposure::kRefused)
+          << kRequesterNames.at(other);
+  }
   v1::Event received;
   received.mutable_receipt_acknowledge()->set_number(kNumber);
   const auto refused = dry_run_as(kOtherTrader, kOtherTrader, received);
   EXPECT_NE(refused->body.find("NOT_THE_IMPORTER"), std::string::npos) << refused->body;
-  EXPECT_EQ(refused->body.find("IN-TRADER-01"), std::string::npos) << "nor who is: " << refused->body;
+  EXPECT_EQ(refused->body.find("IN-TRADER-01"), std::string::npos)
+      << "the refusal must not name the importer: " << refused->body;
 }
 
 TEST_F(Readers, CompletionIsLimitedToTheAccessTokensScope) {
@@ -404,10 +413,10 @@ TEST_F(Readers, OnlyTheNodesOwnParticipantMayUploadRegisters) {
   for (const Requester other : {kAnonymous, kObserver, kNamedTrader, kOtherTrader, kOffice}) {
     const auto reply = send("BW", {authorization(other, "BW")});
     EXPECT_EQ(reply.status, 403U) << kRequesterNames.at(other);
-    EXPECT_NE(reply.body.find("the node of Botswana"), std::string::npos) << reply.body;
+    EXPECT_NE(reply.body.find("this node belongs to Botswana"), std::string::npos) << reply.body;
   }
   EXPECT_EQ(send("BW", {authorization(kExpiredToken, "BW")}).status, 401U);
-  EXPECT_EQ(send("EC", {}).status, 200U) << "a program of the node's machine";
+  EXPECT_EQ(send("EC", {}).status, 200U) << "a local client is trusted";
   EXPECT_EQ(send("EC", {{"Host", "rebound.example"}}).status, 403U);
   EXPECT_EQ(send("EC", {{"X-Forwarded-For", "203.0.113.9"}}).status, 403U);
 }
@@ -415,15 +424,14 @@ TEST_F(Readers, OnlyTheNodesOwnParticipantMayUploadRegisters) {
 TEST_F(Readers, LocalClientsAreTrustedUnlessReboundOrProxied) {
   const std::string port = std::to_string(http_port("EC"));
   for (const auto& [name, target] : tables())
-    EXPECT_NE(exposure_of(http_get("EC", target, {})), Exposure::kRefused)
-        << name << ", asked by a program of this machine";
+    EXPECT_NE(exposure_of(http_get("EC", target, {})), Exposure::kRefused) << name << ", requested by a local client";
   const auto certificates = [](const Fields& fields) {
     return exposure_of(http_get("EC", "/v1/certificates", fields));
   };
   EXPECT_EQ(certificates({{"Host", "localhost:" + port}}), Exposure::kPrice);
   EXPECT_EQ(certificates({{"Host", "rebound.example:" + port}}), Exposure::kRefused);
   EXPECT_EQ(certificates({{"Host", "rebound.example"}, authorization(kOffice, "EC")}), Exposure::kPrice);
-  EXPECT_EQ(certificates({{"X-Forwarded-For", "203.0.113.9"}}), Exposure::kRefused) << "a proxy asks for somebody else";
+  EXPECT_EQ(certificates({{"X-Forwarded-For", "203.0.113.9"}}), Exposure::kRefused) << "a proxied request is not local";
 }
 
 TEST_F(Readers, ProxiedClientsAreNotTrustedAsLocal) {
@@ -471,8 +479,8 @@ TEST_F(Readers, PublicCheckIsRateLimited) {
   while (responded < kGuessesMax && check("203.0.113.7", kAnonymous) == 200) ++responded;
   EXPECT_GE(responded, 1'000);
   EXPECT_LT(responded, kGuessesMax);
-  EXPECT_EQ(check("203.0.113.8", kAnonymous), 200U) << "others behind the same proxy do not notice";
-  EXPECT_EQ(check("203.0.113.7", kOffice), 200U) << "nor does who has a key";
+  EXPECT_EQ(check("203.0.113.8", kAnonymous), 200U) << "other clients behind the same proxy are not limited";
+  EXPECT_EQ(check("203.0.113.7", kOffice), 200U) << "a client with an access token is not limited";
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
   commit(network, "BW", 1);
   const std::filesystem::path key_file = network.folder() / "keys" / "KE" / "root.key";
   ASSERT_TRUE(cli::save_new_key(key_file, test::key_named("KE")));
-  run_cli_checked(network, {"roll", "apply", "KE", "--name", "Kenya", "--authorities", "Ministry of Mining",
+  run_cli_checked(network, {"membership", "apply", "KE", "--name", "Kenya", "--authorities", "Ministry of Mining",
                             "--root-key", test::key_named("KE").public_key().hex(), "-y"});
   const std::string day = format_date(day_of(TimeMs{network.genesis().genesis->genesis_time_ms()}) + 30);
   for (const std::string reviewed : {"KE", "IN"})
@@ -45,7 +45,7 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
        {"/v1/record/certificate/BW-0000001", "/v1/proof/certificate/BW-0000001", "/v1/record/review/RM-IN",
         "/v1/actions?record=certificate/BW-0000001", "/v1/certificates", "/v1/events", "/v1/dollars",
         "/v1/search?text=1", "/v1/trace?number=BW-0000001", "/tile/entries/000.p/1", "/v1/log?from=0"})
-    ASSERT_THAT(test::error_of(http.get(closed)).message, HasSubstr("for its members")) << closed;
+    ASSERT_THAT(test::error_of(http.get(closed)).message, HasSubstr("this network is members-only")) << closed;
 
   cli::NodeClient grpc(address, kHttpMs);
   EXPECT_TRUE(grpc.state("review/RM-KE"));

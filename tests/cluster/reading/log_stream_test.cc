@@ -30,7 +30,7 @@ class Streams : public testing::Test {
   }
 
   [[nodiscard]] std::filesystem::path stream_file(int leaf) const {
-    return network_.folder() / ("told-from-" + std::to_string(leaf));
+    return network_.folder() / ("streamed-from-" + std::to_string(leaf));
   }
   /// Streams the log from index `from`, and returns once the first leaf or an error has arrived. The future yields the
   /// whole output after the node ends the stream.
@@ -79,7 +79,7 @@ TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {
   commit(network_, "BW", 2);
   const std::string first = streamed.get();
   EXPECT_NE(first.find("BW-0000001"), std::string::npos) << first;
-  EXPECT_EQ(first.find("BW-0000002"), std::string::npos) << "the pass had ended";
+  EXPECT_EQ(first.find("BW-0000002"), std::string::npos) << "the access token had expired";
   EXPECT_NE(first.find("event: ended\ndata: {\"reason\":\"UNAVAILABLE\",\"field\":\"pass\""), std::string::npos)
       << first;
 

@@ -37,43 +37,47 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
     return network.run_cli(command);
   };
   const auto rows = [&](const std::string& who, const std::string& table) {
-    const auto printed = as(who, {"ask", table, "--csv"});
+    const auto printed = as(who, {"query", table, "--csv"});
     EXPECT_EQ(printed.exit_code, 0) << printed.output;
     return std::ranges::count(printed.output, '\n') - 1;
   };
-  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return rows("EC", "certificates") == 1; })) << "tables follow the log";
-  EXPECT_EQ(rows("IN/IN-TRADER-01", "certificates"), 1) << "it names him";
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return rows("EC", "certificates") == 1; }))
+      << "the tables must catch up with the log";
+  EXPECT_EQ(rows("IN/IN-TRADER-01", "certificates"), 1) << "the certificate names this trader";
   EXPECT_EQ(rows("IN/IN-TRADER-02", "certificates"), 0);
   EXPECT_EQ(rows("WDC", "certificates"), 1);
   EXPECT_EQ(as("EC", {"audit"}).exit_code, 0);
   EXPECT_EQ(as("IN/IN-TRADER-01", {"show", "BW-0000001"}).exit_code, 0);
   const auto proven = as("IN/IN-TRADER-01", {"prove", "BW-0000001", "--out", (network.folder() / "proof").string()});
-  EXPECT_EQ(proven.exit_code, 0) << "what he shows his bank: " << proven.output;
+  EXPECT_EQ(proven.exit_code, 0) << "a trader can prove its own certificate: " << proven.output;
   const auto foreign = as("IN/IN-TRADER-02", {"show", "BW-0000001"});
   EXPECT_NE(foreign.exit_code, 0);
-  EXPECT_NE(foreign.output.find("a trader that the certificate names"), std::string::npos) << foreign.output;
+  EXPECT_NE(foreign.output.find("a trader named on the certificate"), std::string::npos) << foreign.output;
   for (const char* query : {"history", "trace"}) {
     const auto hidden = as("IN/IN-TRADER-02", {query, "BW-0000001"});
     EXPECT_EQ(hidden.exit_code, 1) << query;
-    EXPECT_NE(hidden.output.find("is on the ledger, and not for this reader"), std::string::npos) << hidden.output;
+    EXPECT_NE(hidden.output.find("this certificate exists, but you are not allowed to read it"), std::string::npos)
+        << hidden.output;
     const auto nowhere = as("IN/IN-TRADER-02", {query, "BW-0000009"});
-    EXPECT_EQ(nowhere.output.find("is on the ledger, and"), std::string::npos) << nowhere.output;
+    EXPECT_EQ(nowhere.output.find("this certificate exists"), std::string::npos) << nowhere.output;
   }
   const auto own_keys = network.run_cli({"whoami", "--node", bw});
-  EXPECT_NE(own_keys.output.find("BW-AUTHORITY"), std::string::npos) << "without showing one: " << own_keys.output;
+  EXPECT_NE(own_keys.output.find("BW-AUTHORITY"), std::string::npos)
+      << "whoami needs no --read-as: " << own_keys.output;
   std::filesystem::rename(network.folder() / "keys", network.folder() / "lent");
   for (const std::vector<std::string>& follow : {std::vector<std::string>{"watch"}, {"watch", "--alerts"}}) {
     std::vector<std::string> command = follow;
     command.insert(command.end(), {"--node", bw, "--http", bw_http});
     const auto anonymous = run_cli_checked(network, command, 1);
-    EXPECT_NE(anonymous.output.find("with the key of a participant"), std::string::npos) << anonymous.output;
+    EXPECT_NE(anonymous.output.find("use the key of a participant"), std::string::npos) << anonymous.output;
   }
   std::filesystem::rename(network.folder() / "lent", network.folder() / "keys");
-  EXPECT_NE(as("WDC", {"audit"}).exit_code, 0) << "entries say what everything cost";
+  EXPECT_NE(as("WDC", {"audit"}).exit_code, 0) << "log entries reveal values";
   const auto observed = as("WDC", {"show", "BW-0000001"});
   EXPECT_EQ(observed.exit_code, 0) << observed.output;
   EXPECT_NE(observed.output.find("10000.00"), std::string::npos) << observed.output;
-  EXPECT_EQ(observed.output.find("1000000.00"), std::string::npos) << "what it cost: " << observed.output;
+  EXPECT_EQ(observed.output.find("1000000.00"), std::string::npos)
+      << "an observer must not see the value: " << observed.output;
   EXPECT_NE(as("WDC", {"list", "certificates"}).output.find("BW-0000001"), std::string::npos);
   const auto genuine = test::must(http.get("/v1/check?number=BW-0000001"));
   EXPECT_NE(genuine->find(R"("genuine":"yes")"), std::string::npos) << *genuine;

@@ -27,7 +27,7 @@ TEST(ReaderClock, MayBeWrongByUpToADay) {
   constexpr std::int64_t kHourMs = 3'600'000;
   for (const std::int64_t hours : {1, -1}) {
     clock.set_ahead(hours * kHourMs);
-    for (const std::string& arguments : {std::string("list"), std::string("ask certificates"), std::string("audit"),
+    for (const std::string& arguments : {std::string("list"), std::string("query certificates"), std::string("audit"),
                                          "mirror --out mirror" + std::to_string(hours)})
       EXPECT_TRUE(succeeds(arguments)) << arguments << ", " << hours << " h: " << read(network.folder() / "output");
   }

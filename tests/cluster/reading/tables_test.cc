@@ -66,7 +66,7 @@ TEST_F(Tables, MatchTheAuditAfterCrashDeletionAndDamage) {
   commit(network_, "BW", 1);
   expect_equal_to_audit("as blocks became final");
   EXPECT_EQ(std::filesystem::status(kept_.parent_path()).permissions(), std::filesystem::perms::owner_all)
-      << "the log may be for members";
+      << "the network may be members-only";
 
   network_.signal("BW", SIGKILL);
   commit(network_, "IN", 2);
@@ -94,11 +94,11 @@ TEST_F(Tables, ServeQueriesOverHttp) {
   EXPECT_TRUE(shown) << network_.run_cli({"today", "bw"}).output;
   const auto unknown = network_.run_cli({"today", "XX"});
   EXPECT_EQ(unknown.exit_code, 7);
-  EXPECT_NE(unknown.output.find("XX is not on the roll"), std::string::npos) << unknown.output;
+  EXPECT_NE(unknown.output.find("XX is not a known participant or observer"), std::string::npos) << unknown.output;
   const auto late = network_.run_cli({"due"});
   EXPECT_EQ(late.exit_code, 0) << late.output;
-  EXPECT_NE(late.output.find("0 things are overdue on "), std::string::npos) << late.output;
-  const auto wrong = network_.run_cli({"ask", "certificates", "colour=blue"});
+  EXPECT_NE(late.output.find("0 duties are overdue as of "), std::string::npos) << late.output;
+  const auto wrong = network_.run_cli({"query", "certificates", "colour=blue"});
   EXPECT_EQ(wrong.exit_code, 2);
   EXPECT_NE(wrong.output.find("certificates has no column"), std::string::npos) << wrong.output;
   cli::HttpGet http(network_.address("BW").http, kHttpMs);
@@ -113,14 +113,15 @@ TEST_F(Tables, RecordRefusalsPerNode) {
   EXPECT_EQ(again->refusal().reason(), "DUPLICATE_NUMBER");
   std::string anomalies;
   wait_until(kWaitTimeoutMs, [&] {
-    anomalies = network_.run_cli({"ask", "refusals_odd", "--csv"}).output;
+    anomalies = network_.run_cli({"query", "refusals_odd", "--csv"}).output;
     return anomalies.find("A11,BW,") != std::string::npos;
   });
   EXPECT_NE(anomalies.find("numbers_used_again,1,BW-0000001"), std::string::npos) << anomalies;
   const std::string other = network_.address("IN").grpc;
-  EXPECT_TRUE(
-      wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"ask", "tables", "--node", other}).exit_code == 0; }));
-  EXPECT_EQ(network_.run_cli({"ask", "refusals", "--csv", "--node", other}).exit_code, 7) << "another node saw nothing";
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs,
+                         [&] { return network_.run_cli({"query", "tables", "--node", other}).exit_code == 0; }));
+  EXPECT_EQ(network_.run_cli({"query", "refusals", "--csv", "--node", other}).exit_code, 7)
+      << "only the node that refused the envelope records it";
   expect_equal_to_audit("after a refusal");
 }
 

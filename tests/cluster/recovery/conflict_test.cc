@@ -26,7 +26,7 @@ class RecoveryConflict : public RecoveryFixture {
     sign("proposal", {"AE", "BW", "IN"});
     run_recovery("IN", {"carry-out", file("proposal")});
     return std::string(
-        boost::json::parse(cli({"--json", "network", "rescue", file("proposal")})).at("block").as_string());
+        boost::json::parse(cli({"--json", "network", "recovery", file("proposal")})).at("block").as_string());
   }
 
   /// Creates a fork: certificate 2 is final at EC, which stays stopped, and the other nodes recover without it. Returns
@@ -152,7 +152,7 @@ TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameDoubleSigner
   const std::string first = recover();
   propose("AE", "second", {{file("AE.statement"), file("IN.statement")}, new_node_});
   for (const std::string code : {"AE", "EC", "IN"})
-    cli({"network", "rescue", file("second"), "--as", code, "--supersede", first});
+    cli({"network", "recovery", file("second"), "--as", code, "--supersede", first});
   run_recovery("AE", {"carry-out", file("second")});
   start({"AE", "IN"});
   for (const std::string code : {"AE", "IN"}) {
@@ -180,7 +180,8 @@ TEST_F(RecoveryConflict, ARecoveryByReplacedRootKeysHaltsNoNode) {
   start({"IN"});
   // The recovery retires BW's key, so IN may not connect to BW.
   for (const std::string code : {"AE", "EC"}) {
-    EXPECT_TRUE(eventually_warns(code, "root keys that signed it have ended")) << code << ": " << warnings(code);
+    EXPECT_TRUE(eventually_warns(code, "root keys that signed it were revoked or have expired"))
+        << code << ": " << warnings(code);
     EXPECT_TRUE(get(code, "/v1/check?number=BW-0000002")) << code;
   }
   commit(network_, "EC", 3);

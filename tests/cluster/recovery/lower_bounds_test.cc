@@ -71,22 +71,23 @@ TEST_F(RecoveryBounds, ProposingAndSigningRefuseToLoseOneBlock) {
       const auto refuses = AllOf(HasSubstr("RECOVERY_LOSES_BLOCKS " + lost[1]), HasSubstr("up to block 2"));
       EXPECT_THAT(propose("IN", "refused", {kept, lost, statements_, new_nodes}, kDaemonRefuses), refuses);
       EXPECT_FALSE(std::filesystem::exists(file("refused")));
-      EXPECT_THAT(
-          cli({"network", "rescue", kept[0], kept[1], lost[0], lost[1], file("proposal"), "--as", "BW"}, kNotVerified),
-          refuses);
+      EXPECT_THAT(cli({"network", "recovery", kept[0], kept[1], lost[0], lost[1], file("proposal"), "--as", "BW"},
+                      kNotVerified),
+                  refuses);
     }
     EXPECT_EQ(read(file("proposal")), before);
   }
   const Words kept{"--proof",  file("kept.proof"), "--checkpoint", file("kept.checkpoint"),
                    "--mirror", file("kept.mirror")};
   EXPECT_THAT(propose("IN", "accepted", {kept, statements_, new_nodes_}),
-              HasSubstr("includes the log in " + kept.back()));
+              HasSubstr("keeps all log entries covered by " + kept.back()));
 }
 
 TEST_F(RecoveryBounds, SigningFindsTheBoundsInTheHomeByTheirContent) {
   propose("IN", "proposal", {statements_, new_nodes_});
-  const Words signing{"network", "rescue", file("proposal"), "--as", "BW"};
-  EXPECT_THAT(cli({"network", "rescue", file("proposal")}), HasSubstr("this home has no proof, checkpoint or mirror"));
+  const Words signing{"network", "recovery", file("proposal"), "--as", "BW"};
+  EXPECT_THAT(cli({"network", "recovery", file("proposal")}),
+              HasSubstr("the home folder has no proof, checkpoint or mirror"));
   const auto folder = network_.folder() / "archive" / "2027";
   std::filesystem::create_directories(folder);
   for (const std::string kind : {"proof", "checkpoint", "mirror", "audit"}) {
@@ -101,13 +102,13 @@ TEST_F(RecoveryBounds, SigningFindsTheBoundsInTheHomeByTheirContent) {
   EXPECT_THAT(cli(signing, kNotVerified), HasSubstr(damaged.string()));
   std::filesystem::remove(damaged);
   EXPECT_THAT(cli(signing), AllOf(HasSubstr("kept proof"), HasSubstr("kept checkpoint"), HasSubstr("kept mirror"),
-                                  HasSubstr("kept audit"), HasSubstr("signed for BW")));
+                                  HasSubstr("kept audit"), HasSubstr("Signed for BW")));
 }
 
 TEST_F(RecoveryBounds, AnOldBoundIsCheckedWithTheHashesOfAMirrorOrANode) {
   propose("IN", "proposal", {statements_, new_nodes_});
   shorten_recent_hashes("proposal", new_nodes_.size());
-  Words checking{"network", "rescue", file("proposal"), "--proof", file("old.proof")};
+  Words checking{"network", "recovery", file("proposal"), "--proof", file("old.proof")};
   EXPECT_THAT(cli(checking, 3), HasSubstr("older than the log hashes in the proposal"));
   start({"IN"});
   EXPECT_THAT(cli(checking), HasSubstr("old.proof"));
@@ -123,13 +124,13 @@ TEST_F(RecoveryBounds, AProposalWithAlteredHashesOrEventsIsRefused) {
     EXPECT_TRUE(proposal.ParseFromString(read(file("proposal"))));
     alter(proposal);
     write(file("altered"), proposal.SerializeAsString());
-    return cli({"network", "rescue", file("altered"), "--proof", file("kept.proof"), "--as", "BW"}, exit_code);
+    return cli({"network", "recovery", file("altered"), "--proof", file("kept.proof"), "--as", "BW"}, exit_code);
   };
   EXPECT_THAT(altered([](auto& p) { p.mutable_recent()->mutable_leaves()->front() ^= 1; }, kNotVerified),
-              HasSubstr("do not give the log root"));
+              HasSubstr("do not match the log root"));
   EXPECT_THAT(altered([](auto& p) { p.mutable_recent()->set_first_index(1); }, 1), HasSubstr("MALFORMED recent"));
   EXPECT_THAT(altered([](auto& p) { p.mutable_blocks(0)->mutable_envelopes()->RemoveLast(); }, kNotVerified),
-              HasSubstr("envelopes are not those"));
+              HasSubstr("envelopes do not match its block record"));
   EXPECT_THAT(altered([](auto& p) { p.clear_recent(); }, 2), HasSubstr("has no log hashes"));
 }
 

@@ -47,20 +47,21 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   const Words both = statements({"BW", "EC"});
   const Words new_node = register_new_node();
   EXPECT_THAT(propose("BW", "no", {{both[0]}, new_node}, kDaemonRefuses),
-              HasSubstr("statements of 2 of the 4 validators are needed, and there are 1"));
-  EXPECT_THAT(propose("BW", "no", {both}, kDaemonRefuses), HasSubstr("no other node is named"));
+              HasSubstr("statements from 2 of the 4 validators are required, but the proposal has only 1"));
+  EXPECT_THAT(propose("BW", "no", {both}, kDaemonRefuses), HasSubstr("none of the files changes the validators"));
   propose("BW", "proposal", {both, new_node});
   const std::string public_key = cli::public_key_for_display(file("AE.key"))->hex();
-  EXPECT_THAT(cli({"network", "rescue", file("proposal")}),
+  EXPECT_THAT(cli({"network", "recovery", file("proposal")}),
               AllOf(ContainsRegex("BW +3 +20[0-9T:.-]+Z +20[0-9T:.-]+Z"), ContainsRegex("EC +3 +20"),
-                    HasSubstr("this event of AE"), HasSubstr(public_key)));
+                    HasSubstr("this event from AE"), HasSubstr(public_key)));
 
   // AE and BW sign separate copies, and IN later adds its signature to BW's copy.
   for (const std::string copy : {"by-AE", "by-BW"}) std::filesystem::copy_file(file("proposal"), file(copy));
   sign("by-AE", {"AE"});
   sign("by-BW", {"BW"});
   const Words carry_out{"carry-out", file("by-AE"), file("by-BW")};
-  EXPECT_THAT(run_recovery("BW", carry_out, kDaemonRefuses), HasSubstr("Not yet: EC IN"));
+  EXPECT_THAT(run_recovery("BW", carry_out, kDaemonRefuses),
+              HasSubstr("Collect more signatures from these participants: EC IN."));
   sign("by-BW", {"IN"});
   run_recovery("BW", carry_out);
   run_recovery("BW", carry_out);
@@ -77,17 +78,18 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   const auto names_signers = ContainsRegex("epoch 1 ended by disaster recovery at block 4 .* root keys of AE, BW, IN");
   const std::string http = network_.address("EC").http;
   EXPECT_THAT(cli({"audit", "--http", http, "--sqlite", file("audited")}),
-              AllOf(HasSubstr("Everything holds"), names_signers));
-  EXPECT_THAT(cli({"verify", file("proof")}), AllOf(names_signers, Not(HasSubstr("finalized by the validators"))));
+              AllOf(HasSubstr("Audit passed"), names_signers));
+  EXPECT_THAT(cli({"verify", file("proof")}),
+              AllOf(names_signers, Not(HasSubstr("finalized by the previous validators"))));
   for (const Words& command : {Words{"--json", "verify", file("proof")}, Words{"--json", "audit", "--http", http}}) {
     const auto recovery = boost::json::parse(cli(command)).at("recoveries").at(0);
     EXPECT_EQ(recovery.at("height").as_int64(), 4);
     EXPECT_EQ(recovery.at("signers").at(2).at("participant").as_string(), "IN");
   }
-  EXPECT_THAT(cli({"ask", "root_key_uses", "participant=IN", "--tables", file("audited")}), HasSubstr("recovery"));
+  EXPECT_THAT(cli({"query", "root_key_uses", "participant=IN", "--tables", file("audited")}), HasSubstr("recovery"));
   EXPECT_TRUE(
       wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"today", "IN"}).output.contains("1 recovery"); }));
-  EXPECT_THAT(cli({"ask", "root_key_uses", "participant=EC"}), Not(HasSubstr("recovery"))) << "EC did not sign";
+  EXPECT_THAT(cli({"query", "root_key_uses", "participant=EC"}), Not(HasSubstr("recovery"))) << "EC did not sign";
 }
 
 TEST_F(RecoveryProcedure, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
@@ -96,12 +98,12 @@ TEST_F(RecoveryProcedure, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
   propose("BW", "first", inputs);
   propose("EC", "second", inputs);
   const auto fingerprint = [&](const std::string& name) {
-    return std::string(boost::json::parse(cli({"--json", "network", "rescue", file(name)})).at("block").as_string());
+    return std::string(boost::json::parse(cli({"--json", "network", "recovery", file(name)})).at("block").as_string());
   };
-  cli({"network", "rescue", file("second"), "--as", "AE", "--dry-run"});
+  cli({"network", "recovery", file("second"), "--as", "AE", "--dry-run"});
   sign("first", {"AE", "AE", "BW"});
   const std::string unsigned_second = read(file("second"));
-  const Words sign_second{"network", "rescue", file("second"), "--as", "AE"};
+  const Words sign_second{"network", "recovery", file("second"), "--as", "AE"};
   const auto superseding = [&](const std::string& name) {
     Words command = sign_second;
     command.insert(command.end(), {"--supersede", fingerprint(name)});
@@ -115,21 +117,22 @@ TEST_F(RecoveryProcedure, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
 
   cli(superseding("first"));
   EXPECT_NE(read(file("second")), unsigned_second);
-  EXPECT_THAT(cli({"network", "rescue", file("first"), "--as", "IN"}, 1), HasSubstr("RECOVERY_ALREADY_SIGNED"));
+  EXPECT_THAT(cli({"network", "recovery", file("first"), "--as", "IN"}, 1), HasSubstr("RECOVERY_ALREADY_SIGNED"));
   EXPECT_THAT(run_recovery("BW", {"carry-out", file("first"), file("second")}, kDaemonRefuses),
-              HasSubstr("these are two proposals"));
+              HasSubstr("the files contain different recovery proposals"));
 }
 
 // A node cannot tell an empty folder from a lost one, so its operator declares it and every signer sees that.
 TEST_F(RecoveryProcedure, SignersSeeTheDeclarationThatAKeyNeverVoted) {
   std::filesystem::remove_all(data("IN"));
-  EXPECT_THAT(run_recovery("IN", {"testify", "--out", file("IN.statement")}, kDaemonRefuses),
-              HasSubstr("say so with --new-key"));
-  run_recovery("IN", {"testify", "--new-key", "--out", file("IN.statement")});
+  EXPECT_THAT(run_recovery("IN", {"statement", "--out", file("IN.statement")}, kDaemonRefuses),
+              HasSubstr("has never voted on any machine, add --new-key"));
+  // The rest of this test uses the released names `rescue` and `testify`, to show that the aliases work.
+  run_daemon("IN", {"rescue", "testify", "--new-key", "--out", file("IN.statement")});
   const Words of_bw = statements({"BW"});
   const Words new_node = register_new_node();
   stop({"EC"});
-  propose("EC", "proposal", {of_bw, {file("IN.statement")}, new_node});
+  run_daemon("EC", {"rescue", "propose", "--out", file("proposal"), of_bw[0], file("IN.statement"), new_node[0]});
   EXPECT_THAT(cli({"network", "rescue", file("proposal")}), ContainsRegex("IN +0 +unknown .*its key never voted"));
 }
 
@@ -147,11 +150,11 @@ TEST_F(RecoveryProcedure, ANodeDoesNotVoteAfterItsStatement) {
 
 TEST_F(RecoveryProcedure, ADrillChangesNothingAndCannotBeSigned) {
   for (const std::string code : {"BW", "EC"})
-    run_recovery(code, {"testify", "--dry-run", "--out", file(code + ".drill")});
+    run_recovery(code, {"statement", "--dry-run", "--out", file(code + ".drill")});
   propose("BW", "drill", {{file("BW.drill"), file("EC.drill")}, register_new_node()});
   const std::string before = read(file("drill"));
-  EXPECT_THAT(cli({"network", "rescue", file("drill"), "--as", "BW", "--dry-run"}), HasSubstr("Nothing was signed"));
-  EXPECT_THAT(cli({"network", "rescue", file("drill"), "--as", "BW"}, 2), HasSubstr("from a drill"));
+  EXPECT_THAT(cli({"network", "recovery", file("drill"), "--as", "BW", "--dry-run"}), HasSubstr("Nothing was signed"));
+  EXPECT_THAT(cli({"network", "recovery", file("drill"), "--as", "BW"}, 2), HasSubstr("from a drill"));
   EXPECT_EQ(read(file("drill")), before);
   EXPECT_THAT(run_recovery("BW", {"carry-out", file("drill")}, kDaemonRefuses), HasSubstr("from a drill"));
   start({"BW", "IN"});
@@ -160,25 +163,25 @@ TEST_F(RecoveryProcedure, ADrillChangesNothingAndCannotBeSigned) {
 
 TEST_F(RecoveryProcedure, StatementsAndSignaturesAskForConfirmationOnATerminal) {
   const Words statement_command{
-      KIMBERLITED_PATH,    "rescue", "testify", "--config", network_.configuration("BW").string(), "--out",
-      file("BW.statement")};
+      KIMBERLITED_PATH, "recovery",          "statement", "--config", network_.configuration("BW").string(),
+      "--out",          file("BW.statement")};
   const std::string journal = read(network_.journal_file("BW"));
   EXPECT_THAT(
       on_terminal("n", statement_command),
-      AllOf(HasSubstr("newest final block is 3"), HasSubstr("cannot be undone"), HasSubstr("nothing has changed")));
+      AllOf(HasSubstr("newest final block is 3"), HasSubstr("cannot be undone"), HasSubstr("Nothing was changed")));
   EXPECT_FALSE(std::filesystem::exists(file("BW.statement")));
   EXPECT_TRUE(read(network_.journal_file("BW")) == journal);
-  EXPECT_THAT(on_terminal("y", statement_command), HasSubstr("wrote"));
+  EXPECT_THAT(on_terminal("y", statement_command), HasSubstr("Wrote"));
   EXPECT_FALSE(read(network_.journal_file("BW")) == journal);
 
   const Words of_ec = statements({"EC"});
   propose("BW", "proposal", {{file("BW.statement")}, of_ec, register_new_node()});
   const std::string before = read(file("proposal"));
   const Words signing{
-      KIMBERLITE_CLI_PATH, "--home", network_.folder().string(), "network", "rescue", file("proposal"), "--as", "BW"};
+      KIMBERLITE_CLI_PATH, "--home", network_.folder().string(), "network", "recovery", file("proposal"), "--as", "BW"};
   EXPECT_THAT(on_terminal("n", signing), HasSubstr("nothing was signed"));
   EXPECT_EQ(read(file("proposal")), before);
-  EXPECT_THAT(on_terminal("y", signing), HasSubstr("signed for BW"));
+  EXPECT_THAT(on_terminal("y", signing), HasSubstr("Signed for BW"));
 }
 
 /// The expected thresholds at one network size, copied from the manual's table rather than computed.
@@ -215,7 +218,8 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
   EXPECT_THAT(propose(behind[0], "no", {too_few, new_nodes}, kDaemonRefuses), HasSubstr("NOT_ENOUGH_SIGNATURES"));
   propose(current, "proposal", {too_few, statements({current}), new_nodes});
   sign("proposal", first(GetParam().signatures - 1));
-  EXPECT_THAT(run_recovery(current, {"carry-out", file("proposal")}, kDaemonRefuses), HasSubstr("Not yet"));
+  EXPECT_THAT(run_recovery(current, {"carry-out", file("proposal")}, kDaemonRefuses),
+              HasSubstr("Collect more signatures"));
   sign("proposal", {codes.back()});
   EXPECT_THAT(run_recovery(current, {"carry-out", "--dry-run", file("proposal")}), HasSubstr("would end"));
   run_recovery(current, {"carry-out", file("proposal")});
@@ -227,7 +231,7 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
   finalize(lost.back(), 3);
   for (const std::string& code : codes)
     EXPECT_EQ(*test::must(network_.client(code).value("certificate/BW-0000002")), *certificate) << code;
-  EXPECT_THAT(cli({"audit"}), HasSubstr("Everything holds"));
+  EXPECT_THAT(cli({"audit"}), HasSubstr("Audit passed"));
 }
 
 INSTANTIATE_TEST_SUITE_P(Validators, RecoveryAtEachSize,

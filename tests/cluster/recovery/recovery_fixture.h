@@ -1,5 +1,5 @@
-// A fixture with the steps of disaster recovery (deploy/manual/rescue.md) on a network of real daemons. Not
-// thread-safe.
+// A fixture with the steps of disaster recovery (deploy/manual/operations/disaster-recovery.md) on a network of real
+// daemons. Not thread-safe.
 #pragma once
 
 #include <gmock/gmock.h>
@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tests/cluster/harness/cluster_test.h"
@@ -32,13 +33,17 @@ class RecoveryFixture : public ::testing::Test {
   std::string cli(const Words& command, int exit_code = 0) const {
     return run_cli_checked(network_, command, exit_code).output;
   }
-  /// Runs `kimberlited rescue` on a stopped node, checks its exit status, and returns its output.
-  std::string run_recovery(const std::string& code, Words command, int exit_code = 0) const {
-    command.insert(command.begin(), "rescue");
+  /// Runs `kimberlited` with a stopped node's configuration, checks its exit status, and returns its output.
+  std::string run_daemon(const std::string& code, Words command, int exit_code = 0) const {
     command.insert(command.end(), {"--config", network_.configuration(code).string()});
     const auto printed = DaemonNetwork::run_daemon(command);
     EXPECT_EQ(printed.exit_code, exit_code) << printed.output;
     return printed.output;
+  }
+  /// Like run_daemon(), for a subcommand of `kimberlited recovery`.
+  std::string run_recovery(const std::string& code, Words command, int exit_code = 0) const {
+    command.insert(command.begin(), "recovery");
+    return run_daemon(code, std::move(command), exit_code);
   }
 
   void stop(const Words& codes) {
@@ -70,7 +75,7 @@ class RecoveryFixture : public ::testing::Test {
     Words files;
     for (const std::string& code : codes) {
       files.push_back(file(code + ".statement"));
-      run_recovery(code, {"testify", "--out", files.back()});
+      run_recovery(code, {"statement", "--out", files.back()});
     }
     return files;
   }
@@ -102,7 +107,7 @@ class RecoveryFixture : public ::testing::Test {
     return run_recovery(code, command, exit_code);
   }
   void sign(const std::string& name, const Words& codes) const {
-    for (const std::string& code : codes) cli({"network", "rescue", file(name), "--as", code});
+    for (const std::string& code : codes) cli({"network", "recovery", file(name), "--as", code});
   }
 
   bool eventually_votes_in(const std::string& code, std::uint64_t epoch) {

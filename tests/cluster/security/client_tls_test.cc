@@ -57,9 +57,9 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
     return cli::HttpGet(address.http, kHttpMs, nullptr, trusted).get("/livez").has_value();
   };
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(address.tls); }));
-  EXPECT_FALSE(cli::HttpGet(address.http, kHttpMs).get("/livez")) << "in the clear";
+  EXPECT_FALSE(cli::HttpGet(address.http, kHttpMs).get("/livez")) << "an unencrypted request must fail";
   // The certificate expires tomorrow, so the node must warn.
-  constexpr const char* kEnds = "the certificate that clients are shown ends on ";
+  constexpr const char* kEnds = "the node's TLS certificate expires on ";
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     return cli::HttpGet(address.http, kHttpMs, nullptr, address.tls).get("/readyz").value_or("").find(kEnds) !=
            std::string::npos;
@@ -70,7 +70,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   EXPECT_FALSE(responds(folder / "other.pem")) << "a certificate that the client does not trust";
   const auto status = test::must(cli::NodeClient(address, kWaitTimeoutMs).status());
   EXPECT_EQ(status->participant(), "BW");
-  EXPECT_FALSE(cli::NodeClient(network.address("BW"), kHttpMs).status()) << "in the clear";
+  EXPECT_FALSE(cli::NodeClient(network.address("BW"), kHttpMs).status()) << "an unencrypted request must fail";
 
   write(folder / "tls.pem", "damaged");
   EXPECT_FALSE(responds(folder / "tls.pem"));
@@ -78,7 +78,8 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
                              std::filesystem::copy_options::overwrite_existing);
   std::filesystem::copy_file(folder / "other.pem", folder / "tls.pem",
                              std::filesystem::copy_options::overwrite_existing);
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(folder / "other.pem"); })) << "renewed";
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(folder / "other.pem"); }))
+      << "the node must load the renewed certificate";
 }
 
 }  // namespace

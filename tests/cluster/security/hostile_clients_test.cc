@@ -185,7 +185,7 @@ TEST_F(HostileClients, RejectsMalformedEnvelopes) {
       {"over 60,000 bytes", "ENVELOPE_TOO_LARGE", signed_payload_request(std::string(60'001, 'x'))},
       {"257 events", "TOO_MANY_EVENTS", signed_request(many)},
       {"no events", "TOO_MANY_EVENTS", signed_request(none)},
-      {"an event of no kind", "MISSING_FIELD", signed_request(unset)},
+      {"an event without a type", "MISSING_FIELD", signed_request(unset)},
       {"a nonce of five bytes", "MALFORMED", signed_request(short_nonce)},
       {"text that is not UTF-8", "NOT_UTF8", signed_payload_request(not_utf8)},
       {"text of 600 bytes", "TEXT_TOO_LONG",
@@ -210,11 +210,11 @@ TEST_F(HostileClients, RejectsBadSignersAndExpiryTimes) {
   expect_all_refused({
       {"wrong network", "WRONG_NETWORK", signed_request(other_network)},
       {"expired", "ENVELOPE_EXPIRED", signed_request(expired)},
-      {"good for too long", "NOT_AFTER_TOO_FAR", signed_request(far)},
-      {"a key that nobody registered", "UNKNOWN_KEY", signed_request(good(), SecretKey::generate())},
+      {"expiry too far in the future", "NOT_AFTER_TOO_FAR", signed_request(far)},
+      {"an unregistered key", "UNKNOWN_KEY", signed_request(good(), SecretKey::generate())},
       {"a revoked key", "KEY_REVOKED", signed_request(good(), revoked_)},
       {"another participant's key", "WRONG_PARTY", signed_request(party)},
-      {"the root key in a body's place", "SIGNER_NOT_AUTHORISED",
+      {"the root key instead of an office key", "SIGNER_NOT_AUTHORISED",
        signed_request(good(), *network_.wallet().root("BW")->key)},
       {"a signature over other bytes", "BAD_SIGNATURE",
        request_of(signed_bytes(payload, *office("BW").key, payload + "x"))},
@@ -236,14 +236,14 @@ TEST_F(HostileClients, RejectsEventsThatBreakTheRules) {
   expect_all_refused({
       {"negative carats", "BAD_AMOUNT", modified_issue(weigh(-1))},
       {"overflowing carats", "BAD_AMOUNT", modified_issue(weigh(kMost))},
-      {"negative dollars", "BAD_AMOUNT", modified_issue([](auto& issue) { issue.set_value_cents(-5); })},
-      {"overflowing dollars", "BAD_AMOUNT", modified_issue([](auto& issue) { issue.set_value_cents(kMost); })},
+      {"negative value", "BAD_AMOUNT", modified_issue([](auto& issue) { issue.set_value_cents(-5); })},
+      {"overflowing value", "BAD_AMOUNT", modified_issue([](auto& issue) { issue.set_value_cents(kMost); })},
       {"duplicate number", "DUPLICATE_NUMBER",
        signed_request(draft("BW", DaemonNetwork::issue_event("BW", "IN", kKnownNumber)))},
       {"a good event with a bad one", "DUPLICATE_NUMBER", signed_request(half_good)},
       {"another participant's prefix", "PREFIX_MISMATCH",
        modified_issue([](auto& issue) { issue.set_number("EC-0000077"); })},
-      {"an importer that is none", "IMPORTER_NOT_PARTICIPANT",
+      {"an importer that is not a participant", "IMPORTER_NOT_PARTICIPANT",
        modified_issue([](auto& issue) { issue.set_importer("ZZ"); })},
       {"receipt for an unknown certificate", "UNKNOWN_CERTIFICATE", confirm("IN", "BW-0009999")},
       {"receipt by the wrong authority", "NOT_IMPORTING_AUTHORITY", confirm("AE", "BW-0000001")},
@@ -292,7 +292,7 @@ TEST_F(HostileClients, OnePayloadSignedTwiceIsTwoEnvelopes) {
     EXPECT_TRUE(outcome == v1::OUTCOME_FINAL || outcome == v1::OUTCOME_REFUSED) << code;
     accepted += outcome == v1::OUTCOME_FINAL ? 1 : 0;
   }
-  EXPECT_EQ(accepted, 2) << "the number is used once, by one of the two";
+  EXPECT_EQ(accepted, 2) << "exactly one of the two envelopes must be accepted";
   const auto next = test::must(network_.client("BW").submit(network_.issue("BW", "IN", next_number()), kWaitTimeoutMs));
   EXPECT_EQ(next->outcome(), v1::OUTCOME_FINAL);
 }
@@ -313,7 +313,7 @@ TEST_F(HostileClients, HoldingAllStreamsDoesNotLockOutOtherClients) {
     submit(office("BW"), DaemonNetwork::issue_event("BW", "IN", next_number()));
     return true;
   });
-  EXPECT_TRUE(read) << "who was there before goes on: " << read.error().to_string();
+  EXPECT_TRUE(read) << "the existing stream must continue: " << read.error().to_string();
   EXPECT_EQ(leaves, all + 1);
   EXPECT_EQ(others_leaves, all);
 }

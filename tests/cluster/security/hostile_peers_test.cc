@@ -62,10 +62,12 @@ class HostilePeers : public testing::Test {
     EXPECT_EQ(metric(network_, target_, "kimberlite_evidence"), static_cast<double>(pairs));
     const auto printed = network_.run_cli({"evidence"});
     EXPECT_NE(printed.output.find(attacker_), std::string::npos) << printed.output;
-    EXPECT_NE(printed.output.find("Proven: two signatures by one key"), std::string::npos) << printed.output;
+    EXPECT_NE(printed.output.find("A proven pair shows that one node key signed two conflicting messages"),
+              std::string::npos)
+        << printed.output;
     EXPECT_EQ(printed.output.find("NO: "), std::string::npos) << printed.output;
     const auto all = network_.run_cli({"status"});
-    EXPECT_NE(all.output.find("contradicted itself"), std::string::npos) << all.output;
+    EXPECT_NE(all.output.find("A validator signed conflicting messages"), std::string::npos) << all.output;
   }
 
   void restart_target() {
@@ -134,10 +136,10 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   };
   const std::vector<Row> rows{
       {"a frame of more than 4 MiB", std::string("\x00\x40\x00\x01", 4)},
-      {"a frame of no bytes", std::string(4, '\0')},
+      {"an empty frame", std::string(4, '\0')},
       {"a frame of 4 GiB", std::string(4, '\xff')},
       {"garbage", framed(std::string(100, '\xff'))},
-      {"a message of no kind", framed(std::string("\xa2\x06\x00", 3))},
+      {"a message of an unknown type", framed(std::string("\xa2\x06\x00", 3))},
       {"a forged vote", framed(forged_vote)},
       {"a garbage envelope", framed(garbage_envelope)},
       {"a short checkpoint", framed(short_checkpoint)},
@@ -195,7 +197,7 @@ TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
   restart_target();
   expect_evidence(1);
   const std::string on_ledger = "evidence/" + byzantine.key().public_key().hex();
-  for (const char* since : {": since block ", " proved it of this key before"}) {
+  for (const char* since : {": recorded in block ", " has already reported evidence against this node key"}) {
     const auto reported = run_cli_checked(network_, {"evidence", "--report", target_});
     EXPECT_NE(reported.output.find(on_ledger), std::string::npos) << reported.output;
     EXPECT_NE(reported.output.find(since), std::string::npos) << reported.output;

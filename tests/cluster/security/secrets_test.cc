@@ -25,7 +25,7 @@ TEST(Secrets, ACrashLeavesNoCoreDump) {
   EXPECT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   rlimit of_node{};
   EXPECT_EQ(prlimit(network.pid("BW"), RLIMIT_CORE, nullptr, &of_node), 0);
-  EXPECT_EQ(of_node.rlim_cur, 1U) << "0 does not count where dumps go to a program";
+  EXPECT_EQ(of_node.rlim_cur, 1U) << "the kernel ignores a limit of 0 when it pipes core dumps to a program";
   network.signal("BW", SIGSEGV);
   std::optional<int> end;
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return (end = network.reap("BW")).has_value(); }));
@@ -40,8 +40,9 @@ TEST(Secrets, ProcessIsNotDumpableIfTheHardCoreLimitIsZero) {
     disable_core_dumps();
     _exit(prctl(PR_GET_DUMPABLE));
   };
-  EXPECT_EXIT(dumpable_after(0), testing::ExitedWithCode(0), "") << "that limit counts for files alone";
-  EXPECT_EXIT(dumpable_after(1), testing::ExitedWithCode(1), "") << "its files in /proc stay its account's";
+  EXPECT_EXIT(dumpable_after(0), testing::ExitedWithCode(0), "") << "a limit of 0 does not stop piped core dumps";
+  EXPECT_EXIT(dumpable_after(1), testing::ExitedWithCode(1), "")
+      << "the process's user must keep access to its files in /proc";
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ json::array completed(const DaemonNetwork& network, const std::string& key, json
   client.send("POST /v1/complete HTTP/1.1\r\nHost: " + http + "\r\nContent-Length: " + std::to_string(body.size()) +
               "\r\n\r\n" + body);
   const auto reply = client.read();
-  if (!reply || reply->status != 200) throw std::runtime_error(reply ? reply->body : "no answer");
+  if (!reply || reply->status != 200) throw std::runtime_error(reply ? reply->body : "no response");
   return json::parse(reply->body).at("events").as_array();
 }
 
@@ -100,7 +100,7 @@ json::value typed(const FieldDescriptor& field, const std::string& about, const 
     return json::value(name == "number" && is_new ? next : about);
   if (name == "number") return json::value(99);  // A rules version.
   const auto found = kTyped.find(name);
-  EXPECT_NE(found, kTyped.end()) << "what does a person type into " << field.full_name() << "?";
+  EXPECT_NE(found, kTyped.end()) << "add a sample value for " << field.full_name() << " to kTyped";
   return found == kTyped.end() ? json::value() : found->second;
 }
 
@@ -220,7 +220,7 @@ TEST_F(Guidance, OmittedReceiptFiguresDefaultToTheFullShipment) {
 
 TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   const std::string parcel = shipped();
-  const auto usual = [&] { return network_.run_cli({"--json", "ask", "usual", "exporter=BW"}).output; };
+  const auto usual = [&] { return network_.run_cli({"--json", "query", "usual", "exporter=BW"}).output; };
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return usual().find("\"carat_cents\":10000") != std::string::npos; }))
       << usual();
   const auto issue = [&](const std::string& carats, const std::string& usd) {
@@ -266,7 +266,7 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   const auto imported = run_cli_checked(network_, {"--json", "import", file_of(cases[1].event, "BW").string()});
   EXPECT_EQ(names(json::parse(imported.output).at("doubts")), cases[1].warnings) << imported.output;
   const auto report = run_cli_checked(network_, {"import", "--check", file_of(cases[2].event, "BW").string()});
-  EXPECT_NE(report.output.find("A carat costs US$ 1000.00 here"), std::string::npos) << report.output;
+  EXPECT_NE(report.output.find("The price per carat is US$ 1000.00, but"), std::string::npos) << report.output;
 }
 
 TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
@@ -312,7 +312,7 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   run_cli_checked(network, {"import", (network.folder() / "motions.ndjson").string()});
 
   const auto row = [&] {
-    const auto queried = run_cli_checked(network, {"--json", "ask", "parameters_now"});
+    const auto queried = run_cli_checked(network, {"--json", "query", "parameters_now"});
     return json::parse(queried.output.substr(0, queried.output.find('\n'))).as_object();
   };
   const auto issue = [&] {

@@ -132,11 +132,11 @@ TEST(Import, AcceptsStatisticsPublishedBeforeGenesis) {
     return report.at("accepted").to_number<int>();
   };
   EXPECT_EQ(accepted("production-published.csv"), 10);
-  EXPECT_EQ(accepted("visits-published.csv"), 0) << "nobody here was visited";
+  EXPECT_EQ(accepted("visits-published.csv"), 0) << "the file has no visit to a participant of this network";
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-    return network.run_cli({"ask", "published", "participant=BW", "year=2009"}).output.find("17,734") !=
+    return network.run_cli({"query", "published", "participant=BW", "year=2009"}).output.find("17,734") !=
            std::string::npos;
-  })) << network.run_cli({"ask", "published"}).output;
+  })) << network.run_cli({"query", "published"}).output;
 }
 
 TEST_F(Imports, RowsAlreadyOnTheLedgerCountAsAccepted) {
@@ -161,7 +161,7 @@ TEST_F(Imports, RowsAlreadyOnTheLedgerCountAsAccepted) {
   ASSERT_EQ(refused.at("differing").as_array().size(), 2U) << refused;
   EXPECT_EQ(refused.at("differing").at(0).at("line").to_number<int>(), 3);
   EXPECT_EQ(refused.at("differing").at(1).at("line").to_number<int>(), 5);
-  EXPECT_EQ(refused.at("accepted").to_number<int>(), 3) << "one refused row costs one row";
+  EXPECT_EQ(refused.at("accepted").to_number<int>(), 3) << "a refused row must not affect the other rows";
 }
 
 }  // namespace

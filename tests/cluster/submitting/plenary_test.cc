@@ -49,7 +49,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
          {"participant", "admit", "LR", "--name", "Liberia", "--member-states", "1", "--role", "producer", "--root-key",
           test::key_named("LR root").public_key().hex(), "--decision", "adopted", "--stock", "OPEN-LR:LR:1000.00"});
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-    const std::string stock = network.run_cli({"ask", "stock", "participant=LR"}).output;
+    const std::string stock = network.run_cli({"query", "stock", "participant=LR"}).output;
     return stock.find("2006-11-06T10:00:00Z  1,000.00") != std::string::npos;
   }));
   // After the Chair's term ends, the Vice-Chair can take over without the Chair's signature.
@@ -61,11 +61,13 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
 // A wall-clock network has a write quota by default.
 TEST(Plenary, StatusShowsTheWriteQuota) {
   ReadyNetwork network;
-  EXPECT_EQ(network.run_cli({"status"}).output.find("may write"), std::string::npos);
+  EXPECT_EQ(network.run_cli({"status"}).output.find("Write quota"), std::string::npos);
   ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   ASSERT_EQ(submit_for_outcome(network, "BW", sign_rules_begin(network, 3)), "final");
   const std::string status = network.run_cli({"status"}).output;
-  EXPECT_NE(status.find("BW may write 273,750,000 bytes now, and 750,000 more each day."), std::string::npos) << status;
+  EXPECT_NE(status.find("Write quota of BW: 273,750,000 bytes available, refilled by 750,000 bytes per day."),
+            std::string::npos)
+      << status;
 }
 
 }  // namespace

@@ -48,21 +48,21 @@ TEST_F(RegisterReader, EnforcesItsMemoryLimit) {
   EXPECT_THAT(test::must(run_reader_process(request, limits)).value(), HasSubstr("\"lines\":["));
   const Error error = test::error_of(run_reader_process(request + std::string(32UL * 1024 * 1024, 'x'), limits));
   EXPECT_EQ(error.reason, Reason::BAD_REQUEST);
-  EXPECT_THAT(error.message, HasSubstr("takes more than 16 MB to read"));
+  EXPECT_THAT(error.message, HasSubstr("needs more than 16 MB of memory to read"));
 }
 
 TEST_F(RegisterReader, InheritsNoFileDescriptors) {
   const int inherited = ::open("/dev/null", O_RDONLY);
   EXPECT_EQ(test::must(run_reader("exec ls /proc/self/fd")).value(), "0\n1\n2\n3\n")
-      << "the last is the folder that ls reads";
+      << "descriptor 3 is the folder that ls itself opens";
   ::close(inherited);
 }
 
 TEST_F(RegisterReader, ReportsEveryKindOfFailure) {
   EXPECT_THAT(test::error_of(run_reader("exec sleep 60", std::chrono::seconds(1))).message,
-              HasSubstr("takes more than 1 seconds to read"));
+              HasSubstr("needs more than 1 seconds to read"));
   EXPECT_THAT(test::error_of(run_reader("echo '{\"lines\":['; kill -SEGV $$")).message, HasSubstr("or is damaged"));
-  EXPECT_THAT(test::error_of(run_reader("exec yes")).message, HasSubstr("takes more than 64 MB to show"));
+  EXPECT_THAT(test::error_of(run_reader("exec yes")).message, HasSubstr("needs more than 64 MB to display"));
   EXPECT_EQ(test::error_of(run_reader_process("{}\n", {.program = "/nothing"})).reason, Reason::UNAVAILABLE);
 }
 
@@ -122,21 +122,21 @@ TEST_F(Registers, RefusedOrMalformedRowDoesNotAffectOtherRows) {
   const auto dry_run_results = [&] { return outcomes_of(post("/v1/complete", request, "events")); };
   EXPECT_THAT(dry_run_results(), testing::ElementsAre("", "DUPLICATE_NUMBER number", "BAD_AMOUNT carats", "", ""));
   commit(network_, "BW", first);
-  EXPECT_EQ(dry_run_results()[0], "DUPLICATE_NUMBER number") << "used for another parcel";
+  EXPECT_EQ(dry_run_results()[0], "DUPLICATE_NUMBER number") << "the number was used for another certificate";
   const auto issued = json::serialize(issue(third, "12.00"));
   run_cli_checked(network_, {"send", issued, "--as", "BW"});
   EXPECT_EQ(dry_run_results()[3], "on the ledger");
 
   request["key"] = "BW";
-  EXPECT_THROW(dry_run_results(), std::runtime_error) << "the ledger asks which key signs";
+  EXPECT_THROW(dry_run_results(), std::runtime_error) << "a dry run needs the signer's public key";
   request["try"] = "no";
   EXPECT_THROW(dry_run_results(), std::runtime_error);
   request["try"] = false;
-  EXPECT_THROW(dry_run_results(), std::runtime_error) << "who tries nothing is told what he has to correct";
+  EXPECT_THROW(dry_run_results(), std::runtime_error) << "without a dry run, a malformed event fails the whole request";
 }
 
 TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
-  constexpr std::size_t kCertificates = 300;  // The batch size documented in node/api/HTTP.md.
+  constexpr std::size_t kCertificates = 300;  // The batch size documented in deploy/manual/reference/http.md.
   constexpr std::size_t kAltered = 150;
   json::array envelopes;
   for (std::size_t at = 0; at < kCertificates; ++at) {
@@ -153,7 +153,8 @@ TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
     EXPECT_EQ(json_text(responses[at].at("outcome")), at == kAltered ? "refused" : "final") << at;
   }
   EXPECT_EQ(json_text(responses[kAltered].at("refusal").at("reason")), "BAD_SIGNATURE");
-  EXPECT_EQ(post("/v1/envelopes", request, "envelopes"), responses) << "the same bytes again do no harm";
+  EXPECT_EQ(post("/v1/envelopes", request, "envelopes"), responses)
+      << "resending the same envelopes must give the same responses";
 }
 
 }  // namespace

@@ -70,7 +70,7 @@ TEST_F(SubmissionStreams, EveryRequestGetsAResponseDespiteAnInvalidOne) {
   }
   const auto [first, last] = responses.equal_range(envelope_id(twice));
   ASSERT_EQ(std::distance(first, last), 2);
-  EXPECT_EQ(first->second.log_index(), std::next(first)->second.log_index()) << "the ledger takes it once";
+  EXPECT_EQ(first->second.log_index(), std::next(first)->second.log_index()) << "the ledger must record it only once";
 }
 
 TEST_F(SubmissionStreams, RefusalCarriesItsReason) {

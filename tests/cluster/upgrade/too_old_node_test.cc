@@ -49,7 +49,7 @@ TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
     EXPECT_EQ(ends(), kExitTooOld) << "start " << start;
     const std::string log = read(network.log_file(late));
     EXPECT_NE(log.find("RULES_TOO_NEW"), std::string::npos) << log;
-    EXPECT_NE(log.find("release 9.9.0 knows them"), std::string::npos) << log;
+    EXPECT_NE(log.find("Install release 9.9.0 or a newer release"), std::string::npos) << log;
   }
 
   network.set_launch(late, {});
