@@ -109,7 +109,7 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
     const auto id = Digest::from_bytes(response_.envelope_id()).value_or(Digest{});
     std::unique_lock lock(mutex_);
     const auto found = due_.find(id);
-    if (found == due_.end()) throw std::runtime_error("a node answered what nobody asked");
+    if (found == due_.end()) throw std::runtime_error("a node sent a response for an unknown envelope");
     const auto due = found->second;
     due_.erase(found);
     lock.unlock();
@@ -183,7 +183,8 @@ LoadResult Load::open_loop(const std::vector<std::string>& envelopes, double rat
   std::vector<v1::SubmitRequest> requests(envelopes.size());
   std::vector<Digest> ids;
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
-    if (!requests[i].mutable_envelope()->ParseFromString(envelopes[i])) throw std::runtime_error("own envelope");
+    if (!requests[i].mutable_envelope()->ParseFromString(envelopes[i]))
+      throw std::runtime_error("cannot parse a generated envelope");
     ids.push_back(envelope_id(envelopes[i]));
   }
   ResponseCollector responses;

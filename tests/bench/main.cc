@@ -58,74 +58,74 @@ struct Options {
 
 void add_options(CLI::App& app, Options& options) {
   app.require_subcommand(0, 1);
-  app.add_option("--out", options.out, "also append the report to this file");
-  app.add_option("--nodes", options.network.nodes, "nodes of the network")
-      ->check(CLI::Range(1, 16))
-      ->capture_default_str();
-  app.add_option("--clients", options.network.clients, "client connections")
+  app.add_option("--out", options.out, "Also append the report to this file");
+  app.add_option("--nodes", options.network.nodes, "Number of nodes")->check(CLI::Range(1, 16))->capture_default_str();
+  app.add_option("--clients", options.network.clients, "Number of client connections")
       ->check(CLI::Range(1, 256))
       ->capture_default_str();
-  app.add_option("--events", options.network.events, "events in an envelope")
+  app.add_option("--events", options.network.events, "Events per envelope")
       ->check(CLI::Range(1, 256))
       ->capture_default_str();
-  app.add_option("--seconds", options.network.seconds, "length of a load step")
+  app.add_option("--seconds", options.network.seconds, "Duration of each load step")
       ->check(CLI::Range(1.0, 600.0))
       ->capture_default_str();
-  app.add_option("--rate", options.network.rate, "one step at this rate of envelopes instead of a search")
+  app.add_option("--rate", options.network.rate,
+                 "Run one step at this many envelopes per second instead of searching for the maximum")
       ->check(CLI::PositiveNumber);
 
-  auto* sizes = app.add_subcommand("sizes", "networks of several sizes, whole and with a silent leader");
-  sizes->add_option("--nodes", options.sizes.sizes, "sizes, separated by commas")
+  auto* sizes =
+      app.add_subcommand("sizes", "Compare networks of several sizes, with all nodes online and with one offline");
+  sizes->add_option("--nodes", options.sizes.sizes, "Network sizes (comma-separated)")
       ->delimiter(',')
       ->check(CLI::Range(4, 16))
       ->capture_default_str();
-  sizes->add_option("--seconds", options.sizes.seconds, "length of a load step")
+  sizes->add_option("--seconds", options.sizes.seconds, "Duration of each load step")
       ->check(CLI::Range(1.0, 600.0))
       ->capture_default_str();
-  auto* recovery = app.add_subcommand("recovery", "a node that comes back after many events");
-  recovery->add_option("--behind", options.recovery.behind, "events that it missed")
+  auto* recovery = app.add_subcommand("recovery", "Measure how fast a node catches up after missing many events");
+  recovery->add_option("--behind", options.recovery.behind, "Number of events that the node misses")
       ->check(CLI::Range(1, 8'000'000))
       ->capture_default_str();
-  recovery->add_option("--events", options.recovery.events, "events in an envelope")
+  recovery->add_option("--events", options.recovery.events, "Events per envelope")
       ->check(CLI::Range(1, 256))
       ->capture_default_str();
-  recovery->add_option("--rate", options.recovery.rate, "envelopes a second while it is away")
+  recovery->add_option("--rate", options.recovery.rate, "Envelopes per second while the node is offline")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
   recovery->add_flag("--by-snapshot", options.recovery.by_snapshot,
-                     "it never ran, and joins by a snapshot of the state instead of executing everything");
-  auto* loss = app.add_subcommand("loss", "a node that is killed or stopped under load");
-  loss->add_option("--rate", options.loss.rate, "envelopes a second")
+                     "Start a new node from a state snapshot instead of replaying the log");
+  auto* loss = app.add_subcommand("loss", "Measure latency when a node is killed or paused under load");
+  loss->add_option("--rate", options.loss.rate, "Envelopes per second")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  loss->add_option("--seconds", options.loss.seconds, "length of the load after it")
+  loss->add_option("--seconds", options.loss.seconds, "Duration of the load after the node fails")
       ->check(CLI::Range(1.0, 600.0))
       ->capture_default_str();
-  auto* soak = app.add_subcommand("soak", "memory, descriptors and folders under a load that goes on");
-  soak->add_option("--minutes", options.soak.minutes, "how long")
+  auto* soak = app.add_subcommand("soak", "Measure memory, file descriptors and disk use under sustained load");
+  soak->add_option("--minutes", options.soak.minutes, "Duration of the run")
       ->check(CLI::Range(static_cast<int>(kSoakRowsMin), 14 * 24 * 60))
       ->capture_default_str();
-  soak->add_option("--events", options.soak.events, "events in an envelope")
+  soak->add_option("--events", options.soak.events, "Events per envelope")
       ->check(CLI::Range(1, 256))
       ->capture_default_str();
-  soak->add_option("--rate", options.soak.rate, "envelopes a second")
+  soak->add_option("--rate", options.soak.rate, "Envelopes per second")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  auto* rules = app.add_subcommand("rules", "the rules alone, with few and many certificates on the ledger");
-  rules->add_option("--certificates", options.rules.certificates, "how many, separated by commas")
+  auto* rules = app.add_subcommand("rules", "Measure only the ledger rules, for ledgers of several sizes");
+  rules->add_option("--certificates", options.rules.certificates, "Numbers of certificates (comma-separated)")
       ->delimiter(',')
       ->check(CLI::Range(1, 9'000'000))
       ->capture_default_str();
-  auto* tables = app.add_subcommand("tables", "questions to the tables, with few and many certificates");
-  tables->add_option("--certificates", options.tables.certificates, "how many, separated by commas")
+  auto* tables = app.add_subcommand("tables", "Measure table queries, for ledgers of several sizes");
+  tables->add_option("--certificates", options.tables.certificates, "Numbers of certificates (comma-separated)")
       ->delimiter(',')
       ->check(CLI::Range(1'000, 9'000'000))
       ->capture_default_str();
-  auto* years = app.add_subcommand("years", "a node with a long past: its answers, and all its rows");
-  years->add_option("--certificates", options.years.certificates, "how many")
+  auto* years = app.add_subcommand("years", "Measure queries and full downloads on a node with years of history");
+  years->add_option("--certificates", options.years.certificates, "Number of certificates")
       ->check(CLI::Range(3'650, 9'000'000))
       ->capture_default_str();
-  years->add_flag("--alone", options.years.alone, "each event signed by itself, in a block of its own, as in life");
+  years->add_flag("--alone", options.years.alone, "Put each event in its own envelope and block, as in production");
   for (auto* study : {sizes, recovery, loss, soak, rules, tables, years})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
@@ -139,7 +139,8 @@ bool run(const Options& options, ReportText& text) {
   }
   if (options.study == "recovery") {
     text.line(
-        "\n| events behind | an envelope | blocks | made in s | reads after s | has all after s | votes after s | "
+        "\n| events behind | per envelope | blocks | written in s | reads after s | caught up after s | votes after s "
+        "| "
         "events/s | envelopes/s | verifications/s | ratio |");
     text.line("|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|");
     return study_recovery(options.recovery, text);

@@ -115,7 +115,7 @@ bool study_network(const NetworkStudy& study, const MachineLimits& limits, Repor
   const double ceiling =
       single ? limits.verifications_per_second / static_cast<double>(study.nodes) : limits.verifications_per_second;
   text.line(
-      "\nOpen loop on %zu nodes, %zu events an envelope, %.0f s a step; ceiling = verifications per second%s = %.0f",
+      "\nOpen loop on %zu nodes, %zu events per envelope, %.0f s a step; ceiling = verifications per second%s = %.0f",
       study.nodes, study.events, study.seconds, single ? " / nodes" : "", ceiling);
   text.line("  %10s %10s %9s %9s %9s %8s", "offered/s", "final/s", "p50 ms", "p99 ms", "of ceil.", "others");
   const auto each = static_cast<double>(study.events);

@@ -64,8 +64,8 @@ bool measure_restart(cluster::DaemonNetwork& network, const std::string& code, R
   const bool reads = network.wait_ready(code, kReadyMs, false);
   const double reads_seconds = seconds_since(start);
   const bool votes = reads && network.wait_ready(code, kReadyMs, true);
-  text.line("killed and started with all of them: reads after %.1f s, votes after %.1f s; targets 5 and 20",
-            reads_seconds, seconds_since(start));
+  text.line("restarted with all events: reads after %.1f s, votes after %.1f s; targets 5 and 20", reads_seconds,
+            seconds_since(start));
   return votes;
 }
 
@@ -84,7 +84,7 @@ bool study_recovery(const RecoveryStudy& study, ReportText& text) {
   const auto reference = network.client(network.codes().front()).status();
   if (!reference) return false;
   if (study.by_snapshot && reference->final_height() < kSnapshotEveryBlocks) {
-    text.line("no snapshot was taken: these events made %llu blocks, and one is taken every %llu; let it miss more",
+    text.line("no snapshot was taken: these events made %llu blocks, and one is taken every %llu; increase --behind",
               static_cast<unsigned long long>(reference->final_height()),
               static_cast<unsigned long long>(kSnapshotEveryBlocks));
     return false;

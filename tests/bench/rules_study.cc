@@ -108,7 +108,7 @@ void fill(HashedState& state, std::size_t count) {
 }  // namespace
 
 bool study_rules(const RulesStudy& study, ReportText& text) {
-  text.line("\n| certificates | events an envelope | events/s on one core | of the first row |");
+  text.line("\n| certificates | events per envelope | events/s on one core | of the first row |");
   text.line("|---:|---:|---:|---:|");
   double first = 0;
   for (const std::size_t events : {std::size_t{64}, std::size_t{1}}) {

@@ -22,7 +22,7 @@ std::uint64_t most_descriptors(std::span<const ResourceUsage> rows) {
 }  // namespace
 
 MemoryTrend memory_trend(const std::vector<ResourceUsage>& rows) {
-  KIMBERLITE_ASSERT(rows.size() >= kSoakRowsMin, "enough rows for a line");
+  KIMBERLITE_ASSERT(rows.size() >= kSoakRowsMin, "there are enough rows to fit a trend");
   const auto late = second_half(rows);
   const auto count = static_cast<double>(late.size());
   double mean_minute = 0;

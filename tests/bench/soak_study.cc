@@ -39,7 +39,7 @@ bool study_soak(const SoakStudy& study, ReportText& text) {
   std::vector<ResourceUsage> rows;
   std::size_t finals = 0;
   std::size_t others = 0;
-  text.line("\n| minute | events final | envelopes not | p99 ms | resident MiB | folder MiB | descriptors |");
+  text.line("\n| minute | events final | envelopes not final | p99 ms | resident MiB | folder MiB | descriptors |");
   text.line("|---:|---:|---:|---:|---:|---:|---:|");
   for (std::size_t minute = 1; minute <= study.minutes; ++minute) {
     const auto result = load.open_loop(study.rate, kMinuteSeconds);
@@ -56,7 +56,8 @@ bool study_soak(const SoakStudy& study, ReportText& text) {
   const auto growing = find_resource_growth(rows);
   for (const auto& sentence : growing) text.line("BROKEN: %s", sentence.c_str());
   if (rows.back().minute < kCheckedMinutesMin)
-    text.line("not judged: caches fill first, so that takes %.0f minutes", kCheckedMinutesMin);
+    text.line("growth was not checked: caches fill first, so the check needs a run of %.0f minutes",
+              kCheckedMinutesMin);
   const bool equal = network.wait_equal(1);
   text.line("all nodes end with the same log and state: %s", equal ? "yes" : "NO");
   return equal && others == 0 && growing.empty();

@@ -17,20 +17,20 @@ constexpr int kRepeats = 5;
 
 /// Typical queries of users and of the web console, as {report label, query}.
 constexpr const char* kTableQueries[][2] = {
-    {"what a participant has to do", "today?participant=AH&order=due"},
-    {"what it received since yesterday", "certificates?importer=AH&received.from=2007-12-26&limit=1000"},
+    {"a participant's pending tasks", "today?participant=AH&order=due"},
+    {"its imports since yesterday", "certificates?importer=AH&received.from=2007-12-26&limit=1000"},
     {"a page of its certificates", "certificates?exporter=AH&issued.from=2007-03-01&order=-issued"},
     {"a certificate by its number", "certificates?number=AH-0000007"},
-    {"where carats came from and went", "trace?number=AH-0000007"},
+    {"the trace of a certificate", "trace?number=AH-0000007"},
     {"its newest number", "certificates?exporter=AH&order=-number&limit=1"},
-    {"what it may export again", "certificates?importer=AH&state=confirmed&order=-received&limit=300"},
-    {"parcels on the way to a trader", "certificates?importer=AH&importer_trader=T1&order=-issued&limit=500"},
+    {"its receipts available for re-export", "certificates?importer=AH&state=confirmed&order=-received&limit=300"},
+    {"parcels in transit to a trader", "certificates?importer=AH&importer_trader=T1&order=-issued&limit=500"},
     {"a participant's year of trade", "flows?participant=AH&year=2007"},
-    {"exports of all by quarter", "flows?flow=export&limit=1000&order=quarter"},
-    {"a participant's year on paper", "yearbook?participant=AH&year=2007"},
-    {"the summary of all", "summary?year=2007"},
-    {"what looks odd, of all", "anomalies?limit=1000"},
-    {"what looks odd, of two participants", "anomalies?subject=AH/AE"},
+    {"all exports by quarter", "flows?flow=export&limit=1000&order=quarter"},
+    {"a participant's yearbook", "yearbook?participant=AH&year=2007"},
+    {"the summary of all participants", "summary?year=2007"},
+    {"all anomalies", "anomalies?limit=1000"},
+    {"anomalies between two participants", "anomalies?subject=AH/AE"},
 };
 
 /// Drops the triggers before a bulk load. The aggregates that they maintain are recomputed afterwards.
@@ -96,19 +96,19 @@ double median_query_ms(const std::filesystem::path& file, const std::string& tar
 bool study_tables(const TablesStudy& study, ReportText& text) {
   test::TemporaryFolder folder;
   std::vector<std::filesystem::path> files;
-  std::string header = "\n| ms until the answer is there |";
+  std::string header = "\n| response time in ms |";
   std::string rule = "|---|";
   for (const std::size_t certificates : study.certificates) {
     files.push_back(folder.path() / std::to_string(certificates));
     auto made = tables::LedgerTables::open(files.back(), Digest());
-    KIMBERLITE_ASSERT(made && made->close(), "empty tables can be made");
+    KIMBERLITE_ASSERT(made && made->close(), "empty tables can be created");
     {
       auto database = tables::Database::open(files.back(), tables::Database::Mode::kWrite);
       drop_triggers(*database);
       fill(*database, certificates);
     }
     auto counted = tables::LedgerTables::open_and_migrate(files.back(), Digest(), [] { return false; });
-    KIMBERLITE_ASSERT(counted && counted->close(), "what triggers keep can be counted");
+    KIMBERLITE_ASSERT(counted && counted->close(), "the totals that triggers maintain can be recomputed");
     header += " " + std::to_string(certificates) + " certificates |";
     rule += "---:|";
   }

@@ -151,10 +151,10 @@ double median_response_ms(cli::HttpGet& http, const std::string& target) {
 
 /// Typical queries of the public, an office and the web console, as {report label, HTTP target}.
 constexpr const char* kHttpQueries[][2] = {
-    {"the public check of a paper", "/v1/check?number=BW-0000007"},
-    {"what a participant has to do", "/v1/today?participant=BW&order=due"},
-    {"where carats came from and went", "/v1/trace?number=BW-0000007"},
-    {"a page of what was issued", "/v1/certificates?exporter=BW&order=-issued&limit=100"},
+    {"the public check of a certificate", "/v1/check?number=BW-0000007"},
+    {"a participant's pending tasks", "/v1/today?participant=BW&order=due"},
+    {"the trace of a certificate", "/v1/trace?number=BW-0000007"},
+    {"a page of issued certificates", "/v1/certificates?exporter=BW&order=-issued&limit=100"},
     {"the summary of a year", "/v1/summary?year=2015"},
 };
 
@@ -222,12 +222,12 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   if (!wait_for_tables(network, code, http)) return false;
   text.line("killed: ready again after %.1f s, its tables after %.1f s\n", ready, milliseconds_since(started) / 1000);
 
-  text.line("| asked of the node | ms |");
+  text.line("| query | ms |");
   text.line("|---|---:|");
   for (const auto& [name, target] : kHttpQueries) {
     const double time = median_response_ms(http, target);
     if (time < 0) {
-      text.line("no answer to %s: %s", target, http.get(target).error().to_string().c_str());
+      text.line("no response to %s: %s", target, http.get(target).error().to_string().c_str());
       return false;
     }
     text.line("| %s | %.1f |", name, time);

@@ -9,7 +9,7 @@ int main(int argc, char** argv) {
   using namespace kimberlite::simulation;
   return run_program({.name = "simulation",
                       .description = "Deterministic simulation of consensus under faults.",
-                      .replicas = "Validators in the cluster; 0: the seed says, 1 to 85, small ones mostly",
+                      .replicas = "Number of validators; 0 lets the seed choose from 1 to 85, usually a small number",
                       .run_seed =
                           [](std::uint64_t seed, std::size_t replicas, const World::TraceSink& trace) {
                             return run({.seed = seed, .replicas = replicas, .trace = trace});

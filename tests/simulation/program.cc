@@ -72,14 +72,14 @@ int run_program(const Program& program, int argc, char** argv, const std::functi
   CLI::App app{program.description};
   Arguments arguments;
   app.add_option("--seed", arguments.seed, "First seed");
-  auto* count =
-      app.add_option("--count", arguments.count, "How many seeds (1; with --seconds as many as there is time for)");
+  auto* count = app.add_option("--count", arguments.count, "Number of seeds (default: 1, or unlimited with --seconds)");
   app.add_option("--replicas", arguments.replicas, program.replicas)->check(CLI::Range(std::size_t{0}, kReplicasMax));
-  app.add_option("--replicas-max", arguments.replicas_max, "Leave out the seeds that say more: a large run takes long")
+  app.add_option("--replicas-max", arguments.replicas_max,
+                 "Skip seeds that choose more validators than this, because large runs are slow")
       ->check(CLI::Range(std::size_t{4}, kReplicasMax));
   app.add_option("--seconds", arguments.seconds, "Stop after this many seconds of real time (0: run all seeds)");
   app.add_flag("--trace", arguments.trace, "Print every event of the run");
-  app.add_option("--check", arguments.check, "Run one of the checks that need runs of their own")
+  app.add_option("--check", arguments.check, "Run a named check instead of a series of seeds")
       ->check(CLI::IsMember(names_of(program.checks)));
   app.add_option("--archive", arguments.archive, "Run the seeds of this file")->check(CLI::ExistingFile);
   CLI11_PARSE(app, argc, argv);

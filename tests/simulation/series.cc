@@ -66,14 +66,14 @@ void Series::print_failure(std::uint64_t seed, std::size_t replicas, bool traced
 int Series::print_summary() const {
   const double runs = static_cast<double>(std::max<std::uint64_t>(1, runs_));
   std::printf("faults in %llu runs:\n%s", static_cast<Number>(runs_), faults_.table().c_str());
-  std::printf("  %-34s %12.1f\n", "faults a run, messages aside", static_cast<double>(faults_.injected()) / runs);
+  std::printf("  %-34s %12.1f\n", "non-message faults per run", static_cast<double>(faults_.injected()) / runs);
   std::printf("%llu seeds, %.1f replicas on average, %zu at most: %llu failed\n", static_cast<Number>(runs_),
               static_cast<double>(replicas_) / runs, replicas_most_, static_cast<Number>(failures_));
   std::printf(
       "%llu blocks and %llu events final, %llu epochs ended, %llu rollbacks noticed, slowest recovery %lld ms\n",
       static_cast<Number>(heights_), static_cast<Number>(events_), static_cast<Number>(epochs_),
       static_cast<Number>(noticed_), static_cast<long long>(slowest_ms_));
-  std::printf("%.1f virtual hours, %.1f of them with something going on, in %.1f s: %.0f and %.0f times real time\n",
+  std::printf("%.1f virtual hours, %.1f of them active, in %.1f s: %.0f and %.0f times real time\n",
               static_cast<double>(virtual_ms_) / kMsPerHour, static_cast<double>(active_ms_) / kMsPerHour, seconds(),
               static_cast<double>(virtual_ms_) / 1000 / seconds(), static_cast<double>(active_ms_) / 1000 / seconds());
   return failures_ == 0 ? 0 : 1;

@@ -134,19 +134,22 @@ int run(const Arguments& arguments) {
 }  // namespace kimberlite::twins
 
 int main(int argc, char** argv) {
-  CLI::App app{"All schedules of splits for four validators of which one runs twice."};
+  CLI::App app{"Explores all network partition schedules for four validators, one of which runs as two twins."};
   kimberlite::twins::Arguments arguments;
-  app.add_option("--depth", arguments.depth, "Views that are split")->check(CLI::Range(1, 10))->capture_default_str();
-  app.add_option("--twin-place", arguments.place, "Only with the twin leading the views of this remainder mod 4")
+  app.add_option("--depth", arguments.depth, "Number of views with a partition")
+      ->check(CLI::Range(1, 10))
+      ->capture_default_str();
+  app.add_option("--twin-place", arguments.place,
+                 "Only explore schedules in which the twin leads the views with this remainder modulo 4")
       ->check(CLI::Range(0, 3));
   app.add_flag("--proposals-pass", arguments.proposals_pass,
-               "Splits hold up votes and certificates, but not proposals");
+               "Let proposals cross partitions, which then delay only votes and certificates");
   app.add_option("--replay", arguments.splits,
-                 "One schedule with a trace: the split of each view as a number (instead of --depth)")
+                 "Trace one schedule, given as one partition number per view (instead of --depth)")
       ->delimiter(',')
       ->check(CLI::Range(0, 15));
   app.add_option("--expect", arguments.expect,
-                 "The property that must break; no other is judged (for rules broken on purpose)");
+                 "Check only this property, and succeed if it is violated (for deliberately broken rules)");
   CLI11_PARSE(app, argc, argv);
   kimberlite::simulation::explain_abort("twins", kimberlite::twins::current_run);
   return kimberlite::twins::run(arguments);

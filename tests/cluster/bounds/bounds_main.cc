@@ -83,7 +83,8 @@ int run(const CampaignOptions& options, const std::string& out, const std::strin
 int main_with(int argc, char** argv) {
   std::vector<std::string> names;
   for (const auto& attack : attacks()) names.emplace_back(attack.name);
-  CLI::App app{"Attacks a node of a network of real daemons and measures what it holds and what others notice."};
+  CLI::App app{
+      "Attacks a node of a network of real daemons and measures its resource use and the effect on other nodes."};
   CampaignOptions options{.thresholds = {.goodput_ratio_min = 0.8,
                                          .folder_bytes_max = kFolderBytesMax,
                                          .files_max = kFilesMax,
@@ -91,28 +92,30 @@ int main_with(int argc, char** argv) {
   std::string expected;
   std::string out;
   bool list = false;
-  app.add_option("--nodes", options.nodes, "daemons; the largest tolerable number of them lies")
+  app.add_option("--nodes", options.nodes, "Number of validators; the largest tolerable number of them is Byzantine")
       ->check(CLI::Range(4, 16))
       ->capture_default_str();
-  app.add_option("--seconds", options.seconds, "of each attack at least")
+  app.add_option("--seconds", options.seconds, "Minimum duration of each attack")
       ->check(CLI::Range(1.0, 600.0))
       ->capture_default_str();
-  app.add_option("--seconds-max", options.seconds_max, "of a flood, which goes on until it has sent enough to tell")
+  app.add_option("--seconds-max", options.seconds_max,
+                 "Maximum duration of a flood, which otherwise runs until it has sent enough data for a result")
       ->check(CLI::Range(1.0, 3'600.0))
       ->capture_default_str();
-  app.add_option("--load", options.load, "envelopes offered, as a share of what the network takes, measured first")
+  app.add_option("--load", options.load, "Offered load, as a share of the network's measured capacity")
       ->check(CLI::Range(0.01, 1.0))
       ->capture_default_str();
-  app.add_option("--goodput", options.thresholds.goodput_ratio_min, "share of their goodput that the others must keep")
+  app.add_option("--goodput", options.thresholds.goodput_ratio_min,
+                 "Share of their goodput that the other nodes must keep")
       ->check(CLI::Range(0.0, 1.0))
       ->capture_default_str();
-  app.add_option("--kinds", options.kinds, "only these kinds, separated by commas")
+  app.add_option("--kinds", options.kinds, "Run only these kinds of attack (comma-separated)")
       ->delimiter(',')
       ->check(CLI::IsMember(names));
-  app.add_option("--daemon", options.daemon, "program of the nodes, instead of kimberlited")->check(CLI::ExistingFile);
-  app.add_option("--expect", expected, "succeed only if a demand is broken whose sentence has these words");
-  app.add_option("--out", out, "also append the report to this file");
-  app.add_flag("--list", list, "print all kinds of attacks and end");
+  app.add_option("--daemon", options.daemon, "Program to run instead of kimberlited")->check(CLI::ExistingFile);
+  app.add_option("--expect", expected, "Succeed only if a check fails with a message that contains this text");
+  app.add_option("--out", out, "Also append the report to this file");
+  app.add_flag("--list", list, "List all kinds of attack and exit");
   CLI11_PARSE(app, argc, argv);
   if (list) return list_kinds();
   try {

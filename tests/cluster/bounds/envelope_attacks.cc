@@ -90,7 +90,7 @@ Flood envelopes_large(const AttackContext& context, const ByzantinePeer& /*byzan
 std::vector<Attack> frame_attacks() {
   return {
       {.name = "frames-garbage",
-       .meaning = "4 MiB frames of no message",
+       .meaning = "4 MiB frames that cannot be parsed",
        .reached = {Bound::kReceived},
        .flood = frames_of_garbage},
       {.name = "frames-unfinished",
@@ -98,7 +98,7 @@ std::vector<Attack> frame_attacks() {
        .reached = {Bound::kReceived},
        .flood = frames_unfinished},
       {.name = "frames-ranges",
-       .meaning = "4 MiB ranges of the log that nobody asked for",
+       .meaning = "unrequested 4 MiB ranges of the log",
        .reached = {Bound::kReceived},
        .flood = frames_of_ranges},
       {.name = "frames-envelopes",
@@ -115,7 +115,7 @@ std::vector<Attack> envelope_attacks() {
        .reached = {Bound::kReceived},
        .flood = envelopes_invalid},
       {.name = "envelopes-refused",
-       .meaning = "envelopes by a key that nobody registered",
+       .meaning = "envelopes signed by an unregistered key",
        .reached = {Bound::kReceived, Bound::kPool, Bound::kRefusals},
        .flood = envelopes_refused},
       {.name = "envelopes-single",

@@ -43,7 +43,7 @@ std::string pressure(const Sample& sample) {
 }
 
 void format_limits(std::string& out, const Report& report) {
-  out += "| what a node may hold | from | MiB |\n|---|---|---:|\n";
+  out += "| memory use | limit | MiB |\n|---|---|---:|\n";
   for (const auto& bound : report.lines)
     line(out, "| %s | %s | %.1f |", bound.name.c_str(), bound.constants.c_str(), mib(bound.bytes));
   line(out, "| sum | | %.0f |", mib(total(report.lines)));
@@ -76,7 +76,7 @@ std::vector<std::string> violations(const Report& report) {
 
 std::string format_report(const Report& report) {
   std::string out;
-  line(out, "## %zu nodes, %zu of them liars\n", report.nodes, report.byzantine_count);
+  line(out, "## %zu nodes, %zu of them Byzantine\n", report.nodes, report.byzantine_count);
   line(out, "    %s\n", report.command.c_str());
   line(out, "%.0f envelopes a second offered; floods end after %.0f s at the latest.\n", report.rate,
        report.seconds_max);

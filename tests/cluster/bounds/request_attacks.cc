@@ -64,19 +64,19 @@ Attack request_attack(std::string_view name, std::string_view meaning,
 
 std::vector<Attack> request_attacks() {
   return {
-      request_attack("blocks-unread", "requests for a block of about 1 MiB; the answers are not read",
+      request_attack("blocks-unread", "requests for a block of about 1 MiB; the responses are not read",
                      [](const AttackContext& context, const ByzantinePeer&) {
                        return request_flood(block_request(context), false);
                      }),
-      request_attack("blocks-read", "the same; the answers are read",
+      request_attack("blocks-read", "the same; the responses are read",
                      [](const AttackContext& context, const ByzantinePeer&) {
                        return request_flood(block_request(context), true);
                      }),
-      request_attack("ranges-unread", "requests for the log; the answers are not read",
+      request_attack("ranges-unread", "requests for the log; the responses are not read",
                      [](const AttackContext& context, const ByzantinePeer&) {
                        return request_flood(range_request(context), false);
                      }),
-      request_attack("ranges-read", "the same; the answers are read",
+      request_attack("ranges-read", "the same; the responses are read",
                      [](const AttackContext& context, const ByzantinePeer&) {
                        return request_flood(range_request(context), true);
                      }),
@@ -87,7 +87,7 @@ std::vector<Attack> request_attacks() {
           "envelopes-asked", "requests for one large envelope, 4,096 times each",
           [](const AttackContext& context, const ByzantinePeer&) { return envelope_requests(context, true); }),
       request_attack(
-          "envelopes-unread", "the same; the answers are not read",
+          "envelopes-unread", "the same; the responses are not read",
           [](const AttackContext& context, const ByzantinePeer&) { return envelope_requests(context, false); }),
   };
 }

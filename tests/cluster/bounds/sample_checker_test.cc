@@ -45,7 +45,7 @@ TEST(SampleChecker, EachRuleCanFail) {
       {"goodput of the others fell to 0.79", [](Sample& sample) { sample.others.final_count -= 2; }},
       {"goodput of the others fell to 0.00", [](Sample& sample) { sample.others.final_count = 0; }},
       {"the attack did nothing", [](Sample& sample) { sample.attack_bytes = 0; }},
-      {"the node of BW ended", [](Sample& sample) { sample.ended = {"BW"}; }},
+      {"the node of BW exited", [](Sample& sample) { sample.ended = {"BW"}; }},
       {"did not become equal", [](Sample& sample) { sample.equal = false; }},
       {"1 final envelopes are lost", [](Sample& sample) { sample.lost = 1; }},
   };

@@ -27,7 +27,7 @@ std::string missing(const FaultKind& kind, Testbed& testbed) {
     case Need::kPackets:
       return testbed.links().has_packets() ? "" : "needs network namespaces: " + testbed.why_no_namespaces();
     case Need::kRelay:
-      return testbed.links().has_packets() ? "a fault of streams; needs --network relay" : "";
+      return testbed.links().has_packets() ? "affects TCP streams, so it needs --network relay" : "";
     case Need::kDisk:
       return testbed.why_no_disks().empty() ? "" : "needs a disk for each node: " + testbed.why_no_disks();
     case Need::kPrevious:
@@ -69,7 +69,7 @@ void Campaign::violation(const std::string& message) {
 
 Report Campaign::run() {
   started_us_ = now_us();
-  if (kinds_.empty()) violation("no kind of fault is left to run");
+  if (kinds_.empty()) violation("all selected kinds of fault were skipped");
   if (!kinds_.empty() && start()) {
     Clients clients(testbed_, options_.seed);
     bool back = recovered(now_us());
@@ -85,7 +85,7 @@ Report Campaign::run() {
 bool Campaign::start() {
   testbed_.network().start_all();
   if (testbed_.network().wait_all_ready(kStartMs)) return true;
-  violation("the network does not start: " + testbed_.network().describe());
+  violation("the network did not start: " + testbed_.network().describe());
   return false;
 }
 
@@ -155,7 +155,7 @@ bool Campaign::healthy_nodes_running(const std::set<std::size_t>& affected) {
     if (affected.contains(node)) continue;
     const auto ended = testbed_.network().reap(testbed_.code(node));
     if (!ended) continue;
-    violation(testbed_.code(node) + " ended by itself with wait status " + std::to_string(*ended) +
+    violation(testbed_.code(node) + " exited unexpectedly with wait status " + std::to_string(*ended) +
               "; its output: " + testbed_.network().log_file(testbed_.code(node)).string());
     return false;
   }
@@ -221,7 +221,7 @@ void Campaign::quiesce() {
     return true;
   });
   if (!empty || !testbed_.network().wait_equal(1, kRestMs))
-    violation("the nodes do not come to rest at one height and root: " + testbed_.network().describe());
+    violation("the nodes did not converge on one height and root: " + testbed_.network().describe());
 }
 
 void Campaign::check_history() {
@@ -235,7 +235,7 @@ void Campaign::check_history() {
   for (std::size_t node = 0; node < testbed_.nodes(); ++node) {
     const std::string& code = testbed_.code(node);
     if (!record_status(testbed_, node, testbed_.network().client(code)))
-      violation(code + " does not say whom it accuses");
+      violation(code + " did not report its evidence of double voting");
   }
   const History history = testbed_.recorder().copy();
   report_.calls = history.envelopes.size() + history.statuses.size();
@@ -258,7 +258,8 @@ void Campaign::audit(std::size_t node) {
   if (printed.exit_code == 0)
     ++report_.audited;
   else
-    violation(code + ": the audit of its log ends with " + std::to_string(printed.exit_code) + ": " + printed.output);
+    violation(code + ": the audit of its log exited with status " + std::to_string(printed.exit_code) + ": " +
+              printed.output);
 }
 
 }  // namespace kimberlite::chaos

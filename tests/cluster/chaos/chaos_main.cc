@@ -50,14 +50,14 @@ std::string command(const Arguments& arguments) {
 int run(const Arguments& arguments) {
   Testbed testbed(arguments.testbed);
   std::printf("%s\n%s, disks: %s\n", command(arguments).c_str(),
-              testbed.links().has_packets() ? "a network namespace for each node, packets through a switch of our own"
+              testbed.links().has_packets() ? "a network namespace for each node, connected by a simulated switch"
                                             : ("relay on loopback (" + testbed.why_no_namespaces() + ")").c_str(),
               testbed.why_no_disks().empty() ? "an ext4 file system for each node" : testbed.why_no_disks().c_str());
   std::fflush(stdout);
   const Report report = Campaign(testbed, arguments.campaign).run();
   std::printf("\n%s", format_report(report).c_str());
   if (report.violations() == 0) return 0;
-  std::printf("to make the same choices again: %s\n", command(arguments).c_str());
+  std::printf("to repeat this sequence of faults: %s\n", command(arguments).c_str());
   return 1;
 }
 
@@ -66,27 +66,31 @@ int main_with(int argc, char** argv) {
   for (const auto& kind : fault_kinds()) names.emplace_back(kind.name);
   const std::map<std::string, NetworkKind> networks{
       {"auto", NetworkKind::kAuto}, {"namespaces", NetworkKind::kNamespaces}, {"relay", NetworkKind::kRelay}};
-  CLI::App app{"Breaks a network of real daemons, one fault after another, and checks what it told its clients."};
+  CLI::App app{
+      "Injects faults into a network of real daemons, one at a time, and checks the responses to its clients."};
   Arguments arguments;
-  app.add_option("--nodes", arguments.testbed.nodes, "daemons, each a voting node")->check(CLI::Range(4, 16));
-  app.add_option("--cycles", arguments.campaign.cycles, "faults; 20 if no time is given either");
-  app.add_option("--seconds", arguments.campaign.seconds, "no fault begins later than this");
-  app.add_option("--seed", arguments.testbed.seed, "chooses faults, victims and times");
-  app.add_option("--kinds", arguments.campaign.kinds, "only these kinds, separated by commas")
+  app.add_option("--nodes", arguments.testbed.nodes, "Number of validators")->check(CLI::Range(4, 16));
+  app.add_option("--cycles", arguments.campaign.cycles,
+                 "Number of faults to inject (default: 20, unless --seconds is set)");
+  app.add_option("--seconds", arguments.campaign.seconds, "Stop injecting faults after this many seconds");
+  app.add_option("--seed", arguments.testbed.seed,
+                 "Random seed that selects the faults, their targets and their timing");
+  app.add_option("--kinds", arguments.campaign.kinds, "Inject only these kinds of fault (comma-separated)")
       ->delimiter(',')
       ->check(CLI::IsMember(names));
   app.add_option("--previous", arguments.testbed.previous,
-                 "a kimberlited of an earlier build, as which every node begins, until an upgrade")
+                 "Earlier build of kimberlited, which every node runs until the fault `upgrade` replaces it")
       ->check(CLI::ExistingFile);
-  app.add_option("--network", arguments.testbed.network, "auto: namespaces where they can be made, else relay")
+  app.add_option("--network", arguments.testbed.network,
+                 "How nodes are connected; auto uses network namespaces if permitted, otherwise a relay")
       ->transform(CLI::CheckedTransformer(networks));
   app.add_option("--hold-seconds-max", arguments.campaign.hold_seconds_max,
-                 "no fault holds longer; what would last for minutes, such as pause-long, holds so long")
+                 "Maximum duration of a fault; long faults such as pause-long last exactly this long")
       ->check(CLI::Range(1, 300))
       ->capture_default_str();
-  app.add_flag("--require", arguments.campaign.require, "end with status 2 instead of skipping a kind of fault")
+  app.add_flag("--require", arguments.campaign.require, "Exit with status 2 instead of skipping a kind of fault")
       ->envname("KIMBERLITE_REQUIRE_FAULTS");
-  app.add_flag("--list", arguments.list, "print all kinds of faults and end");
+  app.add_flag("--list", arguments.list, "List all kinds of fault and exit");
   CLI11_PARSE(app, argc, argv);
   if (arguments.list) return list_kinds();
   arguments.campaign.seed = arguments.testbed.seed;

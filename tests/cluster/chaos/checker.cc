@@ -59,7 +59,7 @@ class HistoryChecker {
     for (const auto& log : logs_) {
       for (std::size_t i = 0; i < log.leaves.size(); ++i) {
         if (log.leaves[i].hash == longest_->leaves[i].hash) continue;
-        found(Violation::kFork, log.node + " and " + longest_->node + " differ from leaf " + std::to_string(i) + " on");
+        found(Violation::kFork, log.node + " and " + longest_->node + " diverge at log index " + std::to_string(i));
         break;
       }
     }
@@ -71,7 +71,8 @@ class HistoryChecker {
       for (std::size_t i = 0; i < log.leaves.size(); ++i) {
         const auto& id = log.leaves[i].envelope;
         if (id && !seen.insert(*id).second)
-          found(Violation::kDoubledEvent, id->hex() + " again at " + std::to_string(i) + " of " + log.node);
+          found(Violation::kDoubledEvent,
+                id->hex() + " appears again at index " + std::to_string(i) + " of " + log.node);
       }
     }
   }
@@ -97,7 +98,7 @@ class HistoryChecker {
       }
       if (call.operation == Operation::kState) continue;
       if (call.height == place->second.height && call.log_index == place->second.log_index) continue;
-      found(Violation::kFalseFinality, name(call.call.node) + " says that " + call.id.hex() + " is at height " +
+      found(Violation::kFalseFinality, name(call.call.node) + " reported that " + call.id.hex() + " is at height " +
                                            std::to_string(call.height) + ", index " + std::to_string(call.log_index) +
                                            "; it is at " + std::to_string(place->second.height) + ", " +
                                            std::to_string(place->second.log_index));
@@ -126,9 +127,9 @@ class HistoryChecker {
       if (known == shown.end()) continue;
       const auto since = known->second.find(call.id);
       if (since == known->second.end() || since->second >= call.call.invoked_us) continue;
-      found(Violation::kStaleRead, name(call.call.node) + " denies " + call.id.hex() + " " +
+      found(Violation::kStaleRead, name(call.call.node) + " did not find " + call.id.hex() + " " +
                                        std::to_string((call.call.invoked_us - since->second) / 1000) +
-                                       " ms after it showed it as final");
+                                       " ms after reporting it as final");
     }
   }
 
@@ -158,7 +159,7 @@ class HistoryChecker {
         behind = std::max(behind, responded[next].second + 1);
       const auto index = places_.at(id).log_index;
       if (index >= behind) continue;
-      found(Violation::kOutOfOrder, id.hex() + " stands at " + std::to_string(index) + " although " +
+      found(Violation::kOutOfOrder, id.hex() + " is at index " + std::to_string(index) + " although " +
                                         std::to_string(behind - 1) + " was final before it was first submitted");
     }
   }
@@ -197,7 +198,7 @@ class HistoryChecker {
           highest = std::max(highest, by_completion[next]->final_height);
         if (call->final_height >= highest) continue;
         found(Violation::kBackwards, name(incarnation.first) + " was at height " + std::to_string(highest) +
-                                         " and says " + std::to_string(call->final_height) + " later");
+                                         " but reported " + std::to_string(call->final_height) + " later");
       }
     }
   }
@@ -209,7 +210,7 @@ class HistoryChecker {
         const auto excused = history_.excused.find(key);
         if (excused != history_.excused.end() && excused->second <= call.call.completed_us) continue;
         if (!reported.emplace(call.call.node, key).second) continue;
-        found(Violation::kEvidence, name(call.call.node) + " keeps conflicting votes of " + key.hex());
+        found(Violation::kEvidence, name(call.call.node) + " has evidence of conflicting votes by " + key.hex());
       }
     }
   }

@@ -59,7 +59,7 @@ class Checker : public testing::Test {
   void expect_only(Violation violation, std::uint64_t count = 1) const {
     const Verdict verdict = check(history_, logs_);
     EXPECT_EQ(verdict.counts, (std::map<Violation, std::uint64_t>{{violation, count}}))
-        << (verdict.messages.empty() ? "nothing was found" : verdict.messages.front());
+        << (verdict.messages.empty() ? "no violation was found" : verdict.messages.front());
     ASSERT_FALSE(verdict.messages.empty());
     EXPECT_TRUE(verdict.messages.front().starts_with(violation_name(violation))) << verdict.messages.front();
   }

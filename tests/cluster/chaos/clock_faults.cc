@@ -29,7 +29,7 @@ Result<ActiveFault> behind(Testbed& testbed, SeededRandom& random) {
 
 Result<ActiveFault> jumping(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw_victims(testbed, random);
-  return ActiveFault{.what = describe("jumps about:", testbed, victims),
+  return ActiveFault{.what = describe("clock jumps repeatedly:", testbed, victims),
                      .affected = {victims.begin(), victims.end()},
                      .tick = [&testbed, &random, victims]() -> Result<void> {
                        for (const auto node : victims)
@@ -46,9 +46,9 @@ Result<ActiveFault> jumping(Testbed& testbed, SeededRandom& random) {
 
 std::vector<FaultKind> clock_fault_kinds() {
   return {
-      {"clock-ahead", Need::kNothing, "the wall clock jumps 1 to 180 minutes ahead, and back later", ahead},
-      {"clock-behind", Need::kNothing, "the wall clock jumps 1 to 180 minutes back, and on later", behind},
-      {"clock-jumps", Need::kNothing, "the wall clock jumps by up to 180 minutes, drawn every 100 ms", jumping},
+      {"clock-ahead", Need::kNothing, "the wall clock jumps 1 to 180 minutes forward and is later restored", ahead},
+      {"clock-behind", Need::kNothing, "the wall clock jumps 1 to 180 minutes back and is later restored", behind},
+      {"clock-jumps", Need::kNothing, "the wall clock jumps by up to 180 minutes every 100 ms", jumping},
   };
 }
 

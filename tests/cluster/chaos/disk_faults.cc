@@ -54,7 +54,7 @@ Result<void> must_end(Testbed& testbed, std::size_t node, const ExitMonitor& mon
     return !named || !testbed.network().runs(testbed.code(node));
   });
   if (ended) return named;
-  return fail(Reason::STORE_IO, testbed.code(node), "goes on although its disk takes no writes");
+  return fail(Reason::STORE_IO, testbed.code(node), "kept running although its disk rejects writes");
 }
 
 Result<void> fill_disk(Testbed& testbed, std::size_t node) {
@@ -115,11 +115,11 @@ Result<ActiveFault> power_cut(Testbed& testbed, SeededRandom& random) {
 
 std::vector<FaultKind> disk_fault_kinds() {
   return {
-      {"disk-full", Need::kDisk, "no byte is free", full},
-      {"start-full", Need::kDisk, "started with no byte free: must refuse, and say why", start_full},
-      {"disk-stall", Need::kDisk, "every write waits, without an error", stall},
-      {"disk-read-only", Need::kDisk, "the file system turns read-only under the running node", read_only},
-      {"power-cut", Need::kDisk, "the node dies with all that was not synced", power_cut},
+      {"disk-full", Need::kDisk, "the disk is full", full},
+      {"start-full", Need::kDisk, "the node starts on a full disk, and must exit and log the reason", start_full},
+      {"disk-stall", Need::kDisk, "every write blocks without an error", stall},
+      {"disk-read-only", Need::kDisk, "the file system becomes read-only while the node runs", read_only},
+      {"power-cut", Need::kDisk, "the node is killed and loses all unsynced writes", power_cut},
   };
 }
 

@@ -27,7 +27,7 @@ Result<void> ExitMonitor::check_exit_reason() const {
   const bool named = output.find("STORE_") != std::string::npos || output.find("JOURNAL_") != std::string::npos;
   if (stopped && named) return {};
   return fail(Reason::STORE_IO, testbed_.code(node_),
-              "ended with wait status " + std::to_string(*status) + " and no reason: " + output);
+              "exited with wait status " + std::to_string(*status) + " without logging a reason: " + output);
 }
 
 }  // namespace kimberlite::chaos

@@ -1,5 +1,5 @@
-// Heals a node whose key must never vote again by registering a new key, as deploy/OPERATE.md describes. Not
-// thread-safe.
+// Heals a node whose key must never vote again by registering a new key, as deploy/manual/operations/keys.md describes.
+// Not thread-safe.
 #pragma once
 
 #include <cstddef>

@@ -45,7 +45,7 @@ Result<void> wait_retired(Testbed& testbed, std::size_t node, const std::functio
     return !held || why.find(reason_name(Reason::JOURNAL_ROLLED_BACK)) != std::string::npos;
   });
   if (!held || retired) return held;
-  return fail(Reason::JOURNAL_ROLLED_BACK, testbed.code(node), "does not say that its key is retired: " + why);
+  return fail(Reason::JOURNAL_ROLLED_BACK, testbed.code(node), "does not report that its key is retired: " + why);
 }
 
 /// Waits until the node reports that its key is retired. Fails if it reports being a validator first.
@@ -97,7 +97,7 @@ Result<void> wait_for_own_block(Testbed& testbed, std::size_t node) {
     });
     return read && found;
   });
-  return found ? Result<void>{} : fail(Reason::UNAVAILABLE, code, "no block of its making becomes final");
+  return found ? Result<void>{} : fail(Reason::UNAVAILABLE, code, "no block that it proposed became final");
 }
 
 void remove_contents(const fs::path& folder) {
@@ -153,7 +153,7 @@ Result<void> roll_back(Testbed& testbed, std::size_t node, std::uint64_t height,
     const auto status = status_of(testbed, node);
     return status && status->final_height() >= height + kBlocksForgotten;
   });
-  if (!voted) return fail(Reason::UNAVAILABLE, testbed.code(node), "nothing is decided with its vote");
+  if (!voted) return fail(Reason::UNAVAILABLE, testbed.code(node), "no block was finalized with its vote");
   testbed.recorder().excuse(testbed.network().node_key(testbed.code(node)));
   stop(testbed, node);
   testbed.begin_incarnation(node);
@@ -198,7 +198,7 @@ std::size_t node_with_smallest_key(Testbed& testbed) {
 Result<void> must_run(Testbed& testbed, const std::string& name) {
   const auto ended = testbed.network().reap(name);
   if (!ended) return {};
-  return fail(Reason::UNAVAILABLE, name, "ended by itself with wait status " + std::to_string(*ended));
+  return fail(Reason::UNAVAILABLE, name, "exited unexpectedly with wait status " + std::to_string(*ended));
 }
 
 // A peer keeps only the newest connection per key, so the two processes take turns. Usually one soon sees a vote of the
@@ -230,8 +230,10 @@ Result<ActiveFault> run_twice(Testbed& testbed, SeededRandom& /*random*/) {
 
 std::vector<FaultKind> key_fault_kinds() {
   return {
-      {"disk-lost", Need::kNothing, "started with an empty folder: follows, and its key never votes again", lose_disk},
-      {"old-backup", Need::kNothing, "set back to an old copy of its folder: notices, and its key never votes again",
+      {"disk-lost", Need::kNothing, "the node starts with an empty data folder, and must never vote with its key again",
+       lose_disk},
+      {"old-backup", Need::kNothing,
+       "the node is restored from an old backup, and must detect this and never vote with its key again",
        put_backup_back},
       {"key-twice", Need::kNothing, "a second process with the same key and a copy of all files", run_twice},
   };

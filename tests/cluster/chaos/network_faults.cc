@@ -49,20 +49,20 @@ Result<ActiveFault> isolate(Testbed& testbed, SeededRandom& random) {
 
 Result<ActiveFault> isolate_out(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
-  return on_links(testbed, describe("nobody hears", testbed, victims.nodes), victims.set,
+  return on_links(testbed, describe("outgoing traffic blocked:", testbed, victims.nodes), victims.set,
                   [&](auto from, auto /*to*/) { return victims.set.contains(from); }, {.cut = true});
 }
 
 Result<ActiveFault> isolate_in(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
-  return on_links(testbed, describe("hears nobody:", testbed, victims.nodes), victims.set,
+  return on_links(testbed, describe("incoming traffic blocked:", testbed, victims.nodes), victims.set,
                   [&](auto /*from*/, auto to) { return victims.set.contains(to); }, {.cut = true});
 }
 
 Result<ActiveFault> split(Testbed& testbed, SeededRandom& random) {
   const auto side = random.pick_nodes(testbed.nodes() / 2, testbed.nodes());
   const std::set<std::size_t> one(side.begin(), side.end());
-  auto fault = on_links(testbed, describe("no majority, apart:", testbed, side), all_nodes(testbed),
+  auto fault = on_links(testbed, describe("partition without a quorum:", testbed, side), all_nodes(testbed),
                         [&](auto from, auto to) { return one.contains(from) != one.contains(to); }, {.cut = true});
   fault.quorum = false;
   return fault;
@@ -76,7 +76,7 @@ Result<ActiveFault> bridge(Testbed& testbed, SeededRandom& random) {
   const std::size_t middle = drawn.back();
   const std::set<std::size_t> side(drawn.begin(), drawn.end() - 1);
   return on_links(
-      testbed, describe("heard by the last of these only:", testbed, drawn), side,
+      testbed, describe("partitioned, with the last of these nodes as the only bridge:", testbed, drawn), side,
       [&](auto from, auto to) { return from != middle && to != middle && side.contains(from) != side.contains(to); },
       {.cut = true});
 }
@@ -91,7 +91,8 @@ Result<ActiveFault> cut_pair(Testbed& testbed, SeededRandom& random) {
 Result<ActiveFault> flap(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
   const auto touches = [cut = victims.set](auto from, auto to) { return cut.contains(from) || cut.contains(to); };
-  auto fault = on_links(testbed, describe("on and off:", testbed, victims.nodes), victims.set, touches, {.cut = true});
+  auto fault =
+      on_links(testbed, describe("links flapping:", testbed, victims.nodes), victims.set, touches, {.cut = true});
   fault.tick = [&testbed, &random, touches]() -> Result<void> {
     set_links(testbed, touches, {.cut = random.between(0, 1) == 1});
     return {};
@@ -101,7 +102,7 @@ Result<ActiveFault> flap(Testbed& testbed, SeededRandom& random) {
 
 Result<ActiveFault> delay(Testbed& testbed, SeededRandom& random) {
   const LinkRule rule{.delay_ms = random.between(20, 100), .jitter_ms = random.between(0, 50)};
-  return on_links(testbed, "every link slow by " + std::to_string(rule.delay_ms) + " ms", {}, everywhere, rule);
+  return on_links(testbed, "every link delayed by " + std::to_string(rule.delay_ms) + " ms", {}, everywhere, rule);
 }
 
 // Delays the victims' links by more than a view timeout.
@@ -109,20 +110,20 @@ Result<ActiveFault> late(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
   const LinkRule rule{.delay_ms = random.between(1'500, 3'000), .jitter_ms = 500};
   return on_links(
-      testbed, describe("seconds late:", testbed, victims.nodes), victims.set,
+      testbed, describe("delayed by seconds:", testbed, victims.nodes), victims.set,
       [&](auto from, auto to) { return victims.set.contains(from) || victims.set.contains(to); }, rule);
 }
 
 Result<ActiveFault> thin(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
-  return on_links(testbed, describe("on thin lines:", testbed, victims.nodes), victims.set,
+  return on_links(testbed, describe("bandwidth limited:", testbed, victims.nodes), victims.set,
                   [&](auto from, auto to) { return victims.set.contains(from) || victims.set.contains(to); },
                   {.bytes_per_s = random.between(2'000, 20'000)});
 }
 
 Result<ActiveFault> reset(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
-  return ActiveFault{.what = describe("connections end:", testbed, victims.nodes),
+  return ActiveFault{.what = describe("connections reset:", testbed, victims.nodes),
                      .affected = victims.set,
                      .tick = [&testbed, &random, nodes = victims.nodes]() -> Result<void> {
                        for (const auto node : nodes) {
@@ -137,7 +138,7 @@ Result<ActiveFault> reset(Testbed& testbed, SeededRandom& random) {
 
 Result<ActiveFault> garble(Testbed& testbed, SeededRandom& random) {
   const auto victims = draw(testbed, random);
-  return on_links(testbed, describe("bits flipped on the way:", testbed, victims.nodes), victims.set,
+  return on_links(testbed, describe("bits flipped in transit:", testbed, victims.nodes), victims.set,
                   [&](auto from, auto to) { return victims.set.contains(from) || victims.set.contains(to); },
                   {.garble_percent = static_cast<std::uint32_t>(random.between(5, 30))});
 }
@@ -150,35 +151,35 @@ Result<ActiveFault> lose(Testbed& testbed, SeededRandom& random) {
 
 Result<ActiveFault> twice(Testbed& testbed, SeededRandom& random) {
   const auto percent = static_cast<std::uint32_t>(random.between(10, 50));
-  return on_links(testbed, std::to_string(percent) + " % of all packets twice", {}, everywhere,
+  return on_links(testbed, std::to_string(percent) + " % of all packets duplicated", {}, everywhere,
                   {.twice_percent = percent});
 }
 
 Result<ActiveFault> reorder(Testbed& testbed, SeededRandom& random) {
   const LinkRule rule{.delay_ms = 1, .jitter_ms = random.between(10, 60)};
-  return on_links(testbed, "packets overtake one another by up to " + std::to_string(rule.jitter_ms) + " ms", {},
-                  everywhere, rule);
+  return on_links(testbed, "packets reordered by up to " + std::to_string(rule.jitter_ms) + " ms", {}, everywhere,
+                  rule);
 }
 
 }  // namespace
 
 std::vector<FaultKind> network_fault_kinds() {
   return {
-      {"isolate", Need::kNothing, "cut off from all others, both ways", isolate},
-      {"isolate-out", Need::kNothing, "hears, and is not heard", isolate_out},
-      {"isolate-in", Need::kNothing, "is heard, and does not hear", isolate_in},
-      {"split", Need::kNothing, "two halves, neither a quorum", split},
-      {"bridge", Need::kNothing, "two sides that only one node hears both of", bridge},
-      {"cut-pair", Need::kNothing, "one link of all is cut", cut_pair},
-      {"flap", Need::kNothing, "links go on and off, drawn every 100 ms", flap},
-      {"delay", Need::kNothing, "every link is slow by 20 to 150 ms", delay},
-      {"late", Need::kNothing, "links later than a view may last", late},
-      {"thin", Need::kNothing, "lines of 2 to 20 kB/s", thin},
-      {"garble", Need::kNothing, "bits flipped on the way", garble},
-      {"reset", Need::kRelay, "connections end, drawn every 100 ms", reset},
+      {"isolate", Need::kNothing, "traffic to and from the node is blocked", isolate},
+      {"isolate-out", Need::kNothing, "the node's outgoing traffic is blocked", isolate_out},
+      {"isolate-in", Need::kNothing, "the node's incoming traffic is blocked", isolate_in},
+      {"split", Need::kNothing, "a partition into two halves, neither of which has a quorum", split},
+      {"bridge", Need::kNothing, "a partition in which only one node reaches both sides", bridge},
+      {"cut-pair", Need::kNothing, "the link between two nodes is cut", cut_pair},
+      {"flap", Need::kNothing, "links are cut or restored at random every 100 ms", flap},
+      {"delay", Need::kNothing, "every link is delayed by 20 to 150 ms", delay},
+      {"late", Need::kNothing, "links are delayed by more than the view timeout", late},
+      {"thin", Need::kNothing, "bandwidth is limited to between 2 and 20 kB/s", thin},
+      {"garble", Need::kNothing, "bits flipped in transit", garble},
+      {"reset", Need::kRelay, "connections are reset at random every 100 ms", reset},
       {"lose", Need::kPackets, "1 to 10 % of all packets lost", lose},
       {"twice", Need::kPackets, "10 to 50 % of all packets delivered twice", twice},
-      {"reorder", Need::kPackets, "packets overtake one another by up to 60 ms", reorder},
+      {"reorder", Need::kPackets, "packets reordered by up to 60 ms", reorder},
   };
 }
 

@@ -75,7 +75,7 @@ struct NodeDisk::Stall {
 
 Result<void> enter_mount_namespace() {
   if (unshare(CLONE_NEWNS) != 0 || ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
-    return fail(Reason::BAD_CONFIGURATION, "disks", "this machine does not let us mount: run as root");
+    return fail(Reason::BAD_CONFIGURATION, "disks", "mounting is not permitted; run as root");
   return {};
 }
 
@@ -97,7 +97,7 @@ Result<NodeDisk> NodeDisk::make(const std::filesystem::path& image, const std::f
   std::ofstream(image).flush();
   std::error_code error;
   std::filesystem::resize_file(image, kDiskBytes, error);
-  if (error) return fail(Reason::BAD_CONFIGURATION, image.string(), "cannot be made: " + error.message());
+  if (error) return fail(Reason::BAD_CONFIGURATION, image.string(), "cannot be created: " + error.message());
   if (run_tool("mkfs.ext4 -q -m 0 " + quoted(image)) != 0)
     return fail(Reason::BAD_CONFIGURATION, image.string(), "mkfs.ext4 fails, or is not installed (package e2fsprogs)");
   NodeDisk disk(image, mount_point);
@@ -123,7 +123,7 @@ Result<void> NodeDisk::fill() {
   }
   const auto file = mount_point_ / kBallast;
   const int ballast = open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-  if (ballast < 0) return disk_error(file, "cannot be made");
+  if (ballast < 0) return disk_error(file, "cannot be created");
   // Allocate ever smaller pieces until no block is free.
   off_t at = 0;
   for (off_t piece = off_t{1} << 26; piece >= 512;)
@@ -164,7 +164,7 @@ void NodeDisk::thaw() {
 
 Result<void> NodeDisk::fail_read_only() {
   struct stat status{};
-  if (stat(mount_point_.c_str(), &status) != 0) return disk_error(mount_point_, "cannot be looked at");
+  if (stat(mount_point_.c_str(), &status) != 0) return disk_error(mount_point_, "stat failed");
   const std::string device = std::filesystem::read_symlink("/sys/dev/block/" + std::to_string(major(status.st_dev)) +
                                                            ":" + std::to_string(minor(status.st_dev)))
                                  .filename()
@@ -189,7 +189,7 @@ Result<void> NodeDisk::repair() {
   constexpr int kCorrected = 1;
   const int status = run_tool("e2fsck -f -y " + quoted(image_));
   if (status < 0 || status > kCorrected)
-    return fail(Reason::BAD_CONFIGURATION, image_.string(), "e2fsck ends with " + std::to_string(status));
+    return fail(Reason::BAD_CONFIGURATION, image_.string(), "e2fsck exited with status " + std::to_string(status));
   return mount();
 }
 

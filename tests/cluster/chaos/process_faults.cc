@@ -25,7 +25,7 @@ Result<ActiveFault> kill_nodes(Testbed& testbed, SeededRandom& random) {
 // Repeatedly kills and restarts one node, including during its startup.
 Result<ActiveFault> kill_loop(Testbed& testbed, SeededRandom& random) {
   const auto victims = random.pick_nodes(1, testbed.nodes());
-  return ActiveFault{.what = describe("kill -9 again and again", testbed, victims),
+  return ActiveFault{.what = describe("repeated kill -9", testbed, victims),
                      .affected = as_set(victims),
                      .tick = [&testbed, &random, node = victims.front()]() -> Result<void> {
                        const std::string& code = testbed.code(node);
@@ -57,7 +57,7 @@ Result<void> restart(Testbed& testbed, std::size_t node) {
   const std::string& code = testbed.code(node);
   const int status = testbed.network().signal(code, SIGTERM);
   if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
-    return fail(Reason::UNAVAILABLE, code, "SIGTERM did not end it cleanly: wait status " + std::to_string(status));
+    return fail(Reason::UNAVAILABLE, code, "did not exit cleanly on SIGTERM: wait status " + std::to_string(status));
   testbed.network().start(code);
   if (!testbed.network().wait_ready(code, kReadyMs))
     return fail(Reason::UNAVAILABLE, code, "not ready after a restart");
@@ -78,7 +78,7 @@ Result<void> expect_too_early(Testbed& testbed, std::size_t node) {
   const auto verdict = cluster::submit_for_outcome(testbed.network(), code,
                                                    cluster::sign_meeting_convene(testbed.network(), code, "EARLY"));
   if (verdict == reason_name(Reason::NOT_YET_IN_FORCE)) return {};
-  return fail(Reason::NOT_YET_IN_FORCE, code, "an event before its rules got this answer: " + verdict);
+  return fail(Reason::NOT_YET_IN_FORCE, code, "an event of a future rules version got this response: " + verdict);
 }
 
 /// Activates the next rules version once every node is upgraded, and checks that one of its events is accepted.
@@ -86,7 +86,7 @@ Result<void> begin_new_rules(Testbed& testbed, std::size_t node) {
   auto& network = testbed.network();
   const std::string& code = testbed.code(node);
   if (!cluster::wait_rules_known(network, code, cluster::kRulesAfterUpgrade, kReadyMs))
-    return fail(Reason::NODES_NOT_READY, code, "was not told by all nodes that they know the new rules");
+    return fail(Reason::NODES_NOT_READY, code, "did not learn that all nodes support the new rules version");
   for (const auto& envelope : {cluster::sign_rules_begin(network, cluster::kRulesAfterUpgrade),
                                cluster::sign_meeting_convene(network, code, "FIRST")}) {
     const auto call = submit(testbed, node, network.client(code), envelope, kReadyMs);
@@ -99,7 +99,7 @@ Result<void> begin_new_rules(Testbed& testbed, std::size_t node) {
 Result<ActiveFault> upgrade(Testbed& testbed, SeededRandom& random) {
   std::vector<std::size_t> nodes = testbed.outdated();
   const auto nothing = []() -> Result<void> { return {}; };
-  if (nodes.empty()) return ActiveFault{.what = "every node is of this build by now", .heal = nothing};
+  if (nodes.empty()) return ActiveFault{.what = "every node already runs this build", .heal = nothing};
   random.shuffle(nodes);
   nodes.resize(1);
   const std::size_t node = nodes.front();
@@ -107,9 +107,9 @@ Result<ActiveFault> upgrade(Testbed& testbed, SeededRandom& random) {
   TRY(restart(testbed, node));
   TRY(expect_too_early(testbed, node));
   ActiveFault fault{
-      .what = describe("goes on as this build:", testbed, nodes), .affected = as_set(nodes), .heal = nothing};
+      .what = describe("upgraded to this build:", testbed, nodes), .affected = as_set(nodes), .heal = nothing};
   if (testbed.outdated().empty()) {
-    fault.what += ", and new rules begin";
+    fault.what += ", and the next rules version takes effect";
     fault.heal = [&testbed, node] { return begin_new_rules(testbed, node); };
   }
   return fault;
@@ -123,7 +123,7 @@ Result<ActiveFault> second_process(Testbed& testbed, SeededRandom& random) {
       cluster::DaemonNetwork::run_daemon({"run", "--config", testbed.network().configuration(code).string()});
   if (ended.exit_code != kExitRefused || ended.output.find("STORE_LOCKED") == std::string::npos) {
     return fail(Reason::STORE_LOCKED, code,
-                "a second process ended with " + std::to_string(ended.exit_code) + ": " + ended.output);
+                "a second process exited with status " + std::to_string(ended.exit_code) + ": " + ended.output);
   }
   return ActiveFault{.what = describe("a second process of", testbed, victims),
                      .heal = []() -> Result<void> { return {}; }};
@@ -134,10 +134,10 @@ Result<ActiveFault> second_process(Testbed& testbed, SeededRandom& random) {
 std::vector<FaultKind> process_fault_kinds() {
   return {
       {"kill", Need::kNothing, "kill -9, started again later", kill_nodes},
-      {"kill-loop", Need::kNothing, "kill -9 again and again, also while it starts", kill_loop},
+      {"kill-loop", Need::kNothing, "repeated kill -9, also during startup", kill_loop},
       {"kill-all", Need::kNothing, "kill -9 of all nodes at once", kill_all},
       {"rolling-restart", Need::kNothing, "SIGTERM and start, one node after another", rolling_restart},
-      {"upgrade", Need::kPrevious, "a node of an earlier build goes on as this one", upgrade},
+      {"upgrade", Need::kPrevious, "a node is upgraded from an earlier build to this one", upgrade},
       {"second-process", Need::kNothing, "a node's files are opened by a second process", second_process},
   };
 }

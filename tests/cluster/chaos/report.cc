@@ -32,14 +32,13 @@ std::string format_report(const Report& report) {
   line(out, "%-16s %6llu %16s %12s %10llu %10llu", "all", static_cast<unsigned long long>(sum.cycles), "", "",
        static_cast<unsigned long long>(sum.calls), static_cast<unsigned long long>(sum.violations));
   out +=
-      "unavailable: longest time without a final answer for clients of nodes that the fault spares; *: the fault "
-      "takes\n"
-      "the quorum, so it is counted from the repair on. recovery: from the repair until every node reaches all others\n"
-      "and gives final answers.\n";
+      "unavailable: the longest time that clients of unaffected nodes waited for an event to become final.\n"
+      "*: the fault leaves no quorum, so this time is measured from the end of the fault.\n"
+      "recovery: the time from the end of the fault until every node reaches all others and finalizes events.\n";
   for (const auto& [kind, why] : report.skipped)
     out.append("skipped: ").append(kind).append(": ").append(why).append("\n");
   out += "\n";
-  line(out, "checker: %llu calls, %llu of them told a certificate final; %llu leaves; %llu logs audited",
+  line(out, "checker: %llu calls, %llu of them reported a certificate as final; %llu log entries; %llu logs audited",
        static_cast<unsigned long long>(report.calls), static_cast<unsigned long long>(report.finals),
        static_cast<unsigned long long>(report.leaves), static_cast<unsigned long long>(report.audited));
   if (report.excused > 0) {

@@ -1,4 +1,5 @@
-// Faults that corrupt, truncate or delete stores and journals. Each is healed as deploy/OPERATE.md instructs.
+// Faults that corrupt, truncate or delete stores and journals. Each is healed as
+// deploy/manual/operations/recover.md instructs.
 #include <signal.h>
 
 #include <algorithm>
@@ -106,14 +107,14 @@ Result<ActiveFault> lose_journal(Testbed& testbed, SeededRandom& random) {
   const auto status = testbed.network().client(code).status();
   if (!status || status->why().find("JOURNAL_MISSING") == std::string::npos) {
     return fail(Reason::JOURNAL_MISSING, code,
-                "does not say that it is a follower: " + (status ? status->why() : status.error().to_string()));
+                "does not report that it is a follower: " + (status ? status->why() : status.error().to_string()));
   }
   return ActiveFault{.what = describe("journal lost:", testbed, {node}),
                      .affected = {node},
                      .heal = [&testbed, node, journal, aside]() -> Result<void> {
                        testbed.network().signal(testbed.code(node), SIGKILL);
                        if (fs::exists(journal))
-                         return fail(Reason::JOURNAL_MISSING, testbed.code(node), "made itself a new journal");
+                         return fail(Reason::JOURNAL_MISSING, testbed.code(node), "created a new vote journal");
                        fs::rename(aside, journal);
                        testbed.network().start(testbed.code(node));
                        return {};
@@ -127,7 +128,8 @@ std::vector<FaultKind> store_fault_kinds() {
       {"store-rot", Need::kNothing, "bits flipped in a file of the store; rebuilt from peers", rot},
       {"store-cut-short", Need::kNothing, "a file of the store truncated; rebuilt from peers", truncate},
       {"store-lost", Need::kNothing, "started with an empty store", lose_store},
-      {"journal-lost", Need::kNothing, "started without the vote journal: serves, and does not vote", lose_journal},
+      {"journal-lost", Need::kNothing, "the node starts without its vote journal, and must serve reads but not vote",
+       lose_journal},
   };
 }
 

@@ -13,7 +13,7 @@ Testbed::Testbed(const TestbedOptions& options) : incarnations_(options.nodes) {
   const auto mounts = enter_mount_namespace();
   std::unique_ptr<PacketSwitch> packets;
   if (options.network == NetworkKind::kRelay) {
-    why_no_namespaces_ = "--network relay was asked for";
+    why_no_namespaces_ = "--network relay was specified";
   } else if (auto made = PacketSwitch::make(options.nodes, options.seed)) {
     packets = *std::move(made);
   } else {

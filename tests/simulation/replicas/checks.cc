@@ -55,15 +55,15 @@ bool canary(std::uint64_t first_seed) {
   const std::vector<Canary> canaries{
       {Broken::kForgetfulJournal, "S3", "a journal that forgets synced votes"},
       {Broken::kEarlyMessages, "S3", "messages that leave before their votes are synced"},
-      {Broken::kVotingFollower, "S3", "a node that votes on after it lost its disk"},
-      {Broken::kIgnoresEpochs, "S1", "a runtime to which blocks that close their epoch are blocks like any other"},
+      {Broken::kVotingFollower, "S3", "a node that keeps voting after it lost its disk"},
+      {Broken::kIgnoresEpochs, "S1", "a runtime that ignores the end of an epoch"},
       {Broken::kVotesAfterRollback, "S3", "a node that votes after it noticed that it was rolled back"},
       {Broken::kTooManyByzantine, "S1", "f + 1 equivocators"},
       {Broken::kTooManyDead, "L1", "f + 1 validators that never come back"},
       {Broken::kSkipsVerification, "S2", "replicas that verify nothing"},
       {Broken::kForgetfulStore, "S4", "a store that forgets a final block"},
       {Broken::kDivergent, "S5", "a replica with a state of its own"},
-      {Broken::kAlwaysHasWork, "Q1", "a runtime that always says there is work"},
+      {Broken::kAlwaysHasWork, "Q1", "a runtime that always reports pending work"},
   };
   bool good = true;
   for (const Canary& one : canaries) {
@@ -86,7 +86,7 @@ bool quiet(std::uint64_t first_seed) {
     for (std::uint64_t seed = first_seed; seed < first_seed + 10 && seen.empty(); ++seed)
       seen =
           run(RunOptions{.seed = seed, .replicas = replicas, .equivocators = 0, .calm = true}).violation.value_or("");
-    good = expect(seen.empty(), std::to_string(replicas) + " calm replicas are silent but for the events" +
+    good = expect(seen.empty(), std::to_string(replicas) + " fault-free replicas send messages only for events" +
                                     (seen.empty() ? "" : ": " + seen)) &&
            good;
   }
@@ -136,10 +136,10 @@ bool drought(std::uint64_t first_seed) {
     const DroughtResult kept = run_drought(seed, true);
     const DroughtResult lost = run_drought(seed, false);
     good = expect(!kept.violation, "after " + std::to_string(kept.views) + " views without a certified block and a " +
-                                       "power cut of everybody: " + kept.violation.value_or("everything is final")) &&
+                                       "power cut of all nodes: " + kept.violation.value_or("everything is final")) &&
            good;
     good = expect(lost.violation && lost.violation->starts_with("L1:"),
-                  "where the journal alone keeps certificates: " + lost.violation.value_or("everything is final")) &&
+                  "when only the journal keeps certificates: " + lost.violation.value_or("everything is final")) &&
            good;
   }
   return good;
@@ -155,8 +155,8 @@ bool idle_leader(std::uint64_t first_seed) {
                                     [&](const auto& event) { return event.took_ms >= times.delta_ms; });
     good = expect(slow >= 2 && slow <= kLostMost, "with one of four that proposes nothing " + std::to_string(slow) +
                                                       " of " + std::to_string(times.events.size()) +
-                                                      " events wait for its time to pass, in " +
-                                                      std::to_string(kTurns) + " turns of each") &&
+                                                      " events wait for its timeout, in " + std::to_string(kTurns) +
+                                                      " turns of each") &&
            good;
   }
   return good;

@@ -61,7 +61,7 @@ class SimulationOracle : public testing::Test {
   static void expect(const std::string& expected_message, const std::function<void()>& history) {
     try {
       history();
-      ADD_FAILURE() << "nothing was said, expected: " << expected_message;
+      ADD_FAILURE() << "no violation was reported, expected: " << expected_message;
     } catch (const Violation& violation) {
       EXPECT_NE(std::string(violation.what()).find(expected_message), std::string::npos) << violation.what();
       EXPECT_TRUE(expected_message.starts_with(violation.property)) << violation.property;

@@ -59,7 +59,7 @@ TEST(PaceChecker, ExemptsViewsEnteredBeforeReplicaJoinedEpoch) {
   for (std::int64_t now_ms = 2250; now_ms <= 4000; now_ms += 250) look_in_second(now_ms, 1, 8);
   look_in_second(4250, 1, 9);
   look_in_second(5000, 1, 9);
-  EXPECT_THROW(look_in_second(5250, 1, 9), Violation) << "a view that was entered while it was there";
+  EXPECT_THROW(look_in_second(5250, 1, 9), Violation) << "the view was entered while the node was online";
 }
 
 TEST(PaceChecker, ExemptsEpochThatAReplicaHasLeft) {

@@ -44,20 +44,20 @@ bool canary(std::uint64_t first_seed) {
   constexpr std::uint64_t kSeedsMax = 300;
   const std::vector<Canary> canaries{
       {Broken::kForgetfulJournal, "S3", "a journal that forgets synced votes"},
-      {Broken::kForgetfulStore, "S4", "a store that comes back older than it was"},
-      {Broken::kJournalWithStore, "S3", "a journal that goes with the store"},
-      {Broken::kOtherRules, "S5", "nodes that go by another state than their log gives"},
-      {Broken::kRottenJournals, "S3", "journals of which both copies rot alike"},
-      {Broken::kLostFenceRecord, "S1", "nodes that vote on after they testified for a rescue", false, true},
-      {Broken::kIgnoresRules, "S2", "nodes that accept what the rules refuse, beside a liar"},
+      {Broken::kForgetfulStore, "S4", "a store that loses committed blocks in a restart"},
+      {Broken::kJournalWithStore, "S3", "a journal that is lost together with the store"},
+      {Broken::kOtherRules, "S5", "nodes whose state does not match their log"},
+      {Broken::kRottenJournals, "S3", "journals with the same corruption in both copies"},
+      {Broken::kLostFenceRecord, "S1", "nodes that keep voting after signing a recovery statement", false, true},
+      {Broken::kIgnoresRules, "S2", "nodes that accept invalid events, with a Byzantine peer"},
       {Broken::kFastClocks, "S2", "clocks that all run an hour ahead"},
       {Broken::kTooManyDead, "L1", "f + 1 validators that never come back"},
       {Broken::kNeverIdle, "Q1", "a node that is never quiet"},
       {Broken::kUndeclaredByzantine, "S3", "a node that votes twice"},
       {Broken::kUndeclaredByzantine, "S6", "a node that signs logs that do not exist"},
       {Broken::kTooManyByzantine, "S1", "f + 1 liars"},
-      {Broken::kAnySignature, "S1", "nodes that look at no signature, beside a liar"},
-      {Broken::kAnySnapshot, "S1", "a node that joins by any snapshot, beside a liar", true},
+      {Broken::kAnySignature, "S1", "nodes that verify no signatures, with a Byzantine peer"},
+      {Broken::kAnySnapshot, "S1", "a node that accepts any snapshot, with a Byzantine peer", true},
   };
   bool good = true;
   for (const Canary& one : canaries) {
@@ -89,8 +89,8 @@ bool credulous(std::uint64_t first_seed) {
   }
   int status = 0;
   const bool stopped = child > 0 && waitpid(child, &status, 0) == child && status != 0;
-  return expect(stopped, stopped ? "nodes that believe any stretch of the log stop themselves"
-                                 : "nothing in " + std::to_string(kSeedsMax) + " seeds");
+  return expect(stopped, stopped ? "nodes that accept any range of the log stop themselves"
+                                 : "no node stopped in " + std::to_string(kSeedsMax) + " seeds");
 }
 
 /// Requires evidence in only half of the runs, because a node can detect a double vote only if it receives both votes,
@@ -109,9 +109,9 @@ bool evidence(std::uint64_t first_seed) {
     ++equivocated;
     if (result.evidence > 0) ++named;
   }
-  return expect(equivocated > 0 && named * 2 >= equivocated,
-                "evidence names those who voted twice, and only them, in " + std::to_string(named) + " of " +
-                    std::to_string(equivocated) + " runs") &&
+  return expect(equivocated > 0 && named * 2 >= equivocated, "evidence names only validators that voted twice, in " +
+                                                                 std::to_string(named) + " of " +
+                                                                 std::to_string(equivocated) + " runs") &&
          good;
 }
 
@@ -143,7 +143,7 @@ bool quiet(std::uint64_t first_seed) {
   bool good = true;
   for (const std::size_t replicas : {2, 3, 4, 7}) {
     const std::string seen = run({.seed = first_seed, .replicas = replicas, .calm = true}).violation.value_or("");
-    good = expect(seen.empty(), std::to_string(replicas) + " calm nodes are silent but for the events" +
+    good = expect(seen.empty(), std::to_string(replicas) + " fault-free nodes send messages only for events" +
                                     (seen.empty() ? "" : ": " + seen)) &&
            good;
   }

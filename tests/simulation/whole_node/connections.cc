@@ -35,7 +35,7 @@ void Connections::add(Endpoint& endpoint) {
 }
 
 const Connections::Connection& Connections::connection(NodeId a, NodeId b) const {
-  KIMBERLITE_ASSERT(a != b, "nobody has a line to itself");
+  KIMBERLITE_ASSERT(a != b, "a node never connects to itself");
   if (a > b) std::swap(a, b);
   return connections_[static_cast<std::size_t>(b) * (b - 1) / 2 + a];
 }

@@ -138,8 +138,8 @@ bool Deployment::snapshot_is_offered(NodeId to) const {
   });
 }
 
-// Simulates deploy/OPERATE.md: if a joining node is offered no useful snapshot, its operator gives it the other nodes'
-// current keys. If that does not help either, the node syncs from genesis.
+// Simulates deploy/manual/operations/join.md: if a joining node is offered no useful snapshot, its operator gives it
+// the other nodes' current keys. If that does not help either, the node syncs from genesis.
 void Deployment::watch_snapshot_join(NodeId id) {
   world.after(kSnapshotWaitMs, [this, id, life = nodes_[id]->incarnation()] {
     Node& one = *nodes_[id];
@@ -323,7 +323,7 @@ void Deployment::give_key(NodeId id, const PublicKey& key, Height closed) {
     next_keys_.erase(id);
     return;
   }
-  // The old key's votes are needed until enough nodes know that the epoch has ended (deploy/OPERATE.md).
+  // The old key's votes are needed until enough nodes know that the epoch has ended (deploy/manual/operations/keys.md).
   if (!epoch_end_is_known_without(id, closed)) {
     world.after(kOperatorDeltas * options_.delta_ms, [this, id, key, closed] { give_key(id, key, closed); });
     return;
@@ -490,18 +490,18 @@ std::string Deployment::describe_nodes() const {
   for (NodeId id = 0; id < size(); ++id) {
     words += "\n  node " + std::to_string(id) + " of " + participants.code(id) + ": ";
     if (nodes_[id]->joining()) {
-      words += "makes its store, has " + std::to_string(nodes_[id]->imported().value) + " leaves";
+      words += "is building its store, has " + std::to_string(nodes_[id]->imported().value) + " leaves";
       continue;
     }
     if (!nodes_[id]->started()) {
-      words += members_.contains(id) ? "down" : "no member";
+      words += members_.contains(id) ? "down" : "not a member";
       continue;
     }
     const auto status = nodes_[id]->status();
     words += "epoch " + std::to_string(status.epoch.value) + ", height " +
              std::to_string(nodes_[id]->state().tip().height.value) + ", view " +
              std::to_string(status.replica.view.value) + ", pool " + std::to_string(status.pool_envelopes) + ", " +
-             (status.votes ? "votes" : "follows") + ", " + (active(id) ? "" : "key of no voter, ") +
+             (status.votes ? "votes" : "follows") + ", " + (active(id) ? "" : "not a validator, ") +
              (impaired_.contains(id) ? honest(id) ? "impaired, " : "lies, " : "") + status.why + " / " +
              status.replica.wait_reason;
   }

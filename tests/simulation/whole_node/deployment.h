@@ -100,7 +100,7 @@ class Deployment final : public simulation::Target {
   /// Resubmits the key registrations that have not taken effect.
   void repeat_registrations();
   /// Restarts each node that is an epoch behind and has no up-to-date honest peer, with the other nodes' current keys,
-  /// as deploy/OPERATE.md instructs.
+  /// as deploy/manual/operations/join.md instructs.
   void restart_isolated_nodes();
   /// Marks nodes that never start again.
   void set_dead(const std::set<NodeId>& dead) { dead_ = dead; }

@@ -79,7 +79,8 @@ bool Disaster::is_validator(NodeId id) const {
 void Disaster::wait_until(const std::function<bool()>& done) {
   for (int attempts = 0; !done(); ++attempts) {
     if (attempts == kAttemptsMax)
-      throw Violation("L1", "nobody can rescue the network: " + last_error_.to_string() + deployment_.describe_nodes());
+      throw Violation("L1",
+                      "no node can propose a recovery: " + last_error_.to_string() + deployment_.describe_nodes());
     if (attempts == kAttemptsInBadTimes) {
       deployment_.world.restore_all();
       deployment_.correct_clocks();
@@ -213,7 +214,7 @@ std::vector<std::string> Disaster::sign(const std::string& proposal) {
   v1::RescueProposal unsigned_copy;
   KIMBERLITE_ASSERT(parse_strict(proposal, unsigned_copy, kRecoveryFileLimits), "a proposal parses");
   const auto plan = check_recovery_proposal(deployment_.participants.genesis(), unsigned_copy);
-  KIMBERLITE_ASSERT(plan, "a proposal that was just made holds");
+  KIMBERLITE_ASSERT(plan, "a newly created proposal is valid");
   std::vector<std::uint32_t> signers(plan->voters().size());
   for (std::uint32_t i = 0; i < signers.size(); ++i) signers[i] = i;
   for (std::size_t i = signers.size(); i > 1; --i) std::swap(signers[i - 1], signers[random_.below(i)]);
@@ -233,7 +234,7 @@ std::vector<std::string> Disaster::sign(const std::string& proposal) {
 BlockHeader Disaster::carry_out(const std::vector<std::string>& signed_copies) {
   const auto done = while_stopped(
       proposer_, [&](const runtime::StoppedNode& node) { return runtime::apply_recovery(node, signed_copies, false); });
-  if (!done) throw Violation("L1", "a rescue that was signed is not carried out: " + done.error().to_string());
+  if (!done) throw Violation("L1", "a signed recovery could not be carried out: " + done.error().to_string());
   deployment_.world.note(proposer_, done->last.height.value, [&] {
     return std::string("ENDS the epoch with ") +
            (done->last.is_recovery ? "new nodes" : "the block that its nodes had made");

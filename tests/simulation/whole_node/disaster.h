@@ -1,6 +1,6 @@
 // Simulates disaster recovery. More than f validators are lost at once, and the surviving operators end the epoch with
-// root keys, as deploy/manual/rescue.md describes. A node that was presumed lost may return at any time. Not
-// thread-safe.
+// root keys, as deploy/manual/operations/disaster-recovery.md describes. A node that was presumed lost may return at
+// any time. Not thread-safe.
 #pragma once
 
 #include <cstdint>

@@ -121,7 +121,7 @@ DiskContents Disk::open(const PublicKey& key) {
   auto& image = journals_[key];
   if (!image && store_->journal_created(key)) {
     journals_.erase(key);
-    out.follower_reason = Error{Reason::JOURNAL_MISSING, "journal", "the vote journal is gone"}.to_string();
+    out.follower_reason = Error{Reason::JOURNAL_MISSING, "journal", "the vote journal is missing"}.to_string();
     return out;
   }
   if (!image) image = std::make_shared<JournalImage>(JournalImage{.bytes = std::string(journal_bytes_, '\0')});
@@ -130,7 +130,7 @@ DiskContents Disk::open(const PublicKey& key) {
   if (!journal) throw simulation::Violation("S3", "votes cannot be read: " + journal.error().to_string());
   if (!store_->journal_created(key)) {
     const auto set = store_->set_journal_created(key);
-    KIMBERLITE_ASSERT(set, "a store in memory takes a mark");
+    KIMBERLITE_ASSERT(set, "writing a mark to an in-memory store succeeds");
   }
   out.journal = *std::move(journal);
   return out;

@@ -74,8 +74,8 @@ class Disk {
   /// the node is not running.
   void damage_journal(const PublicKey& key, simulation::Random& random, bool both);
   /// Flips a bit in the store's write-ahead log, or misdirects a write within it. If the next open() detects the
-  /// damage, the store is deleted, as deploy/OPERATE.md instructs. Otherwise its log ends earlier. REQUIRES: the node
-  /// is not running.
+  /// damage, the store is deleted, as deploy/manual/operations/recover.md instructs. Otherwise its log ends earlier.
+  /// REQUIRES: the node is not running.
   void rot_store(simulation::Random& random);
   /// Takes a backup of the store and all journals. REQUIRES: open() was called.
   void back_up();

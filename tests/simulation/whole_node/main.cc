@@ -11,7 +11,8 @@ int main(int argc, char** argv) {
   return simulation::run_program(
       {.name = "node_simulation",
        .description = "Deterministic simulation of whole nodes under faults.",
-       .replicas = "Validators of genesis, 2 at least; 0: the seed says, 2 to 85, small ones mostly",
+       .replicas =
+           "Number of initial validators, at least 2; 0 lets the seed choose from 2 to 85, usually a small number",
        .run_seed =
            [](std::uint64_t seed, std::size_t replicas, const simulation::World::TraceSink& trace) {
              return whole_node::run({.seed = seed, .replicas = replicas, .trace = trace});

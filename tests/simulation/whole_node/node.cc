@@ -162,7 +162,7 @@ bool Node::is_behind() const {
 }
 
 // Returns the current peer keys that the operator configures for a node whose log has only outdated ones
-// (deploy/OPERATE.md).
+// (deploy/manual/operations/join.md).
 std::map<std::string, PublicKey> Node::known_keys() const {
   std::map<std::string, PublicKey> keys;
   if (!is_cut_off() && !keys_learned_) return keys;
@@ -336,7 +336,7 @@ void Node::stall_disk(std::int64_t ms) {
 
 void Node::submit(const std::string& signed_envelope, runtime::SubmitCallback on_result) {
   auto envelope = open_envelope(signed_envelope, setting_.participants.genesis().chain_id);
-  KIMBERLITE_ASSERT(envelope, "an envelope of the cast is well-formed");
+  KIMBERLITE_ASSERT(envelope, "a simulated participant's envelope is well-formed");
   run([this, envelope = *std::move(envelope), answered = std::move(on_result)] {
     const auto deadline = runtime::NodeClock::now() + std::chrono::milliseconds(kSubmitWaitMs);
     process_->core().submit(envelope, deadline, answered);

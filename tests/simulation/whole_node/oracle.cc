@@ -44,8 +44,8 @@ Oracle::Oracle(const Participants& participants, std::size_t nodes, const Virtua
 void Oracle::started(NodeId node, const storage::Snapshot& state) {
   if (is_byzantine(node)) return;
   if (state.tip().height < reported_by_[node]) {
-    throw Violation("S4", node_name(node) + " comes back at height " + std::to_string(state.tip().height.value) +
-                              " and had reported " + std::to_string(reported_by_[node].value));
+    throw Violation("S4", node_name(node) + " restarted at height " + std::to_string(state.tip().height.value) +
+                              " but had reported " + std::to_string(reported_by_[node].value));
   }
   // Blocks that reached the disk during a crash may not have been reported by any node yet.
   if (state.tip().height > log_.height()) extend(node, state);
@@ -158,7 +158,7 @@ void Oracle::compare(NodeId node, const storage::Snapshot& state) const {
     for (const std::string& leaf : *leaves) range.append(leaf_hash(leaf));
   }
   if (size > 0 && log_.root_at(LogSize{size}) != range.root())
-    throw Violation("S1", node_name(node) + " has other leaves than its root says");
+    throw Violation("S1", node_name(node) + " has leaves that do not match its log root");
   compare_state(node, state);
 }
 
@@ -171,14 +171,14 @@ void Oracle::compare_state(NodeId node, const storage::Snapshot& state) const {
     after = items.back().key;
   }
   if (test::naive_map_root(values) != state.tip().state_root)
-    throw Violation("S5", node_name(node) + " has another state than its root says");
+    throw Violation("S5", node_name(node) + " has a state that does not match its state root");
 }
 
 void Oracle::sent(NodeId node, const PublicKey& key, const std::shared_ptr<const std::string>& frame) {
   if (frame == last_frame_ || is_byzantine(node)) return;
   last_frame_ = frame;
   v1::PeerMessage message;
-  if (!message.ParseFromString(*frame)) throw Violation("S3", node_name(node) + " sends what is no message");
+  if (!message.ParseFromString(*frame)) throw Violation("S3", node_name(node) + " sent a frame that cannot be parsed");
   if (message.has_checkpoint_signature()) return check_checkpoint(node, message.checkpoint_signature());
   if (message.has_cosigned_checkpoint()) return check_checkpoint(node, message.cosigned_checkpoint().checkpoint());
   const v1::Vote* vote = nullptr;
@@ -227,7 +227,7 @@ void Oracle::responded(NodeId node, const Digest& envelope, const runtime::Submi
   if (result.outcome != runtime::Outcome::kFinal || is_byzantine(node)) return;
   const auto index = log_.find(envelope);
   if (index != result.location.index)
-    throw Violation("S4", node_name(node) + " reports " + short_name(envelope) + " final, and it is not there");
+    throw Violation("S4", node_name(node) + " reports " + short_name(envelope) + " final, but it is not in the log");
 }
 
 void Oracle::found_conflict(NodeId node) const {
@@ -237,7 +237,7 @@ void Oracle::found_conflict(NodeId node) const {
 
 void Oracle::punished(NodeId node, const PublicKey& peer, const Error& why) const {
   if (is_byzantine(node) || may_contradict(peer)) return;
-  throw Violation("S3", node_name(node) + " finds fault with an honest peer: " + why.to_string());
+  throw Violation("S3", node_name(node) + " penalized an honest peer: " + why.to_string());
 }
 
 std::string describe_frame(const std::string& frame) {

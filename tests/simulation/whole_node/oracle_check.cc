@@ -70,15 +70,15 @@ bool detects_bad_records(const GenesisDocument& genesis, const std::vector<Final
   };
   const std::string earlier = log.front().leaves.front();
   const std::vector<Altered> all{
-      {"another network's", [](auto& header, auto&) { header.chain_id = header.parent; }},
-      {"does not follow", [](auto& header, auto&) { ++header.height.value; }},
-      {"does not follow", [](auto& header, auto&) { header.parent = header.events_root; }},
-      {"no later than the one before", [](auto& header, auto&) { header.time_ms.value -= 3'600'000; }},
+      {"belongs to another network", [](auto& header, auto&) { header.chain_id = header.parent; }},
+      {"does not follow the previous block", [](auto& header, auto&) { ++header.height.value; }},
+      {"does not follow the previous block", [](auto& header, auto&) { header.parent = header.events_root; }},
+      {"is not later than the previous block", [](auto& header, auto&) { header.time_ms.value -= 3'600'000; }},
       {"does not begin where the log ended", [](auto& header, auto&) { ++header.first_index.value; }},
-      {"counts other envelopes", [](auto& header, auto&) { ++header.count; }},
-      {"another epoch", [](auto& header, auto&) { ++header.epoch.value; }},
-      {"another set of validators", [](auto& header, auto&) { header.validators = header.parent; }},
-      {"not one", [&](auto&, Leaves& leaves) { leaves.front() = log.front().record; }},
+      {"has the wrong envelope count", [](auto& header, auto&) { ++header.count; }},
+      {"has the wrong epoch", [](auto& header, auto&) { ++header.epoch.value; }},
+      {"has the wrong validator set", [](auto& header, auto&) { header.validators = header.parent; }},
+      {"is not an envelope", [&](auto&, Leaves& leaves) { leaves.front() = log.front().record; }},
       {"final twice", [&](auto&, Leaves& leaves) { leaves.front() = earlier; }},
       {"replay gives another log", [](auto& header, auto&) { header.events_root = header.parent; }},
       {"replay gives another state", [](auto& header, auto&) { header.state_root = header.parent; }},
@@ -100,12 +100,11 @@ bool detects_false_reports(Deployment& calm) {
   runtime::SubmitResult final{};
   final.outcome = runtime::Outcome::kFinal;
   const Error fault{Reason::BAD_SIGNATURE, "vote", "made up"};
-  bool good =
-      expect_violation("finds fault with an honest peer", [&] { calm.oracle.punished(reporter, honest, fault); });
+  bool good = expect_violation("penalized an honest peer", [&] { calm.oracle.punished(reporter, honest, fault); });
   good = expect_violation("keeps evidence against the honest node",
                           [&] { calm.oracle.check_evidence(reporter, {pair.SerializeAsString()}); }) &&
          good;
-  return expect_violation("reports 00000000 final, and it is not there",
+  return expect_violation("reports 00000000 final, but it is not in the log",
                           [&] { calm.oracle.responded(reporter, Digest{}, final); }) &&
          good;
 }
@@ -144,7 +143,7 @@ bool check_oracle(std::uint64_t first_seed) {
     calm.run_for(kCalmMs);
   }
   const auto log = log_of(calm.node(0).state());
-  if (!expect(log.size() > 1, std::to_string(log.size()) + " blocks to judge")) return false;
+  if (!expect(log.size() > 1, std::to_string(log.size()) + " blocks to check")) return false;
   const bool records = detects_bad_records(calm.participants.genesis(), log);
   const bool order = detects_bad_vote_order(calm, log.front());
   return detects_false_reports(calm) && order && records;

@@ -45,7 +45,7 @@ PublicKey Participants::new_key(NodeId id) {
 
 NodeId Participants::id_of(const std::string& code) const {
   const auto found = std::ranges::find(keys_, code, &ParticipantKeys::code);
-  KIMBERLITE_ASSERT(found != keys_.end(), "a player of this cast");
+  KIMBERLITE_ASSERT(found != keys_.end(), "the key belongs to a simulated participant");
   return static_cast<NodeId>(found - keys_.begin());
 }
 

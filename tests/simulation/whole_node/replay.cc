@@ -27,19 +27,19 @@ void Replay::check_record(const BlockHeader& header, std::size_t count) const {
   const auto demand = [&where](bool holds, const char* what) {
     if (!holds) throw Violation("S2", where + ": " + what);
   };
-  demand(header.chain_id == genesis_.chain_id, "another network's");
-  demand(header.height.value == height_.value + 1 && header.parent == tip_, "does not follow");
-  demand(header.time_ms > time_ms_, "no later than the one before");
+  demand(header.chain_id == genesis_.chain_id, "belongs to another network");
+  demand(header.height.value == height_.value + 1 && header.parent == tip_, "does not follow the previous block");
+  demand(header.time_ms > time_ms_, "is not later than the previous block");
   demand(header.first_index.value == range_.size().value, "does not begin where the log ended");
-  demand(header.count == count, "counts other envelopes");
-  demand(header.epoch == voting_.epoch, "another epoch");
-  demand(header.validators == voting_.validators.digest(), "another set of validators");
+  demand(header.count == count, "has the wrong envelope count");
+  demand(header.epoch == voting_.epoch, "has the wrong epoch");
+  demand(header.validators == voting_.validators.digest(), "has the wrong validator set");
 }
 
 void Replay::apply(const BlockHeader& header, const std::string& leaf, LogIndex index) {
   const std::string where = "the envelope at index " + std::to_string(index.value) + ": ";
   const auto signed_bytes = decode_accepted_leaf(leaf);
-  if (!signed_bytes || signed_bytes->empty()) throw Violation("S2", where + "not one");
+  if (!signed_bytes || signed_bytes->empty()) throw Violation("S2", where + "is not an envelope");
   const auto envelope = open_envelope(*signed_bytes, genesis_.chain_id);
   if (!envelope) throw Violation("S2", where + envelope.error().to_string());
   if (!envelopes_.emplace((*envelope)->id(), index).second) throw Violation("S2", where + "final twice");

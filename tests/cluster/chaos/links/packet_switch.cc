@@ -60,7 +60,7 @@ Result<NodeNamespace> make_namespace(std::size_t node) {
   std::thread([&made, node] {
     if (unshare(CLONE_NEWNET) != 0) {
       made = fail(Reason::BAD_CONFIGURATION, "namespaces",
-                  "a network namespace cannot be made: run as root, or inside `unshare --user --map-root-user`");
+                  "cannot create a network namespace: run as root, or inside `unshare --user --map-root-user`");
       return;
     }
     const auto device = open_tun_device(PacketSwitch::host(node));
@@ -77,10 +77,11 @@ Result<NodeNamespace> make_namespace(std::size_t node) {
 /// its original namespace.
 Result<int> enter_client_namespace() {
   const int machine = open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
-  Result<int> device = fail(Reason::BAD_CONFIGURATION, "namespaces", "a network namespace cannot be made");
+  Result<int> device = fail(Reason::BAD_CONFIGURATION, "namespaces", "cannot create a network namespace");
   if (machine >= 0 && unshare(CLONE_NEWNET) == 0) {
     device = open_tun_device(address(kClientsAddress));
-    if (!device) KIMBERLITE_ASSERT(setns(machine, CLONE_NEWNET) == 0, "the way back is open");
+    if (!device)
+      KIMBERLITE_ASSERT(setns(machine, CLONE_NEWNET) == 0, "the thread can return to its original network namespace");
   }
   close(machine);
   return device;
@@ -215,7 +216,7 @@ void PacketSwitch::set(std::size_t from, std::size_t to, const LinkRule& rule) {
 }
 
 void PacketSwitch::reset(std::size_t /*one*/, std::size_t /*other*/) {
-  KIMBERLITE_ASSERT(false, "connections are reset by the relay only");
+  KIMBERLITE_ASSERT(false, "only the relay can reset connections");
 }
 
 }  // namespace kimberlite::chaos

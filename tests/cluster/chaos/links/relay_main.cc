@@ -13,13 +13,13 @@ namespace kimberlite::chaos {
 namespace {
 
 constexpr const char* kHelp =
-    "listen A B HOST:PORT [PORT]  forward what node A dials at node B (numbers of your choice); prints the port\n"
-    "cut A B                      nothing from A arrives at B; both ways: cut B A as well\n"
-    "delay A B MS [JITTER_MS]     what A sends arrives later\n"
-    "slow A B BYTES_PER_S         as through a thin line\n"
-    "garble A B PERCENT           a bit of so many chunks is flipped; TLS ends the connection\n"
-    "heal A B                     a good line again\n"
-    "reset A B                    end every connection between the two\n";
+    "listen A B HOST:PORT [PORT]  relay connections from node A to node B (any two numbers), and print the port\n"
+    "cut A B                      block traffic from A to B; to block both directions, also run cut B A\n"
+    "delay A B MS [JITTER_MS]     delay traffic from A to B\n"
+    "slow A B BYTES_PER_S         limit the bandwidth from A to B\n"
+    "garble A B PERCENT           flip a bit in this share of chunks, which makes TLS close the connection\n"
+    "heal A B                     remove all faults from the link\n"
+    "reset A B                    close every connection between A and B\n";
 
 /// Executes one command. Returns an error message, or an empty string on success.
 std::string execute_command(TcpRelay& relay, std::map<std::pair<std::size_t, std::size_t>, LinkRule>& rules,
@@ -33,12 +33,12 @@ std::string execute_command(TcpRelay& relay, std::map<std::pair<std::size_t, std
     std::fputs(kHelp, stdout);
     return {};
   }
-  if (!(words >> from >> to) || from == to) return "expected an order and two different nodes; try help";
+  if (!(words >> from >> to) || from == to) return "expected a command and two different nodes; try help";
   auto& rule = rules[{from, to}];
   if (order == "listen") {
     std::string target;
     std::uint16_t port = 0;
-    if (!(words >> target)) return "expected where to forward to, HOST:PORT";
+    if (!(words >> target)) return "expected the target address as HOST:PORT";
     words >> port;
     const auto bound = relay.add(from, to, target, port);
     if (!bound) return bound.error().to_string();
@@ -56,7 +56,7 @@ std::string execute_command(TcpRelay& relay, std::map<std::pair<std::size_t, std
   } else if (order == "delay" && words >> rule.delay_ms) {
     if (!(words >> rule.jitter_ms)) rule.jitter_ms = 0;
   } else if (!(order == "slow" && words >> rule.bytes_per_s) && !(order == "garble" && words >> rule.garble_percent)) {
-    return "no such order, or a number is missing; try help";
+    return "unknown command, or a number is missing; try help";
   }
   relay.set(from, to, rule);
   return {};

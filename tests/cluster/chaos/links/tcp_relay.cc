@@ -231,7 +231,8 @@ Result<std::uint16_t> TcpRelay::add(std::size_t from, std::size_t to, const std:
   link->acceptor.set_option(asio::socket_base::reuse_address(true), error);
   link->acceptor.bind(here, error);
   if (!error) link->acceptor.listen(asio::socket_base::max_listen_connections, error);
-  if (error) return fail(Reason::BAD_CONFIGURATION, std::to_string(port), "cannot be listened on: " + error.message());
+  if (error)
+    return fail(Reason::BAD_CONFIGURATION, std::to_string(port), "cannot listen on this port: " + error.message());
   const std::uint16_t bound = link->acceptor.local_endpoint().port();
   asio::post(state_->context, [state = state_.get(), link = std::move(link)]() mutable {
     state->links.push_back(std::move(link));

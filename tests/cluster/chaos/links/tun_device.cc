@@ -68,7 +68,7 @@ Result<int> open_tun_device(const std::string& address) {
   if (device.number() < 0) return not_permitted("/dev/net/tun cannot be opened");
   ifreq request = request_for(kDevice);
   request.ifr_flags = IFF_TUN | IFF_NO_PI;
-  if (ioctl(device.number(), TUNSETIFF, &request) != 0) return not_permitted("a TUN device cannot be made");
+  if (ioctl(device.number(), TUNSETIFF, &request) != 0) return not_permitted("cannot create a TUN device");
   const File socket(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
   ifreq own = with_address(kDevice, address);
   ifreq netmask = with_address(kDevice, std::string(kNetmask));
