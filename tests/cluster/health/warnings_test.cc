@@ -47,7 +47,9 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
     }));
     return output;
   };
-  EXPECT_THAT(run_query({"show", "BW-0000001"}), Not(HasSubstr("never issued")));
+  const std::string shown = run_query({"show", "BW-0000001"});
+  EXPECT_THAT(shown, HasSubstr("The certificate may have been issued since then."));
+  EXPECT_THAT(shown, Not(testing::AnyOf(HasSubstr("never issued"), HasSubstr("has no such record"))));
   const std::string today = run_query({"today", "EC"});
   EXPECT_THAT(today, HasSubstr("No rows were found, but this node's data may be out of date."));
   EXPECT_THAT(today, HasSubstr("waiting for AE, BW"));
