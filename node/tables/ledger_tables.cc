@@ -365,15 +365,22 @@ Result<void> LedgerTables::add_recovery(const Recovery& recovery) {
   });
 }
 
-Result<void> LedgerTables::finish_writing() {
+Result<void> LedgerTables::merge_write_ahead_log() {
   records_.clear();
   events_.clear();
   all_events_.reset();
   return database_.run("PRAGMA journal_mode = DELETE");
 }
 
+Result<void> LedgerTables::finish_writing() {
+  TRY(merge_write_ahead_log());
+  // Changing the journal mode needs an exclusive lock. If it were left until the file has readers, their queries or the
+  // next open() could fail.
+  return database_.run("PRAGMA journal_mode = WAL");
+}
+
 Result<void> LedgerTables::close() {
-  TRY(finish_writing());
+  TRY(merge_write_ahead_log());
   return database_.run("PRAGMA optimize");
 }
 

@@ -93,8 +93,10 @@ class LedgerTables {
   Result<void> catch_up(const NextBlocks& next_blocks, const NextRecords& next_records, Records records_are,
                         const std::filesystem::path& filled = {});
   /// Stops writing, and merges the write-ahead log into the database, so that the single file can be moved.
+  /// The file stays in write-ahead mode, so readers and a writer can open it in any order.
   Result<void> finish_writing();
-  /// Like finish_writing(), but also updates the statistics that SQLite's query planner uses.
+  /// Stops writing, and leaves a single file that needs no write-ahead log. Also updates the statistics that SQLite's
+  /// query planner uses.
   Result<void> close();
 
  private:
@@ -108,6 +110,7 @@ class LedgerTables {
   LedgerTables(Database database, const Digest& chain_id, Names only);
   static Result<LedgerTables> load(const std::filesystem::path& file, const Digest& chain_id, Names only);
   Result<void> read_metadata();
+  Result<void> merge_write_ahead_log();
   Result<void> find_outdated_tables();
   Result<void> migrate_schema();
   Result<void> drop_triggers();
