@@ -97,7 +97,7 @@ class Client {
       Collections.rotate(nodes, -1);
       Thread.sleep(1000);
     }
-    throw new IOException("No node gave a final response. Run this again today: it sends the same bytes.");
+    throw new IOException("No node returned an outcome. You can safely run this command again today (UTC).");
   }
 
   static String submit(byte[] signed) throws Exception {
@@ -129,7 +129,7 @@ class Client {
     // ledger accepts only once.
     byte[] nonce = Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(number.getBytes()), 16);
     byte[] envelope = message(1, chainId, 2, party, 3, (today + 2) * 86_400_000, 4, nonce, 5, message(20, certificate));
-    // Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe
+    // Sign only once. If a response is lost, the ledger may already have the envelope, so only the same bytes are safe
     // to resend.
     byte[] signed = sign("kimberlite/v1/envelope-signature", envelope);
     String response = retry(() -> submit(signed));
@@ -137,10 +137,11 @@ class Client {
     if (!response.contains("\"outcome\":\"final\"")) System.exit(1);
     System.out.print(send("/v1/record/certificate/" + number, null, text));
 
-    // Resume from the saved log index. An index is valid on every node of a network, but not on another network.
+    // Resume from the index saved in log-place. An index is valid on every node, but only within one network.
     var file = Path.of("log-place");
     String[] position = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[] {chain, "0"};
-    if (!position[0].equals(chain)) throw new IllegalStateException("log-place is of another network");
+    if (!position[0].equals(chain))
+      throw new IllegalStateException("The file log-place is from another network. Delete it to start again.");
     long sent = Long.parseLong(valueAfter("\"log_index\":", response));
     if (Long.parseLong(position[1]) > sent) System.exit(0);  // An earlier run has already read past this event.
     var log = send("/v1/log?from=" + position[1], null, HttpResponse.BodyHandlers.ofLines());

@@ -61,7 +61,7 @@ async function retry(request) {
     nodes.push(nodes.shift());
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
-  throw new Error('No node gave a final response. Run this again today: it sends the same bytes.');
+  throw new Error('No node returned an outcome. You can safely run this command again today (UTC).');
 }
 
 async function submit(signed) {
@@ -96,7 +96,7 @@ const certificate = message({
 // ledger accepts only once.
 const nonce = createHash('sha256').update(number).digest().subarray(0, 16);
 const envelope = message({1: chainId, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})});
-// Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe to
+// Sign only once. If a response is lost, the ledger may already have the envelope, so only the same bytes are safe to
 // resend.
 const signed = sign('kimberlite/v1/envelope-signature', envelope);
 const response = await retry(() => submit(signed));
@@ -104,9 +104,9 @@ console.log(JSON.stringify(response));
 if (response.outcome !== 'final') process.exit(1);
 console.log(JSON.stringify(await json(`/v1/record/certificate/${number}`)));
 
-// Resume from the saved log index. An index is valid on every node of a network, but not on another network.
+// Resume from the index saved in log-place. An index is valid on every node, but only within one network.
 const [chain, from] = existsSync('log-place') ? readFileSync('log-place', 'utf8').split(/\s/) : [status.chain_id, 0];
-if (chain !== status.chain_id) throw new Error('log-place is of another network');
+if (chain !== status.chain_id) throw new Error('The file log-place is from another network. Delete it to start again.');
 if (from > (response.log_index ?? 0)) process.exit();  // An earlier run has already read past this event.
 const log = (await send(`/v1/log?from=${from}`)).body.pipeThrough(new TextDecoderStream());
 let rest = '';

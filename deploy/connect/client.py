@@ -65,7 +65,7 @@ def retry(request):
             print(nodes[0], error, file=sys.stderr)
         nodes.append(nodes.pop(0))
         time.sleep(1)
-    sys.exit("No node gave a final response. Run this again today: it sends the same bytes.")
+    sys.exit("No node returned an outcome. You can safely run this command again today (UTC).")
 
 
 def submit(signed):
@@ -102,7 +102,7 @@ certificate = message(
 # ledger accepts only once.
 nonce = hashlib.sha256(number.encode()).digest()[:16]
 envelope = message({1: chain_id, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})})
-# Sign only once. If a response is lost, the ledger may already hold the envelope, so only the same bytes are safe to
+# Sign only once. If a response is lost, the ledger may already have the envelope, so only the same bytes are safe to
 # resend.
 signed = sign("kimberlite/v1/envelope-signature", envelope)
 response = retry(lambda: submit(signed))
@@ -111,10 +111,10 @@ if response["outcome"] != "final":
     sys.exit(1)
 print(json.dumps(json.load(send("/v1/record/certificate/" + number))))
 
-# Resume from the saved log index. An index is valid on every node of a network, but not on another network.
+# Resume from the index saved in log-place. An index is valid on every node, but only within one network.
 position = open("log-place").read().split() if os.path.exists("log-place") else [status["chain_id"], "0"]
 if position[0] != status["chain_id"]:
-    sys.exit("log-place is of another network")
+    sys.exit("The file log-place is from another network. Delete it to start again.")
 if int(position[1]) > response.get("log_index", 0):
     sys.exit()  # An earlier run has already read past this event.
 for line in send("/v1/log?from=" + position[1]):
