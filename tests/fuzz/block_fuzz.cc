@@ -156,14 +156,15 @@ void execute(Execution& replica, Execution& leader, const std::string& leaf, con
   const std::size_t before = replica.undecided();
   const auto executed = replica.execute(leaf, given);
   if (!executed) {
-    KIMBERLITE_ASSERT(!executed.error().message.empty(), "a refusal says why");
-    KIMBERLITE_ASSERT(replica.undecided() == before, "what is refused changes nothing");
+    KIMBERLITE_ASSERT(!executed.error().message.empty(), "an error has a message");
+    KIMBERLITE_ASSERT(replica.undecided() == before, "a rejected block changes nothing");
     return;
   }
-  KIMBERLITE_ASSERT(header->time_ms > replica.time_of(header->parent), "block time rises");
+  KIMBERLITE_ASSERT(header->time_ms > replica.time_of(header->parent), "block time increases");
   const auto same = leader.build(header->parent, {header->view, header->time_ms, header->proposer}, given, true,
                                  [](const EnvelopePtr&, const ledger::Refusal&) {});
-  KIMBERLITE_ASSERT(same->record_leaf == leaf, "what is accepted is what a leader makes of these envelopes");
+  KIMBERLITE_ASSERT(same->record_leaf == leaf,
+                    "an accepted block equals the block that a leader builds from the same envelopes");
 }
 
 }  // namespace
@@ -191,7 +192,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string record = how >> 7U == 1 ? matching_record(block->header, log, envelopes) : block->record_leaf;
     execute(replica, leader, fuzz::apply_edits(record, edits.data(), edits.size()), envelopes);
     const auto executed = replica.execute(block->record_leaf, block->envelopes);
-    KIMBERLITE_ASSERT(executed && (*executed)->digest == block->digest, "a sound block is accepted by all");
+    KIMBERLITE_ASSERT(executed && (*executed)->digest == block->digest, "every replica accepts a valid block");
     parent = block->digest;
     log = block->range;
   }

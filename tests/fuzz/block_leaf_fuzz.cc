@@ -13,7 +13,7 @@ void check(const std::string& leaf) {
   const auto accepted = decode_accepted_leaf(leaf);
   if (header) {
     KIMBERLITE_ASSERT(encode_block_leaf(*header) == leaf, "a record has one encoding");
-    KIMBERLITE_ASSERT(accepted == std::string(), "a record is told from an envelope");
+    KIMBERLITE_ASSERT(accepted == std::string(), "a block record cannot be decoded as an envelope");
     KIMBERLITE_ASSERT(header->log_size().value > header->record_index().value, "positions do not overflow");
   }
   if (accepted && !accepted->empty())

@@ -25,7 +25,7 @@ std::string sample() {
 
 void check(const std::string& details) {
   const Error error = cli::error_of_call({grpc::StatusCode::RESOURCE_EXHAUSTED, "text", details}, "node");
-  KIMBERLITE_ASSERT(!error.field.empty(), "an error names a place");
+  KIMBERLITE_ASSERT(!error.field.empty(), "an error names a field");
 }
 
 }  // namespace

@@ -14,7 +14,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto verified = verify_checkpoint(candidate, signed_by_two.origin, validators, 1);
     if (!verified) continue;
     KIMBERLITE_ASSERT(verified->checkpoint.text() == signed_by_two.text(), "only the signed text verifies");
-    for (const std::size_t signer : verified->signers) KIMBERLITE_ASSERT(signer < 2, "only who signed is counted");
+    for (const std::size_t signer : verified->signers)
+      KIMBERLITE_ASSERT(signer < 2, "only validators that signed are counted");
   }
   return 0;
 }

@@ -39,17 +39,18 @@ verify_threads = 2
 void check(const std::string& text) {
   const auto configuration = runtime::parse_configuration(text, "/etc/kimberlite");
   if (!configuration) {
-    KIMBERLITE_ASSERT(configuration.error().reason == Reason::BAD_CONFIGURATION, "one reason for all");
-    KIMBERLITE_ASSERT(configuration.error().message.find(':') != std::string::npos, "a fault says where");
+    KIMBERLITE_ASSERT(configuration.error().reason == Reason::BAD_CONFIGURATION,
+                      "every error has the reason BAD_CONFIGURATION");
+    KIMBERLITE_ASSERT(configuration.error().message.find(':') != std::string::npos, "an error names its location");
     return;
   }
-  KIMBERLITE_ASSERT(!configuration->participant.empty(), "what is required is there");
+  KIMBERLITE_ASSERT(!configuration->participant.empty(), "required settings are present");
   for (const auto& address : {configuration->listen_peer, configuration->listen_grpc, configuration->listen_http})
     KIMBERLITE_ASSERT(parse_host_port(address, {}).has_value(), "addresses are host:port");
   for (const auto& [code, address] : configuration->peers)
-    KIMBERLITE_ASSERT(parse_host_port(address, {}).has_value(), "so are those of peers");
+    KIMBERLITE_ASSERT(parse_host_port(address, {}).has_value(), "peer addresses are host:port");
   for (const auto& path : {configuration->key_file, configuration->data_dir, configuration->genesis_file})
-    KIMBERLITE_ASSERT(path.is_absolute(), "paths no longer depend on where the process runs");
+    KIMBERLITE_ASSERT(path.is_absolute(), "all paths are absolute");
   KIMBERLITE_ASSERT(configuration->pool_envelopes_max >= 1 && configuration->submissions_max >= 1 &&
                         configuration->verify_threads >= 1,
                     "no limit is zero");

@@ -21,7 +21,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     v1::RescueProposal proposal;
     proposal.add_blocks()->set_record_leaf(link.record_leaf());
     *proposal.mutable_validators() = link.validators();
-    KIMBERLITE_ASSERT(proposal.mutable_rescue()->ParseFromString(link.finalization().rescue()), "a sound sample");
+    KIMBERLITE_ASSERT(proposal.mutable_rescue()->ParseFromString(link.finalization().rescue()), "the sample is valid");
     const std::uint64_t leaves = decode_block_leaf(link.record_leaf())->record_index().value;
     proposal.mutable_recent()->set_leaves(std::string(leaves * Digest::kSize, 'h'));
     return serialize_canonical(proposal);
@@ -44,7 +44,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (const std::string& valid : {chain, made_by_nodes}) {
     const auto known = verify_epoch_chain(genesis, fuzz::apply_edits(valid, data, size));
     KIMBERLITE_ASSERT(!known || known->sets.size() == 1 || known->sets.back().digest() == genesis.validators.digest(),
-                      "root keys named these validators");
+                      "the validators are those that the root keys signed for");
   }
   return 0;
 }

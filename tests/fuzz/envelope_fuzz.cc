@@ -17,18 +17,19 @@ void check_opened(const std::string& bytes) {
   const auto opened = open_envelope_unverified(bytes, test::sample_chain_id());
   const auto verified = open_envelope(bytes, test::sample_chain_id());
   if (!opened) {
-    KIMBERLITE_ASSERT(!verified && verified.error().reason == opened.error().reason, "both openings refuse alike");
-    KIMBERLITE_ASSERT(!opened.error().message.empty(), "a refusal says why");
+    KIMBERLITE_ASSERT(!verified && verified.error().reason == opened.error().reason,
+                      "opening with and without verification fails for the same reason");
+    KIMBERLITE_ASSERT(!opened.error().message.empty(), "an error has a message");
     return;
   }
   const OpenedEnvelope& envelope = **opened;
-  KIMBERLITE_ASSERT(envelope.signed_bytes() == bytes, "the bytes are kept");
-  KIMBERLITE_ASSERT(envelope.id() == envelope_id(bytes), "the id is that of the bytes");
+  KIMBERLITE_ASSERT(envelope.signed_bytes() == bytes, "the signed bytes are preserved");
+  KIMBERLITE_ASSERT(envelope.id() == envelope_id(bytes), "the id is computed from the signed bytes");
   KIMBERLITE_ASSERT(verified || verified.error().reason == Reason::BAD_SIGNATURE,
-                    "only the signature is left to check");
+                    "only the signature check can still fail");
   KIMBERLITE_ASSERT(decode_accepted_leaf(encode_accepted_leaf(bytes)) == bytes, "the leaf holds the envelope");
   for (const v1::Event& event : envelope.envelope().events())
-    KIMBERLITE_ASSERT(!event_name(event).empty(), "each event is of a kind");
+    KIMBERLITE_ASSERT(!event_name(event).empty(), "every event has a name");
 }
 
 std::string signed_by_us(const std::string& payload) {

@@ -36,8 +36,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }();
   for (const std::string& candidate : {fuzz::apply_edits(unsigned_chain, data, size), fuzz::text_of(data, size)}) {
     const auto known = verify_epoch_chain(genesis, candidate);
-    KIMBERLITE_ASSERT(!known || known->sets.size() == 1, "a link that no quorum signed leads nowhere");
-    KIMBERLITE_ASSERT(known || !known.error().message.empty(), "a refusal says why");
+    KIMBERLITE_ASSERT(!known || known->sets.size() == 1, "a link without a quorum of signatures adds no validator set");
+    KIMBERLITE_ASSERT(known || !known.error().message.empty(), "an error has a message");
   }
   return 0;
 }

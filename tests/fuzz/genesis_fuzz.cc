@@ -13,16 +13,19 @@ using namespace kimberlite;
 void check(const std::string& json) {
   const auto document = parse_genesis(json);
   if (!document) {
-    KIMBERLITE_ASSERT(!document.error().message.empty(), "a refusal says why");
+    KIMBERLITE_ASSERT(!document.error().message.empty(), "an error has a message");
     return;
   }
-  KIMBERLITE_ASSERT(document->chain_id == tagged_digest(kGenesisTag, json), "the chain id is of the bytes");
-  KIMBERLITE_ASSERT(document->validators.size() >= (document->genesis->development() ? 1U : 4U), "enough validators");
+  KIMBERLITE_ASSERT(document->chain_id == tagged_digest(kGenesisTag, json),
+                    "the chain id is the digest of the document");
+  KIMBERLITE_ASSERT(document->validators.size() >= (document->genesis->development() ? 1U : 4U),
+                    "the network has enough validators");
   const auto again = parse_genesis(format_genesis(*document->genesis));
-  KIMBERLITE_ASSERT(again.has_value(), "what was taken can be written and taken again");
+  KIMBERLITE_ASSERT(again.has_value(), "an accepted document can be formatted and parsed again");
   KIMBERLITE_ASSERT(serialize_canonical(*again->genesis) == serialize_canonical(*document->genesis),
-                    "and means the same");
-  KIMBERLITE_ASSERT(again->validators.digest() == document->validators.digest(), "and has the same validators");
+                    "the round trip preserves the content");
+  KIMBERLITE_ASSERT(again->validators.digest() == document->validators.digest(),
+                    "the round trip preserves the validators");
 }
 
 }  // namespace

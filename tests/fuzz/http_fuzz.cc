@@ -25,16 +25,16 @@ void check_request(const std::string& bytes) {
   parser.put(boost::asio::buffer(bytes), error);
   if (error || !parser.is_header_done()) return;
   const auto request = api::parse_request(parser.get());
-  KIMBERLITE_ASSERT(request || request.error().status >= 400, "a refusal has a status");
-  KIMBERLITE_ASSERT(!request || request->target.starts_with('/'), "a question has a path");
+  KIMBERLITE_ASSERT(request || request.error().status >= 400, "a rejected request gets an HTTP error status");
+  KIMBERLITE_ASSERT(!request || request->target.starts_with('/'), "the target of a request starts with a slash");
 }
 
 void check_url(const std::string& text) {
   if (const auto authority = parse_http_authority(text))
-    KIMBERLITE_ASSERT(parse_http_authority(authority->to_string()) == authority, "an authority reads back");
+    KIMBERLITE_ASSERT(parse_http_authority(authority->to_string()) == authority, "an authority survives a round trip");
   if (const auto url = parse_http_url(text)) {
     const auto again = parse_http_url(url->scheme + "://" + url->server.to_string() + url->target);
-    KIMBERLITE_ASSERT(again == url, "a URL reads back");
+    KIMBERLITE_ASSERT(again == url, "a URL survives a round trip");
   }
 }
 
@@ -43,19 +43,20 @@ void check_query(const std::string& text) {
   if (!query) return;
   const std::string target = tables::to_target(*query);
   const auto again = tables::parse_query(target);
-  KIMBERLITE_ASSERT(again && tables::to_target(*again) == target, "a question reads back");
+  KIMBERLITE_ASSERT(again && tables::to_target(*again) == target, "a query survives a round trip");
 }
 
 void check_record_key(const std::string& key) {
   for (const EventKind& event : event_kinds()) {
     std::size_t bytes = 0;
     for (const auto& field : guidance::fields_in_key(event, key)) bytes += field.value().as_string().size();
-    KIMBERLITE_ASSERT(bytes < std::max<std::size_t>(key.size(), 1), "what an event is about stands in the key");
+    KIMBERLITE_ASSERT(bytes < std::max<std::size_t>(key.size(), 1), "the subject of an event is part of the key");
   }
 }
 
 void check_access_token(const std::string& text, const std::string& signed_token) {
-  KIMBERLITE_ASSERT(text == signed_token || !open_access_token(text, Digest{}), "only what was signed is a pass");
+  KIMBERLITE_ASSERT(text == signed_token || !open_access_token(text, Digest{}),
+                    "only the signed access token is accepted");
 }
 
 }  // namespace
@@ -77,7 +78,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_url(fuzz::apply_edits("http://[2001:db8::1]:7300/logs/kp?x", data, size));
   for (const std::string& bytes : {text, fuzz::apply_edits(packed, data, size)}) {
     const auto opened = gunzip(bytes, kOpenedMax);
-    KIMBERLITE_ASSERT(!opened || opened->size() <= kOpenedMax, "the limit holds");
+    KIMBERLITE_ASSERT(!opened || opened->size() <= kOpenedMax, "the decompressed size is within the limit");
   }
   return 0;
 }

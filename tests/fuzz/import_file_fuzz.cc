@@ -32,19 +32,20 @@ void check_map(const registers::RegisterMap& map) {
   const std::string text = registers::format_register_map(map);
   const auto again = registers::parse_register_map(text, "columns.toml");
   KIMBERLITE_ASSERT(again && again->event == map.event && again->defaults == map.defaults,
-                    "a map reads as it was written");
+                    "a column map survives a round trip");
 }
 
 void check(const std::string& text, const registers::ReadingOptions& options) {
   const auto file = registers::read_import(text, options);
   if (!file) {
-    KIMBERLITE_ASSERT(!file.error().message.empty() && !file.error().field.empty(), "a refusal says what and why");
+    KIMBERLITE_ASSERT(!file.error().message.empty() && !file.error().field.empty(),
+                      "an error has a field and a message");
     return;
   }
   if (file->register_read)
     check_map(file->register_read->map);
   else
-    KIMBERLITE_ASSERT(file->digest == sha256(text), "a file is known by its bytes");
+    KIMBERLITE_ASSERT(file->digest == sha256(text), "the digest of a file is the hash of its bytes");
   std::uint64_t last = 0;
   std::vector<registers::Problem> failed;
   for (const registers::ImportLine& line : file->lines) {
@@ -52,18 +53,19 @@ void check(const std::string& text, const registers::ReadingOptions& options) {
     last = line.last;
     failed.push_back({line.number, "WRONG_STATE"});
     if (line.fault) {
-      KIMBERLITE_ASSERT(line.event == nullptr && !line.fault->message.empty(), "a fault says why, and is no event");
+      KIMBERLITE_ASSERT(line.event == nullptr && !line.fault->message.empty(),
+                        "an invalid line has an error message and no event");
       continue;
     }
-    KIMBERLITE_ASSERT(!line.action.empty(), "a line without fault names its action");
+    KIMBERLITE_ASSERT(!line.action.empty(), "a valid line names its action");
     const auto fault = cli::shape_fault(line, "BW");
-    KIMBERLITE_ASSERT(!fault || !fault->message.empty(), "an event of bad shape says why");
+    KIMBERLITE_ASSERT(!fault || !fault->message.empty(), "the error for a malformed event has a message");
     if (line.event == nullptr || fault) continue;
     const auto again = event_from_json(event_to_json(*line.event));
     KIMBERLITE_ASSERT(again && again->SerializeAsString() == line.event->SerializeAsString(),
                       "an event can be written and read again");
   }
-  KIMBERLITE_ASSERT(!registers::failed_rows(text, options, *file, failed).empty(), "lines that failed can be had");
+  KIMBERLITE_ASSERT(!registers::failed_rows(text, options, *file, failed).empty(), "the failed lines can be exported");
 }
 
 }  // namespace
@@ -75,11 +77,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check(text, {});
   check(fuzz::apply_edits(kRegister, data, size), {.party = "BW"});
   const auto map = registers::parse_register_map(text, "columns.toml");
-  KIMBERLITE_ASSERT(map || !map.error().message.empty(), "a fault of a map is told");
+  KIMBERLITE_ASSERT(map || !map.error().message.empty(), "the error for an invalid column map has a message");
   check(fuzz::apply_edits(kNdjson, data, size), ndjson);
   check(fuzz::apply_edits(kCsv, data, size), {});
   const std::string response =
       registers::handle_reader_request("{\"file\":\"a.csv\"}\n" + fuzz::apply_edits(kRegister, data, size));
-  KIMBERLITE_ASSERT(parse_object(response, "answer").has_value(), "pages get JSON");
+  KIMBERLITE_ASSERT(parse_object(response, "answer").has_value(), "the response to the web console is a JSON object");
   return 0;
 }

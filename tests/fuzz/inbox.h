@@ -28,7 +28,7 @@ class Inbox {
     context_.run();
     KIMBERLITE_ASSERT(
         !refused_ || delivered_.empty() || std::holds_alternative<runtime::EnvelopesFrame>(delivered_.front()),
-        "what is refused does not reach the core");
+        "a rejected message does not reach the core");
     return std::exchange(delivered_, {});
   }
 
@@ -54,7 +54,8 @@ class Inbox {
                             context_,
                             [this](std::size_t, runtime::PeerInput input) { delivered_.push_back(std::move(input)); },
                             [this](std::size_t, const Error& why) {
-                              KIMBERLITE_ASSERT(!refused_ && !why.message.empty(), "one refusal, which says why");
+                              KIMBERLITE_ASSERT(!refused_ && !why.message.empty(),
+                                                "a message is rejected at most once, with an explanation");
                               refused_ = true;
                             }};
 };

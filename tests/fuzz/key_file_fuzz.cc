@@ -24,13 +24,13 @@ void check_file(const std::string& text) {
   }
   if (const auto* uri = std::get_if<std::string>(&stored->key)) {
     KIMBERLITE_ASSERT(!uri->empty() && uri->find('\n') == std::string::npos && text.find(*uri) != std::string::npos,
-                      "a key on a token is named by the rest of its line");
+                      "the URI of a key on a token is the rest of its line");
     return;
   }
   const auto& key = std::get<SecretKey>(stored->key);
   const auto again = cli::parse_key_file(format_key(key).view(), "b.key");
   KIMBERLITE_ASSERT(again && again->commented_public_key == key.public_key(),
-                    "a key reads back, with its public key beside it");
+                    "a key and its public key comment survive a round trip");
 }
 
 }  // namespace

@@ -60,6 +60,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto range = runtime::open_range(message);
   if (!range || range->target.value != kLeaves || !runtime::verify_range(*range, sample.root)) return 0;
   for (std::size_t i = 0; i < range->leaves.size(); ++i)
-    KIMBERLITE_ASSERT(range->leaves[i] == sample.leaves.at(range->first.value + i), "what passes is in the log");
+    KIMBERLITE_ASSERT(range->leaves[i] == sample.leaves.at(range->first.value + i),
+                      "every accepted leaf is in the log");
   return 0;
 }

@@ -43,10 +43,10 @@ validator = true
 void check(const std::string& text) {
   const auto made = cli::parse_network_template(text, "template.toml");
   if (!made) {
-    KIMBERLITE_ASSERT(!made.error().message.empty(), "a refusal says why");
+    KIMBERLITE_ASSERT(!made.error().message.empty(), "an error has a message");
     return;
   }
-  KIMBERLITE_ASSERT(made->genesis != nullptr, "what is taken has a genesis document");
+  KIMBERLITE_ASSERT(made->genesis != nullptr, "an accepted template yields a genesis document");
   for (const std::string& code : made->validators) {
     KIMBERLITE_ASSERT(std::ranges::any_of(made->genesis->participants(),
                                           [&](const auto& participant) { return participant.code() == code; }),

@@ -29,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       static_cast<void>(net::read_hello(**payload, test::sample_network().chain_id, TimeMs{1}));
       inbox.open(0, **payload);
     }
-    KIMBERLITE_ASSERT(piece.empty(), "the decoder takes all that it is given");
+    KIMBERLITE_ASSERT(piece.empty(), "the decoder consumes all of its input");
   }
   return 0;
 }

@@ -80,13 +80,13 @@ class Node {
   }
 
   void act(const Actions& actions) {
-    KIMBERLITE_ASSERT(!actions.rolled_back, "nobody else can sign for this key");
+    KIMBERLITE_ASSERT(!actions.rolled_back, "no rollback is detected, because only this replica signs with its key");
     for (const Evidence& evidence : actions.evidence)
       KIMBERLITE_ASSERT(evidence.validator == kByzantine, "no honest validator is accused");
     for (const JournalRecord& record : actions.persist) {
       const std::string bytes = runtime::encode_record(record);
       const auto read = runtime::decode_record(record.sequence, bytes);
-      KIMBERLITE_ASSERT(read && runtime::encode_record(*read) == bytes, "what is journalled can be read");
+      KIMBERLITE_ASSERT(read && runtime::encode_record(*read) == bytes, "a journal record survives a round trip");
     }
     if (actions.build) build(*actions.build);
     for (const VerifyRequest& request : actions.verify) verify(request);
@@ -97,7 +97,7 @@ class Node {
   }
 
   void build(const BuildRequest& request) {
-    KIMBERLITE_ASSERT(executed_.contains(request.parent.digest), "a parent that is executed");
+    KIMBERLITE_ASSERT(executed_.contains(request.parent.digest), "the parent block has been executed");
     const BlockRef block{block_digest(HonestHistory::record(request.parent, request.view, kSelf)),
                          request.parent.digest, Height{request.parent.height.value + 1}, request.view};
     inputs_.emplace_back(Built{request.view, block});
@@ -106,7 +106,7 @@ class Node {
 
   void verify(const VerifyRequest& request) {
     const BlockRef& block = request.block;
-    KIMBERLITE_ASSERT(executed_.contains(block.parent), "a parent that is executed");
+    KIMBERLITE_ASSERT(executed_.contains(block.parent), "the parent block has been executed");
     if (withheld_.contains(block.digest)) return;
     const bool valid = !block.closes_epoch && block.height.value == height_of(block.parent) + 1;
     inputs_.emplace_back(Verified{request.view, block.digest, valid});
@@ -115,7 +115,7 @@ class Node {
 
   void fetch(const Digest& digest) {
     const auto found = known_.find(digest);
-    KIMBERLITE_ASSERT(found != known_.end(), "what a quorum certified an honest validator had");
+    KIMBERLITE_ASSERT(found != known_.end(), "an honest validator had every certified block");
     if (executed_.contains(digest)) return;
     if (!executed_.contains(found->second.parent)) fetch(found->second.parent);
     execute(found->second);
@@ -128,13 +128,14 @@ class Node {
 
   void commit(const BlockRef& block) {
     KIMBERLITE_ASSERT(final_ < history().chain().size() && history().chain()[final_] == block,
-                      "what is final is what the honest ones made final, in order");
+                      "the replica finalizes the same blocks as the honest validators, in the same order");
     ++final_;
   }
 
   void catch_up(const QuorumCertificate& finalization) {
     const BlockRef block = known_.at(finalization.block);
-    KIMBERLITE_ASSERT(history().chain().at(block.height.value - 1) == block, "a final block of the honest ones");
+    KIMBERLITE_ASSERT(history().chain().at(block.height.value - 1) == block,
+                      "the honest validators finalized this block");
     for (; final_ < block.height.value; ++final_) executed_.insert(history().chain()[final_].digest);
     inputs_.emplace_back(CaughtUp{block, finalization});
   }

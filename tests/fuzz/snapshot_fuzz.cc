@@ -59,9 +59,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string text = fuzz::text_of(data + 1, size - 1);
   if (data[0] % 3 == 0) {
     if (const auto manifest = decode_manifest(text))
-      KIMBERLITE_ASSERT(encode_manifest(*manifest) == text, "what is read has one encoding");
+      KIMBERLITE_ASSERT(encode_manifest(*manifest) == text, "a manifest has one encoding");
     if (const auto items = decode_items(text))
-      KIMBERLITE_ASSERT(encode_items(*items) == text, "what is read has one encoding");
+      KIMBERLITE_ASSERT(encode_items(*items) == text, "a list of items has one encoding");
     return 0;
   }
   if (data[0] % 3 == 1) {
@@ -72,12 +72,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     return 0;
   }
   const auto top = ChunkTop::decode(kDepth, sample.root, sample.top);
-  KIMBERLITE_ASSERT(top, "the sample is sound");
+  KIMBERLITE_ASSERT(top, "the sample is valid");
   auto items = decode_items(fuzz::apply_edits(encode_items(sample.items), data + 1, size - 1));
   if (!items) return 0;
   const bool passes = top->check(sample.chunk, *items).has_value();
   std::ranges::sort(*items, {}, &StateItem::key);
   KIMBERLITE_ASSERT(passes == (encode_items(*items) == encode_items(sample.items)),
-                    "the true items pass, and no others");
+                    "only the original items are accepted");
   return 0;
 }

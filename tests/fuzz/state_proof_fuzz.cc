@@ -14,14 +14,15 @@ void check(const std::string& file) {
   static const test::StateValues state = test::sample_state();
   const auto proven = verify_state_proof(file, test::sample_network());
   if (!proven) {
-    KIMBERLITE_ASSERT(!proven.error().message.empty(), "a refusal says why");
+    KIMBERLITE_ASSERT(!proven.error().message.empty(), "an error has a message");
     return;
   }
   const auto found = state.find(proven->key);
-  KIMBERLITE_ASSERT(proven->value.has_value() == (found != state.end()), "presence and absence are true");
-  KIMBERLITE_ASSERT(!proven->value || *proven->value == found->second, "the value is true");
+  KIMBERLITE_ASSERT(proven->value.has_value() == (found != state.end()),
+                    "a key is proven present only if it is in the state, and absent only if it is not");
+  KIMBERLITE_ASSERT(!proven->value || *proven->value == found->second, "the proven value is the value in the state");
   KIMBERLITE_ASSERT(proven->height == test::sample_header().height, "the record is the one that was signed");
-  KIMBERLITE_ASSERT(proven->checkpoint.signers.size() >= 2, "f + 1 signed");
+  KIMBERLITE_ASSERT(proven->checkpoint.signers.size() >= 2, "at least f + 1 validators signed");
 }
 
 std::string valid_proof(const std::string& key) {

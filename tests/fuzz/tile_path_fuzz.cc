@@ -13,21 +13,21 @@ void check_path(const std::string& path) {
   const auto tile = parse_tile_path(path);
   if (!tile) return;
   KIMBERLITE_ASSERT(tile->width >= 1 && tile->width <= kTileWidth, "a tile has 1 to 256 entries");
-  KIMBERLITE_ASSERT(tile->level <= kTileLevelMax, "the specification's levels only");
+  KIMBERLITE_ASSERT(tile->level <= kTileLevelMax, "the level is within the range of the specification");
   KIMBERLITE_ASSERT("/" + tile->path() == path, "a tile has one path");
 }
 
 void check_bundle(const std::string& bytes, std::uint64_t width) {
   const cli::LeafBundle bundle = cli::split_bundle(bytes, width, false);
   if (!bundle.fault.empty()) return;
-  KIMBERLITE_ASSERT(bundle.leaves.size() == width, "a sound bundle holds what was asked for");
+  KIMBERLITE_ASSERT(bundle.leaves.size() == width, "a valid bundle has the requested number of leaves");
   std::string again;
   for (const std::string_view leaf : bundle.leaves) {
     again += static_cast<char>(leaf.size() >> 8);
     again += static_cast<char>(leaf.size() & 0xff);
     again += leaf;
   }
-  KIMBERLITE_ASSERT(again == bytes, "and nothing else");
+  KIMBERLITE_ASSERT(again == bytes, "a valid bundle has no other bytes");
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ constexpr const char* kStyles =
 
 void check(std::string_view workbook) {
   const auto grids = registers::read_workbook(workbook);
-  KIMBERLITE_ASSERT(grids || !grids.error().message.empty(), "a refusal says why");
+  KIMBERLITE_ASSERT(grids || !grids.error().message.empty(), "an error has a message");
   if (!grids) return;
   for (const registers::Grid& grid : *grids) {
     std::uint64_t last = 0;

@@ -41,7 +41,7 @@ v1::CertificateIssue issue(std::int32_t today, const std::string& number, const 
 
 template <typename Value>
 Value valid(Result<Value> result) {
-  if (!result) throw std::runtime_error("no event: " + result.error().to_string());
+  if (!result) throw std::runtime_error("invalid event: " + result.error().to_string());
   if constexpr (!std::is_void_v<Value>) return std::move(*result);
 }
 

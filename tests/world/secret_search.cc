@@ -37,7 +37,8 @@ MaskedSecret MaskedSecret::bytes_of(const std::filesystem::path& file, std::size
   const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
   const ssize_t read = ::pread(descriptor, text.data(), std::min(size, text.size()), static_cast<off_t>(from));
   ::close(descriptor);
-  if (read != static_cast<ssize_t>(size)) throw std::runtime_error(file.string() + " does not hold the secret");
+  if (read != static_cast<ssize_t>(size))
+    throw std::runtime_error(file.string() + " is too short to contain the secret");
   volatile char* secret = text.data();
   MaskedSecret hidden;
   for (std::size_t at = 0; at < size; ++at) {

@@ -15,7 +15,7 @@ class TemporaryFolder {
  public:
   TemporaryFolder() {
     std::string name = (std::filesystem::temp_directory_path() / "kimberlite-test-XXXXXX").string();
-    KIMBERLITE_ASSERT(::mkdtemp(name.data()) != nullptr, "a temporary folder can be made");
+    KIMBERLITE_ASSERT(::mkdtemp(name.data()) != nullptr, "a temporary folder can be created");
     path_ = name;
   }
   ~TemporaryFolder() {

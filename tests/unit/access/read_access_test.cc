@@ -78,7 +78,7 @@ TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   EXPECT_EQ(applicant.scope, AccessScope::kOwnApplication);
   const auto reads = [&](const std::string& key) { return redacted_record(applicant, key, world_.state().get(key)); };
   EXPECT_TRUE(reads("application/KE"));
-  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE is not admitted yet"));
+  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE has not been admitted yet"));
   EXPECT_FALSE(may_read_log(applicant));
   EXPECT_FALSE(may_list_records(applicant, "certificate/"));
   EXPECT_FALSE(may_dry_run(applicant, root("BW").public_key().hex()));
@@ -103,7 +103,7 @@ TEST_F(ReadAccessTest, AParticipantReadsEverythingOnlyFromTheDayOfItsAdmission) 
 
 TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
   accept(world_, root("AE"), withdraw());
-  expect_refused(make_token(root("AE")), "left the scheme");
+  expect_refused(make_token(root("AE")), "has left the Kimberley Process");
   accept(world_, root("EC"), application_of(root("AE")));
   EXPECT_EQ(reader(make_token(root("AE"))).value().scope, AccessScope::kOwnApplication);
   EXPECT_FALSE(reader(make_token(office_key("AE"))));
@@ -114,7 +114,7 @@ TEST_F(ReadAccessTest, AddressDeterminesScopeWithoutAToken) {
   EXPECT_EQ(reader("", false, "10.1.2.3")->scope, AccessScope::kEverything);
   EXPECT_EQ(reader("", true)->scope, AccessScope::kEverything);
   EXPECT_EQ(reader(make_token(trader("EC")), false, "10.1.2.3")->scope, AccessScope::kOwnParcels)
-      << "who shows a key is its holder";
+      << "an access token takes precedence over the address";
 }
 
 TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
@@ -129,7 +129,8 @@ TEST_F(ReadAccessTest, TrustsAProxyOnlyIfItsAddressIsConfigured) {
   }
   const ReaderAddresses network = ReaderAddresses::parse("10.2.0.0/16").value();
   EXPECT_EQ(scope(network, "10.2.0.7", false), AccessScope::kEverything);
-  EXPECT_EQ(scope(network, "10.2.0.7", true), AccessScope::kOpenRecords) << "who names a network names no proxy in it";
+  EXPECT_EQ(scope(network, "10.2.0.7", true), AccessScope::kOpenRecords)
+      << "a configured address range does not make its members trusted proxies";
 }
 
 TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
@@ -144,13 +145,13 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
     const Reader anonymous = asked_as(foreign);
     EXPECT_EQ(anonymous.scope, AccessScope::kOpenRecords) << foreign;
     const Error error = test::error_of(may_read_log(anonymous));
-    EXPECT_THAT(error.message, HasSubstr(std::string("does not know the name '") + foreign));
+    EXPECT_THAT(error.message, HasSubstr(std::string("does not recognize '") + foreign));
   }
   EXPECT_EQ(asked_as("rebound.example", make_token(root("BW"))).scope, AccessScope::kEverything)
-      << "a key is known by any name";
-  EXPECT_EQ(asked_as("node.bw.example").scope, AccessScope::kEverything) << "its name on the roll";
+      << "an access token is accepted under any host name";
+  EXPECT_EQ(asked_as("node.bw.example").scope, AccessScope::kEverything) << "this is the node's registered host name";
   EXPECT_EQ(asked_as("node.ec.example").scope, AccessScope::kOpenRecords)
-      << "another participant chooses his own names";
+      << "another participant controls this host name";
 }
 
 TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
@@ -168,8 +169,8 @@ TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {
     };
     EXPECT_TRUE(calls("127.0.0.1"));
     EXPECT_FALSE(calls("127.0.0.1", "rebound.example"));
-    EXPECT_FALSE(calls("127.0.0.1", "", true)) << "a proxy asks for anybody";
-    EXPECT_FALSE(calls("10.1.2.3")) << "it reads, from another machine";
+    EXPECT_FALSE(calls("127.0.0.1", "", true)) << "a proxy can forward requests from any client";
+    EXPECT_FALSE(calls("10.1.2.3")) << "a reader on another machine is not local";
   }
 }
 
@@ -177,17 +178,17 @@ TEST_F(ReadAccessTest, TokenSetsTheReadersExpiry) {
   const std::string token = make_token(root("BW"));
   EXPECT_EQ(reader(token)->expires_at.value, kNow.value + kAccessTokenLifetimeMs);
   EXPECT_EQ(reader(token)->key, root("BW").key->public_key());
-  EXPECT_EQ(reader(token, true)->expires_at.value, 0) << "where everybody reads it does not matter";
+  EXPECT_EQ(reader(token, true)->expires_at.value, 0) << "access to a public log does not expire";
 }
 
 TEST_F(ReadAccessTest, RejectsInvalidTokenWithItsCause) {
   expect_refused("no pass", "base64");
   expect_refused(make_token(root("BW"), "BW", kAccessTokenLifetimeMs, sha256("another network")),
-                 "it is for the network");
-  expect_refused(make_token(root("BW"), "EC"), "it is for the node of EC, this is that of BW");
-  expect_refused(make_token(root("BW"), "BW", 0), "it ended at");
+                 "the access token is for network");
+  expect_refused(make_token(root("BW"), "EC"), "is for the node of EC, but this node belongs to BW");
+  expect_refused(make_token(root("BW"), "BW", 0), "the access token expired at");
   expect_refused(make_token(root("BW"), "BW", 2 * kAccessTokenLifetimeMs), "at most 15 minutes");
-  expect_refused(make_token({"BW", &key_named("nobody's")}), "is registered on this network");
+  expect_refused(make_token({"BW", &key_named("nobody's")}), "is not registered on this network");
   expect_refused(make_token({"EC", root("BW").key}), "belongs to BW");
   std::string bytes = from_base64(make_token(root("BW"))).value();
   bytes.back() = static_cast<char>(bytes.back() ^ 1);
@@ -209,7 +210,8 @@ TEST(ReaderTest, ScopeDeterminesReadableRecords) {
   EXPECT_TRUE(reads({AccessScope::kEverything}, kCertificate));
   EXPECT_TRUE(reads({AccessScope::kOwnParcels, "EC", "T2"}, kCertificate));
   EXPECT_TRUE(reads({AccessScope::kOwnParcels, "BW", "T1"}, kCertificate));
-  EXPECT_FALSE(reads({AccessScope::kOwnParcels, "BW", "T2"}, kCertificate)) << "pseudonyms are those of a participant";
+  EXPECT_FALSE(reads({AccessScope::kOwnParcels, "BW", "T2"}, kCertificate))
+      << "a trader pseudonym belongs to one participant";
   EXPECT_FALSE(reads({AccessScope::kWithoutDollars}, kCertificate));
   EXPECT_FALSE(reads({}, kCertificate));
   for (const AccessScope scope :
@@ -218,8 +220,9 @@ TEST(ReaderTest, ScopeDeterminesReadableRecords) {
   EXPECT_TRUE(reads({AccessScope::kWithoutDollars}, "motion/M-1"));
   EXPECT_FALSE(reads({AccessScope::kOwnParcels, "EC", "T2"}, "motion/M-1"));
   EXPECT_TRUE(may_list_records({}, "participant/"));
-  EXPECT_FALSE(may_list_records({}, "p")) << "keys of several kinds may begin so";
-  EXPECT_TRUE(may_list_records({AccessScope::kWithoutDollars}, "certificate/")) << "without their dollars";
+  EXPECT_FALSE(may_list_records({}, "p")) << "this prefix can match several kinds of record";
+  EXPECT_TRUE(may_list_records({AccessScope::kWithoutDollars}, "certificate/"))
+      << "the values in US dollars are redacted";
   EXPECT_FALSE(may_read_log({AccessScope::kWithoutDollars}));
 }
 
@@ -272,7 +275,7 @@ TEST(ReaderTest, UnpublishedReportIsLimitedToParticipantsAndTheTeam) {
   EXPECT_TRUE(reads({AccessScope::kWithoutDollars, "CSC"}, v1::REVIEW_STATE_TEAM_NAMED));
   EXPECT_TRUE(reads({AccessScope::kWithoutDollars, "CSC"}, v1::REVIEW_STATE_PUBLISHED));
   EXPECT_TRUE(may_list_records({AccessScope::kWithoutDollars, "CSC"}, "review/"))
-      << "of these he gets what he may read";
+      << "the list contains only the reviews that the observer may read";
 }
 
 }  // namespace

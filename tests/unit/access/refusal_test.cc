@@ -63,15 +63,14 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
     review.set_participant(reviewed);
     world_.state().put("review/RM-1", review);
     const v1::Event comment = AnyEvent(R"({"action":"review.comment","id":"RM-1","text":"We disagree."})").event;
-    EXPECT_EQ(refusal_for(root("KE"), comment).message.contains("those who may read"), reviewed != "KE");
+    EXPECT_EQ(refusal_for(root("KE"), comment).message.contains("the details are hidden"), reviewed != "KE");
   }
 }
 
 TEST_F(RefusalTest, KeepsMessageIfSignerMayReadTheRecord) {
   EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, trader("EC"), acknowledge(kNumber));
-  EXPECT_THAT(refusal_for(trader("EC"), acknowledge(kNumber)).message,
-              HasSubstr("acknowledged this certificate before"));
+  EXPECT_THAT(refusal_for(trader("EC"), acknowledge(kNumber)).message, HasSubstr("has already acknowledged receipt"));
 }
 
 class PublicRefusalTest : public RefusalTest {

@@ -25,7 +25,7 @@ std::string first_id(const std::string& feed) {
 
 TEST(AtomFeed, LinksEachDutyToItsPage) {
   const std::string feed = atom_feed("network", duties("0"), {"2026-12-20T08:00:00Z", "2026-12-21T08:00:00Z"});
-  EXPECT_THAT(feed, HasSubstr("<title>BW to ship: BW-0000001, until 2026-12-31</title>"));
+  EXPECT_THAT(feed, HasSubstr("<title>BW to ship: BW-0000001, due 2026-12-31</title>"));
   EXPECT_THAT(feed, HasSubstr("<updated>2026-12-20T08:00:00Z</updated><link href=\"/certificate/BW-0000001\"/>"));
   EXPECT_THAT(feed, HasSubstr("<title>BW motion: M&lt;O&gt;&amp;1</title>"));
   EXPECT_THAT(feed, HasSubstr("<link href=\"/record/motion/M&lt;O&gt;&amp;1\"/>"));

@@ -23,7 +23,7 @@ class CheckRateLimiterTest : public testing::Test {
 
 TEST_F(CheckRateLimiterTest, NeverLimitsAnOfficeOfTwoHundredPeople) {
   for (int hour = 0; hour < 24; ++hour) {
-    EXPECT_EQ(count_allowed(700, "192.0.2.1"), 700U) << "three papers each, in hour " << hour;
+    EXPECT_EQ(count_allowed(700, "192.0.2.1"), 700U) << "three certificates per person, in hour " << hour;
     now_ += std::chrono::hours(1);
   }
 }
@@ -32,7 +32,7 @@ TEST_F(CheckRateLimiterTest, ThrottlesEnumerationOfNumbers) {
   EXPECT_EQ(count_allowed(60'000, "192.0.2.1"), kCheckBurstMax);
   now_ += 10 * kCheckRefillInterval;
   EXPECT_EQ(count_allowed(60'000, "192.0.2.1"), 10U);
-  EXPECT_EQ(count_allowed(1, "192.0.2.2"), 1U) << "others are not";
+  EXPECT_EQ(count_allowed(1, "192.0.2.2"), 1U) << "other addresses are not throttled";
   EXPECT_EQ(count_allowed(2'000, "2001:db8::1"), kCheckBurstMax);
   EXPECT_EQ(count_allowed(1, "2001:db8::2"), 0U) << "one subscriber has all addresses of a /64";
 }
@@ -41,7 +41,7 @@ TEST_F(CheckRateLimiterTest, ForgetsAddressesWhenThereAreTooMany) {
   EXPECT_EQ(count_allowed(2'000, "10.0.0.1"), kCheckBurstMax);
   for (std::uint32_t each = 0; each < kTrackedAddressesMax; ++each)
     EXPECT_TRUE(limit_.try_acquire(boost::asio::ip::make_address_v4(0x0b000000 + each)));
-  EXPECT_EQ(count_allowed(1, "10.0.0.1"), 1U) << "memory is bounded before all else";
+  EXPECT_EQ(count_allowed(1, "10.0.0.1"), 1U) << "the memory bound takes precedence over the rate limit";
 }
 
 }  // namespace

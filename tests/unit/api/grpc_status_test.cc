@@ -24,7 +24,8 @@ TEST(GrpcStatus, DetailsAreAGoogleRpcStatus) {
   ASSERT_EQ(fields.field_count(), 3);
   ASSERT_EQ(fields.field(0).number(), 1);
   ASSERT_EQ(fields.field(0).type(), google::protobuf::UnknownField::TYPE_VARINT);
-  EXPECT_EQ(fields.field(0).varint(), grpc::StatusCode::RESOURCE_EXHAUSTED) << "clients take another code for a fault";
+  EXPECT_EQ(fields.field(0).varint(), grpc::StatusCode::RESOURCE_EXHAUSTED)
+      << "clients treat a mismatched code as an error";
   ASSERT_EQ(fields.field(1).number(), 2);
   EXPECT_EQ(fields.field(1).length_delimited(), status.error_message());
   ASSERT_EQ(fields.field(2).number(), 3);

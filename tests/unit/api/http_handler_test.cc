@@ -110,7 +110,7 @@ TEST_F(HttpHandlerTest, MembersOnlyEntriesRequireAuthorization) {
   const ApiResponse response = handle_request(backend, {.target = kEntriesTile, .caller = {reader}});
   EXPECT_EQ(response.status, 200U);
   EXPECT_EQ(response.cache_control, "no-store")
-      << "a shared cache would hand it on, and a browser keep it after the key";
+      << "a shared cache could leak the response, and a browser could keep it after sign-out";
   EXPECT_FALSE(response.cross_origin) << "another site could read it through a member's browser";
   const auto outsider = boost::asio::ip::make_address("192.0.2.2");
   EXPECT_EQ(handle_request(backend, {.target = kEntriesTile, .caller = {outsider}}).status, 403U);
@@ -142,7 +142,7 @@ TEST_F(HttpHandlerTest, CheckpointIsTextAndNeverStale) {
 TEST_F(HttpHandlerTest, Release01ClientGetsNoCosignatures) {
   const ApiResponse response = handle_request(backend_, {"/checkpoint", "kimberlite"});
   EXPECT_EQ(response.body, "note\n");
-  EXPECT_EQ(response.vary, "User-Agent") << "a cache must not hand one's answer to the other";
+  EXPECT_EQ(response.vary, "User-Agent") << "a cache must not serve one client's response to the other";
   EXPECT_EQ(handle_request(backend_, {"/checkpoint", "kimberlite/0.2.0"}).body, "note, cosigned\n");
 }
 
@@ -150,7 +150,7 @@ TEST_F(HttpHandlerTest, KeysAndPolicyAreThoseOfTheCheckpoint) {
   const std::string origin = "diamonds & <friends>";
   const ApiResponse keys = get("/log-keys");
   EXPECT_EQ(keys.content_type, "text/plain; charset=utf-8");
-  EXPECT_EQ(keys.cache_control, "no-cache") << "they change with the validators";
+  EXPECT_EQ(keys.cache_control, "no-cache") << "the keys change with the validators";
   std::string expected;
   const ValidatorSet validators = LogFixture::log_validators();
   for (const Validator& validator : validators.all())

@@ -81,7 +81,7 @@ TEST_F(HttpNotesTest, RejectsInvalidNoteAndNamesTheField) {
 TEST_F(HttpNotesTest, LimitsNotesPerCertificate) {
   const std::string note = R"({"about":"BW-0002601","text":"x"})";
   for (std::size_t count = 0; count < tables::kNotesPerSubjectMax; ++count) ASSERT_EQ(post(note).status, 200U);
-  EXPECT_THAT(post(note).body, HasSubstr("take one away first"));
+  EXPECT_THAT(post(note).body, HasSubstr("Remove a note first"));
 }
 
 TEST_F(HttpNotesTest, AnEmptyFileIsANewDatabase) {

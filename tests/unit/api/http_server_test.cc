@@ -100,7 +100,7 @@ TEST_F(HttpServerTest, DownloadHasAllRowsAndPageLinksToTheNext) {
   EXPECT_GT(client.read_to_end(), 25'000U * 30);
   HttpClient second(server_->port());
   EXPECT_EQ(second.send_request("HEAD", "/v1/notes_notes?format=csv")->headers.at("transfer-encoding"), "chunked");
-  EXPECT_TRUE(alive(second)) << "the connection goes on";
+  EXPECT_TRUE(alive(second)) << "the connection stays open";
   second.send("GET /v1/notes_notes?format=csv HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n");
   EXPECT_GT(second.read_to_end(), 25'000U * 30);
 }
@@ -108,8 +108,8 @@ TEST_F(HttpServerTest, DownloadHasAllRowsAndPageLinksToTheNext) {
 TEST_F(HttpServerTest, LogStreamStartsWithChainIdAndSize) {
   HttpClient client(server_->port());
   client.send("GET /v1/log?from=999999 HTTP/1.1\r\nHost: n\r\n\r\n");
-  const std::string begin = client.read_until("another one");
-  EXPECT_THAT(begin, HasSubstr("X-Accel-Buffering: no\r\n")) << "nginx holds a stream back without it";
+  const std::string begin = client.read_until("that index is from another network");
+  EXPECT_THAT(begin, HasSubstr("X-Accel-Buffering: no\r\n")) << "nginx buffers a stream without this header";
   EXPECT_THAT(begin, HasSubstr("event: log\ndata: {\"chain_id\":\""));
   EXPECT_THAT(begin, HasSubstr("\"log_size\":300,\"from\":999999"));
 }
@@ -187,7 +187,7 @@ TEST_F(HttpServerTest, OnlyRegistersMayBeLarge) {
   constexpr std::size_t kLarge = 10UL * 1024 * 1024;
   HttpClient client(server->port());
   client.send(post_head("/v1/register", kLarge, "Expect: 100-continue\r\n"));
-  EXPECT_EQ(client.read(true)->status, 100U) << "curl waits for that";
+  EXPECT_EQ(client.read(true)->status, 100U) << "curl waits for 100 Continue";
   client.send(std::string(kLarge, 'x'));
   EXPECT_EQ(client.read()->body, std::to_string(kLarge));
   for (const auto& [path, bytes] : {std::pair{"/v1/register", registers::kReaderRequestBytesMax + 1},
@@ -209,7 +209,7 @@ TEST_F(HttpServerTest, RejectsForeignRegisterBeforeReadingTheBody) {
   client.send(post_head("/v1/register", 1'000, "Expect: 100-continue\r\n"));
   const auto reply = test::must(client.read());
   EXPECT_EQ(reply->status, 403U);
-  EXPECT_THAT(reply->body, HasSubstr("kimberlite desk"));
+  EXPECT_THAT(reply->body, HasSubstr("kimberlite console"));
 }
 
 TEST_F(HttpServerTest, LimitsConcurrentRegisterUploads) {
@@ -350,7 +350,7 @@ TEST_F(HttpServerTest, ClientHoldingAllConnectionsCannotBlockOthers) {
   EXPECT_TRUE(alive(late));
   EXPECT_TRUE(crowd.front()->closed()) << "the largest holder loses its longest-idle connection";
   EXPECT_TRUE(alive(*crowd.back()));
-  EXPECT_TRUE(alive(old)) << "and nobody else";
+  EXPECT_TRUE(alive(old)) << "no other client loses a connection";
 }
 
 TEST_F(HttpServerTest, PartialRequestDoesNotCountAsProgress) {
@@ -391,7 +391,7 @@ TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
   EXPECT_EQ(late->read_to_end(), kHttpResponseBytesMax / 4);
   EXPECT_EQ(alone->read_to_end(), kHttpResponseBytesMax / 4);
   const auto whole = [](const auto& client) { return client->read_to_end() == kHttpResponseBytesMax / 4; };
-  EXPECT_EQ(std::ranges::count_if(slow, whole), 2) << "one was cut off";
+  EXPECT_EQ(std::ranges::count_if(slow, whole), 2) << "one response was cut off";
 }
 
 TEST_F(HttpServerTest, RejectsResponseLargerThanTheByteLimit) {

@@ -53,7 +53,7 @@ TEST_F(SlotPoolTest, LargestHolderReplacesOnlyItsOwnStalledSlots) {
   ASSERT_TRUE(acquire("192.0.2.9", "y"));
   ASSERT_TRUE(acquire("192.0.2.1", "a"));
   ASSERT_TRUE(acquire("192.0.2.1", "b"));
-  EXPECT_FALSE(acquire("192.0.2.1", "c")) << "with it, three of the four";
+  EXPECT_FALSE(acquire("192.0.2.1", "c")) << "the client would have three of the four slots";
   EXPECT_THAT(evicted_, IsEmpty());
   wait(kStalledAfter);
   EXPECT_TRUE(acquire("192.0.2.1", "c"));
@@ -123,7 +123,7 @@ TEST_F(SlotPoolTest, RejectsClientThatStillHoldsAnEvictedSlot) {
   EXPECT_THAT(evicted_, ElementsAre("0"));
   for (int i = 0; i < 4; ++i) EXPECT_TRUE(acquire("192.0.2." + std::to_string(2 + i), "another")) << i;
   EXPECT_THAT(evicted_, ElementsAre("0", "1", "2", "3", "4"));
-  EXPECT_FALSE(acquire("192.0.2.1", "5")) << "nor have the others";
+  EXPECT_FALSE(acquire("192.0.2.1", "5")) << "the other evicted slots are not released either";
   for (const auto id : crowd) pool_.release(id);
   EXPECT_TRUE(acquire("192.0.2.1", "5"));
 }
@@ -145,7 +145,7 @@ TEST_F(SlotPoolTest, EvictedSlotAcceptsProgressAndIsReleasedOnce) {
   ASSERT_THAT(evicted_, ElementsAre("first"));
   pool_.record_progress(*first);
   pool_.release(*first);
-  EXPECT_DEATH(pool_.release(*first), "a place is left once");
+  EXPECT_DEATH(pool_.release(*first), "a slot is released only once");
 }
 
 TEST(SlotPool, ManyThreadsAcquireAndRelease) {
@@ -166,7 +166,7 @@ TEST(SlotPool, ManyThreadsAcquireAndRelease) {
   int evictions = 0;
   EXPECT_TRUE(pool.acquire(boost::asio::ip::make_address("192.0.2.1"), 8, [&] { ++evictions; }));
   EXPECT_FALSE(pool.acquire(boost::asio::ip::make_address("192.0.2.1"), 1, [] {}))
-      << "all places were given back, once";
+      << "every slot was released exactly once";
   EXPECT_EQ(evictions, 0);
 }
 

@@ -207,10 +207,12 @@ TEST(Audit, IgnoresSignaturesOfUnknownKeys) {
   EXPECT_EQ(report.signers, (std::vector<std::string>{"AE", "IN"}));
   const TemporaryFolder folder;
   test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
-  EXPECT_EQ(MemoryTiles(folder.path()).files, tiles.files) << "for readers who know those keys";
+  EXPECT_EQ(MemoryTiles(folder.path()).files, tiles.files)
+      << "the mirror keeps the signatures for readers that know those keys";
 
   tiles.files["checkpoint"] = with_unknown_signatures(log.checkpoint({"IN"}), origin);
-  EXPECT_EQ(audit(tiles, log.genesis()).findings.at(0).reason, Reason::NOT_ENOUGH_SIGNATURES) << "nor do they count";
+  EXPECT_EQ(audit(tiles, log.genesis()).findings.at(0).reason, Reason::NOT_ENOUGH_SIGNATURES)
+      << "signatures of unknown keys do not count";
 }
 
 TEST(Audit, LeavesAndTilesReplacedTogetherContradictTheCheckpoint) {
@@ -335,7 +337,7 @@ TEST(Mirror, GrowsButNeverShrinks) {
 
   EXPECT_EQ(test::error_of(mirror_log(small, log.genesis(), folder.path() / "copy", silent)).reason,
             Reason::UNAVAILABLE)
-      << "the smaller log is how the larger one begins";
+      << "the smaller log is a prefix of the larger one";
   EXPECT_EQ(MemoryTiles(folder.path() / "copy").files, large.files);
 }
 

@@ -18,7 +18,7 @@ TEST(Client, RejectsOversizedRequestsWithoutSending) {
   NodeClient nobody({.name = "nobody", .grpc = "127.0.0.1:1", .http = ""}, kTimeoutMs);
   const Error submitted = test::error_of(nobody.submit(std::string(kEnvelopeBytesMax + 1, 'x'), kTimeoutMs));
   EXPECT_EQ(submitted.reason, Reason::ENVELOPE_TOO_LARGE);
-  EXPECT_THAT(submitted.message, HasSubstr("60001 bytes, at most 60000"));
+  EXPECT_THAT(submitted.message, HasSubstr("60001 bytes, but at most 60000"));
   const Error state = test::error_of(nobody.state(std::string(kRequestBytesMax, 'x')));
   EXPECT_EQ(state.reason, Reason::BAD_REQUEST);
   EXPECT_THAT(state.message, HasSubstr("at most 131072"));

@@ -74,11 +74,11 @@ TEST_F(DueTest, ListsOverdueDutiesOldestFirst) {
 TEST_F(DueTest, PrintsOverdueCountAsText) {
   EXPECT_EQ(run_command({"due", "EC", "--tables", file_}), ExitCode::kOk);
   EXPECT_THAT(out_.str(), HasSubstr("to arrive"));
-  EXPECT_THAT(out_.str(), HasSubstr("\n\n2 things are overdue on 2007-06-10\n"));
+  EXPECT_THAT(out_.str(), HasSubstr("\n\n2 things are overdue as of 2007-06-10\n"));
   EXPECT_EQ(run_command({"due", "WDC", "--tables", file_}), ExitCode::kOk);
-  EXPECT_EQ(out_.str(), "0 things are overdue on 2007-06-10\n") << "an observer";
+  EXPECT_EQ(out_.str(), "0 things are overdue as of 2007-06-10\n") << "an observer";
   EXPECT_EQ(run_command({"due", "XX", "--tables", file_}), ExitCode::kNotFound);
-  EXPECT_THAT(err_.str(), HasSubstr("XX is not on the roll"));
+  EXPECT_THAT(err_.str(), HasSubstr("XX is not a known participant or observer"));
 }
 
 }  // namespace

@@ -50,27 +50,27 @@ TEST_F(EvidenceProof, RejectsAlteredVotes) {
   altered.mutable_second()->set_view(8);
   EXPECT_EQ(fault(altered), "the votes do not contradict each other");
   altered.mutable_first()->set_view(8);
-  EXPECT_EQ(fault(altered), "the first signature does not hold");
+  EXPECT_EQ(fault(altered), "the first signature is not valid");
 }
 
 /// A Byzantine node must not be able to frame a participant with a key that it generated itself.
 TEST_F(EvidenceProof, RejectsKeyThatIsNotTheParticipants) {
-  EXPECT_EQ(fault(votes("BW", "mallory")), "the key is not BW's in epoch 1");
-  EXPECT_EQ(fault(checkpoints("BW", "mallory")), "the key is not BW's in any epoch that a node proves");
-  EXPECT_EQ(fault(votes("BW", "EC/node")), "the key is not BW's in epoch 1");
+  EXPECT_EQ(fault(votes("BW", "mallory")), "the key is not the validator key of BW in epoch 1");
+  EXPECT_EQ(fault(checkpoints("BW", "mallory")), "the key is not the validator key of BW in any verified epoch");
+  EXPECT_EQ(fault(votes("BW", "EC/node")), "the key is not the validator key of BW in epoch 1");
   auto of_another = votes("EC", "EC/node");
   EXPECT_EQ(fault(of_another), "");
   of_another.set_node_key("short");
-  EXPECT_THAT(fault(of_another), HasSubstr("the key is not EC's"));
+  EXPECT_THAT(fault(of_another), HasSubstr("the key is not the validator key of EC"));
 }
 
 TEST_F(EvidenceProof, RejectsUnverifiedEpoch) {
   auto later = votes("BW", "BW/node");
   later.mutable_first()->set_epoch(2);
   later.mutable_second()->set_epoch(2);
-  EXPECT_EQ(fault(later), "no node proves who votes in epoch 2");
+  EXPECT_EQ(fault(later), "no node provided a proof of the validators of epoch 2");
   later.mutable_first()->set_epoch(0);
-  EXPECT_EQ(fault(later), "no node proves who votes in epoch 0");
+  EXPECT_EQ(fault(later), "no node provided a proof of the validators of epoch 0");
 }
 
 }  // namespace

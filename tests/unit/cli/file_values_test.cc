@@ -28,7 +28,7 @@ TEST(FileValues, KeyDigestHashesPublicKeyNotFile) {
     const v1::FieldOption& option = field_option(field);
     if (option.form() != v1::FieldOption::DIGEST || field.is_repeated()) return;
     // Only recovery keys are registered by digest.
-    const bool is_key = option.help().find("sealed") != std::string::npos;
+    const bool is_key = option.help().find("recovery") != std::string::npos;
     ++(is_key ? keys : documents);
     EXPECT_EQ(resolve_file_value(field, file), is_key ? of_key : of_file) << field.full_name();
   };

@@ -202,13 +202,12 @@ TEST_F(EarlierVersions, AcceptedEventsAreCarriedOver) {
   EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain), (CarriedOver{2, {"r.csv"}}));
   EXPECT_TRUE(journal.find(2, ImportStep::kEvent)->verdict);
   EXPECT_TRUE(journal.find(3, ImportStep::kEvent)->verdict);
-  EXPECT_EQ(journal.find(4, ImportStep::kEvent), nullptr) << "it was refused";
-  EXPECT_EQ(journal.find(5, ImportStep::kEvent), nullptr) << "a third one that says the same is new";
+  EXPECT_EQ(journal.find(4, ImportStep::kEvent), nullptr) << "the event was refused";
+  EXPECT_EQ(journal.find(5, ImportStep::kEvent), nullptr) << "a third identical line is a new event";
   EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain), CarriedOver{}) << "once";
 
   auto third = open("cccccccccccccccc");
-  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain)->events, 2U)
-      << "two journals speak of the same two events";
+  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain)->events, 2U) << "two journals record the same two events";
 }
 
 TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
@@ -220,7 +219,7 @@ TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
   next_week += "receipt.supplement,EC,BW-0000801,20.00,200.00,1\nreceipt.supplement,EC,BW-0000803,1.00,10.00,1\n";
   auto other = open("cccccccccccccccc", "s.csv");
   EXPECT_EQ(carry_over_accepted(other, *registers::read_import(next_week, {}), "", kChain), CarriedOver{})
-      << "one line of two says the same as before";
+      << "only one of the two lines matches the earlier file";
 }
 
 TEST_F(EarlierVersions, IgnoresOtherPartiesAndNetworks) {
@@ -275,7 +274,7 @@ TEST(EventIdentity, AssignsDistinctDeterministicIdsToSupplements) {
   ImportFile file = *registers::read_import(kSupplements, {});
   const ImportFile untouched = *registers::read_import(kSupplements, {});
   assign_ids(file, "", 1);
-  EXPECT_EQ(file.lines[0].event->receipt_supplement().id(), "") << "rules number 1 know no id";
+  EXPECT_EQ(file.lines[0].event->receipt_supplement().id(), "") << "rules version 1 has no supplement ids";
   assign_ids(file, "", 2);
   std::set<std::string> ids;
   for (std::size_t line = 0; line < file.lines.size(); ++line) {
@@ -284,11 +283,11 @@ TEST(EventIdentity, AssignsDistinctDeterministicIdsToSupplements) {
     EXPECT_TRUE(matches_line(event, *untouched.lines[line].event));
     ids.insert(event.receipt_supplement().id());
   }
-  EXPECT_EQ(ids.size(), 3U) << "lines that say the same are two deliveries";
+  EXPECT_EQ(ids.size(), 3U) << "identical lines are separate deliveries";
   ImportFile again = *registers::read_import("\xEF\xBB\xBF" + std::string(kSupplements), {});
   assign_ids(again, "", 2);
   EXPECT_EQ(again.lines[1].event->receipt_supplement().id(), file.lines[1].event->receipt_supplement().id())
-      << "the ledger knows them again, wherever they come from";
+      << "the ids are deterministic, so the ledger recognizes a repeated import";
 }
 
 // The accepted receipt has defaults filled in, but must still match a line that omits those fields.

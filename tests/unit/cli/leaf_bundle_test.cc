@@ -18,7 +18,7 @@ TEST(LeafBundle, DescribesParseErrors) {
   EXPECT_NE(split_bundle(two, 1, false).fault.find("follow the last leaf"), std::string::npos);
   EXPECT_TRUE(split_bundle(two, 1, true).fault.empty());
   EXPECT_NE(split_bundle(two, 3, false).fault.find("ends after 2 of 3"), std::string::npos);
-  EXPECT_NE(split_bundle(two.substr(0, 6), 2, false).fault.find("runs beyond"), std::string::npos);
+  EXPECT_NE(split_bundle(two.substr(0, 6), 2, false).fault.find("extends past the end"), std::string::npos);
 }
 
 /// Reference implementation: computes the sparse Merkle root recursively from all leaves.

@@ -71,7 +71,8 @@ TEST(MessageFields, AnEventOfALaterReleaseIsNotShownAsEmpty) {
   event.mutable_other()->set_type_url("type.googleapis.com/kimberlite.v1.FromALaterRelease");
   v1::ProposalRecord proposal;
   proposal.set_event(event.SerializeAsString());
-  EXPECT_THAT(printed_fields(proposal), testing::ContainsRegex("event: unreadable .*upgrade before you sign"));
+  EXPECT_THAT(printed_fields(proposal),
+              testing::ContainsRegex("event: unreadable .*upgrade kimberlite before you sign"));
 }
 
 TEST(MessageFields, TextCannotForgeALine) {

@@ -65,11 +65,11 @@ class Passphrase : public ::testing::Test {
 
 TEST_F(Passphrase, IsPromptedTwiceAndNeverEchoed) {
   Terminal person(command({"keys", "new", file_, "--passphrase"}));
-  person.answer("New passphrase of " + file_ + ", at least 10 characters: ", "too short");
-  person.answer("fewer than 10 characters. New passphrase of", "correct horse");
-  person.answer("once more: ", "correct house");
-  person.answer("two different ones. New passphrase of", "correct horse");
-  person.answer("once more: ", "correct horse");
+  person.answer("New passphrase for " + file_ + " (at least 10 characters): ", "too short");
+  person.answer("fewer than 10 characters. New passphrase for", "correct horse");
+  person.answer("Repeat the passphrase: ", "correct house");
+  person.answer("The passphrases do not match. New passphrase for", "correct horse");
+  person.answer("Repeat the passphrase: ", "correct horse");
   EXPECT_EQ(person.end(), kOk) << person.shown();
   EXPECT_THAT(person.shown(), HasSubstr("made " + file_));
   EXPECT_THAT(person.shown(), Not(HasSubstr("correct")));
@@ -83,24 +83,25 @@ TEST_F(Passphrase, IsPromptedOncePerKey) {
     const bool opened = load_key(file_) && load_key(file_)->public_key() == key_.public_key();
     return opened ? 0 : 1;
   });
-  person.answer("Passphrase of " + file_ + ": ", "correct house");
-  person.answer("does not open it. Passphrase of " + file_ + ": ", "correct horse");
+  person.answer("Passphrase for " + file_ + ": ", "correct house");
+  person.answer("Wrong passphrase. Passphrase for " + file_ + ": ", "correct horse");
   EXPECT_EQ(person.end(), 0) << person.shown();
 }
 
 TEST_F(Passphrase, CommandFailsAfterThreeWrongAttempts) {
   protected_file(key_, "correct horse");
   Terminal person(command({"keys", "unprotect", file_}));
-  for (int tries = 0; tries < kPassphraseTriesMax; ++tries) person.answer("Passphrase of " + file_ + ": ", "wrong");
+  for (int tries = 0; tries < kPassphraseTriesMax; ++tries) person.answer("Passphrase for " + file_ + ": ", "wrong");
   EXPECT_EQ(person.end(), kUsage);
-  EXPECT_THAT(person.shown(), HasSubstr("none of these passphrases opens the key"));
+  EXPECT_THAT(person.shown(), HasSubstr("the passphrase was wrong on every attempt"));
 }
 
 TEST_F(Passphrase, SuggestsPassphraseFileWithoutTerminal) {
   protected_file(key_, "correct horse");
   std::string error_output;
   EXPECT_EQ(without_terminal(command({"keys", "protect", file_}), error_output), kUsage);
-  EXPECT_THAT(error_output, HasSubstr("error: BAD_REQUEST " + file_ + ": there is no terminal"));
+  EXPECT_THAT(error_output, HasSubstr("error: BAD_REQUEST " + file_ +
+                                      ": this key needs a passphrase or PIN, but there is no terminal"));
   EXPECT_THAT(error_output, HasSubstr("--passphrase-file"));
 }
 
@@ -165,7 +166,7 @@ TEST_F(Passphrase, ProtectsKeyFileInPlace) {
   EXPECT_EQ(open_with("another one")->public_key(), key_.public_key());
   EXPECT_EQ(run_with("another one\nshort\n", "protect"), ExitCode::kUsage);
   EXPECT_THAT(err.str(), HasSubstr("fewer than 10 characters"));
-  EXPECT_TRUE(open_with("another one")) << "as before";
+  EXPECT_TRUE(open_with("another one")) << "the passphrase is unchanged";
   ASSERT_EQ(run_with("another one", "unprotect"), ExitCode::kOk) << err.str();
   set_passphrase_source("");
   EXPECT_EQ(load_key(file_)->public_key(), key_.public_key());
@@ -184,7 +185,7 @@ TEST_F(Passphrase, IsRejectedForNodeKey) {
   std::ostringstream out;
   std::ostringstream err;
   EXPECT_EQ(run({"keys", "new", file, "--passphrase"}, out, err), ExitCode::kUsage);
-  EXPECT_THAT(err.str(), HasSubstr("a node starts without people"));
+  EXPECT_THAT(err.str(), HasSubstr("the node must start unattended"));
   EXPECT_FALSE(std::filesystem::exists(file));
   ASSERT_TRUE(save_new_key(file, key_));
   EXPECT_EQ(run({"keys", "protect", file}, out, err), ExitCode::kUsage);
@@ -205,14 +206,14 @@ TEST_F(Passphrase, WarnsAboutMismatchedPublicKeyComment) {
   const std::string other = test::key_named("two").public_key().hex();
   text.replace(text.find(key_.public_key().hex()), other.size(), other);
   std::ofstream(file_) << text;
-  EXPECT_EQ(public_key_for_display(file_)->hex(), other) << "for showing alone";
+  EXPECT_EQ(public_key_for_display(file_)->hex(), other) << "the comment is used only for display";
   set_passphrase_source(source("correct horse"));
   std::ostringstream warnings;
   const auto opened = load_key(file_, warnings);
   ASSERT_TRUE(opened);
   EXPECT_EQ(opened->public_key(), key_.public_key());
-  EXPECT_THAT(warnings.str(),
-              HasSubstr("notes another public key than it holds, which is " + opened->public_key().hex()));
+  EXPECT_THAT(warnings.str(), HasSubstr("the public key comment in " + file_ + " is wrong. The actual public key is " +
+                                        opened->public_key().hex()));
 }
 
 // Otherwise every query would prompt for the root key's passphrase.
@@ -236,7 +237,7 @@ TEST_F(Passphrase, AccessTokenPrefersUnprotectedKey) {
   set_passphrase_source(source("correct house"));
   ASSERT_FALSE(token_signer());
   EXPECT_EQ(token_signer().error().field, (keys / "body-BW-AUTHORITY.key").string())
-      << "the one with which an office works";
+      << "the error names the key that an office normally uses";
   set_passphrase_source(source("correct horse"));
   EXPECT_EQ(token_signer(), test::key_named("body").public_key());
 }
@@ -250,8 +251,8 @@ TEST_F(Passphrase, LeavesNoCopyInMemory) {
   const std::string path = (folder_.path() / "passphrase").string();
   const auto hidden = test::MaskedSecret::line_of(path, kLine.size());
   set_passphrase_source(path);
-  ASSERT_FALSE(load_key(file_)) << "it was tried, and is another one";
-  EXPECT_GT(hidden.copies_in_memory(), 0U) << "kept for the next key: the search is not blind";
+  ASSERT_FALSE(load_key(file_)) << "the passphrase was tried and is wrong";
+  EXPECT_GT(hidden.copies_in_memory(), 0U) << "the search finds the passphrase while it is cached for the next key";
   set_passphrase_source("");
   EXPECT_EQ(hidden.copies_in_memory(), 0U);
 }

@@ -54,7 +54,7 @@ TEST(RecordTable, FormatsCertificateRow) {
   const Rows rows = rows_of(kind_named("certificates"), "certificate/BW-0000001", record_to_json(record));
   EXPECT_EQ(rows,
             (Rows{{"BW-0000001", "confirmed", "BW", "EC", "mixed", "1,234,567.00", "0.50", "1970-01-02", "0.00"}}))
-      << "nothing received is something";
+      << "a received weight of zero is shown";
 }
 
 TEST(RecordTable, FormatsOneRowPerRepeatedEntry) {

@@ -55,20 +55,21 @@ class RegisterLayoutsTest : public ::testing::Test {
 };
 
 TEST_F(RegisterLayoutsTest, ReusesColumnMappingsAcrossLayouts) {
-  EXPECT_THAT(import("Certificate,Carats,Ort"), HasSubstr("nothing was sent yet"));
+  EXPECT_THAT(import("Certificate,Carats,Ort"), HasSubstr("nothing was sent, because"));
   ASSERT_EQ(layouts().size(), 1U);
   std::string text = *test::must(read_file(layouts().front()));
   EXPECT_THAT(text, HasSubstr("\"Ort\" = \"\""));
   text.replace(text.find("\"Ort\" = \"\""), 10, "\"Ort\" = \"importer\"");
   ASSERT_TRUE(replace_file(layouts().front(), text));
-  EXPECT_THAT(import("Certificate,Carats,Ort"), Not(HasSubstr("nothing was sent yet"))) << "somebody has looked at it";
+  EXPECT_THAT(import("Certificate,Carats,Ort"), Not(HasSubstr("nothing was sent, because")))
+      << "the saved column map has been reviewed";
 
   // A new column needs another review, but the known columns keep their mapping.
-  EXPECT_THAT(import("Certificate,Carats,Visa,Ort"), HasSubstr("nothing was sent yet"));
+  EXPECT_THAT(import("Certificate,Carats,Visa,Ort"), HasSubstr("nothing was sent, because"));
   ASSERT_EQ(layouts().size(), 2U);
   EXPECT_THAT(*test::must(read_file(layouts().back())), HasSubstr("\"Ort\" = \"importer\""));
   // A third layout needs no review, because the other layouts define all its columns.
-  EXPECT_THAT(import("Certificate,Carats,Visa"), Not(HasSubstr("nothing was sent yet")));
+  EXPECT_THAT(import("Certificate,Carats,Visa"), Not(HasSubstr("nothing was sent, because")));
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ TEST_F(RemoteStateTest, FetchesEachRecordOnce) {
   response_ = std::nullopt;
   EXPECT_EQ(*get("certificate/BW-0000001"), std::nullopt);
   EXPECT_EQ(*get("certificate/BW-0000001"), std::nullopt);
-  EXPECT_EQ(fetches_, 2) << "that there is none is an answer";
+  EXPECT_EQ(fetches_, 2) << "the absence of a record is cached too";
   state_.invalidate("certificate/");
   EXPECT_EQ(*get("certificate/BW-0000001"), std::nullopt);
   EXPECT_EQ(*get("chair"), chair.SerializeAsString());
@@ -80,7 +80,7 @@ TEST_F(RemoteStateTest, DistinguishesFetchErrorFromMissingRecord) {
   response_ = "\xff";
   EXPECT_EQ(get("chair").error().reason, Reason::MALFORMED);
   response_ = std::nullopt;
-  EXPECT_EQ(*get("chair"), std::nullopt) << "faults are not kept";
+  EXPECT_EQ(*get("chair"), std::nullopt) << "errors are not cached";
 }
 
 }  // namespace

@@ -84,7 +84,7 @@ TEST_F(ResumePointTest, DetectsReplayOfPreviouslyAuditedEnvelope) {
   ASSERT_EQ(report.finding_count, 1U);
   EXPECT_EQ(report.findings.front().reason, Reason::ENVELOPE_REPLAYED);
   EXPECT_EQ(report.findings.front().place, "leaf 2");
-  EXPECT_EQ(resume_file_bytes(), before) << "an audit that finds something leaves no place";
+  EXPECT_EQ(resume_file_bytes(), before) << "an audit with findings saves no resume point";
 }
 
 TEST_F(ResumePointTest, DetectsForkBeforeResumePoint) {
@@ -117,7 +117,7 @@ TEST_F(ResumePointTest, IgnoresDamagedFile) {
       EXPECT_EQ(report.continued_from, LogSize{});
       EXPECT_THAT(report.resume_file_error, HasSubstr(std::string(kDamagedFileMessage)));
       EXPECT_EQ(report.finding_count, 0U);
-      EXPECT_EQ(resume_file_bytes(), good) << "the whole audit leaves its own";
+      EXPECT_EQ(resume_file_bytes(), good) << "the full audit saves a new resume point";
     }
   }
 }
@@ -129,7 +129,7 @@ TEST_F(ResumePointTest, IgnoresFileOfAnotherNetworkOrLongerLog) {
   audit(log);
   const std::string before = resume_file_bytes();
   EXPECT_THAT(audit(shorter).resume_file_error, HasSubstr("only"));
-  EXPECT_EQ(resume_file_bytes(), before) << "it is never set back";
+  EXPECT_EQ(resume_file_bytes(), before) << "the resume point never moves backwards";
   v1::Genesis other = *test_genesis().genesis;
   other.set_network_name("kimberlite.example/other");
   TestLog foreign(test::document_of(other));

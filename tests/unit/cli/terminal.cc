@@ -34,7 +34,7 @@ int status_of(pid_t process) {
 Terminal::Terminal(const std::function<int()>& work) {
   process_ = forkpty(&screen_, nullptr, nullptr, nullptr);
   if (process_ == 0) run_and_exit(work);
-  EXPECT_GT(process_, 0) << "a terminal can be had";
+  EXPECT_GT(process_, 0) << "cannot create a pseudo-terminal";
 }
 
 Terminal::~Terminal() {
@@ -58,7 +58,7 @@ bool Terminal::read_more() {
 void Terminal::answer(std::string_view prompt, std::string_view typed) {
   std::size_t at = shown_.find(prompt, read_);
   for (; at == std::string::npos; at = shown_.find(prompt, read_))
-    ASSERT_TRUE(read_more()) << "never asked: " << prompt << "\nshown: " << shown_;
+    ASSERT_TRUE(read_more()) << "the prompt did not appear: " << prompt << "\nshown: " << shown_;
   read_ = at + prompt.size();
   const std::string line = std::string(typed) + "\n";
   ASSERT_EQ(write(screen_, line.data(), line.size()), static_cast<ssize_t>(line.size()));

@@ -40,11 +40,11 @@ TEST(KeyFile, LeavesNoCopyInMemory) {
   const auto file = folder.path() / "root.key";
   ASSERT_TRUE(save_new_key(file, SecretKey::generate()));
   const auto seed = test::MaskedSecret::seed_in(file);
-  EXPECT_EQ(seed.copies_in_memory(), 0U) << "by writing";
+  EXPECT_EQ(seed.copies_in_memory(), 0U) << "after writing the key";
   ASSERT_TRUE(load_key(file));
-  EXPECT_EQ(seed.copies_in_memory(), 0U) << "by reading";
+  EXPECT_EQ(seed.copies_in_memory(), 0U) << "after reading the key";
   ASSERT_TRUE(read_file(file));
-  EXPECT_GT(seed.copies_in_memory(), 0U) << "as with other files: the search is not blind";
+  EXPECT_GT(seed.copies_in_memory(), 0U) << "the search finds the copy that an ordinary read leaves";
 }
 
 TEST(KeyFile, WarnsIfWorldReadable) {
@@ -56,8 +56,8 @@ TEST(KeyFile, WarnsIfWorldReadable) {
   EXPECT_EQ(warnings.str(), "");
   std::filesystem::permissions(file, std::filesystem::perms::others_read, std::filesystem::perm_options::add);
   EXPECT_TRUE(load_key(file, warnings));
-  EXPECT_EQ(warnings.str(), "warning: every account of this machine can read the key in " + file.string() +
-                                "; take that away with chmod 600\n");
+  EXPECT_EQ(warnings.str(), "warning: every user of this machine can read the key in " + file.string() +
+                                ". Restrict access with chmod 600.\n");
 }
 
 TEST(KeyFile, RejectsMalformedText) {
@@ -83,7 +83,7 @@ TEST(Wallet, MissingKeysAreNamed) {
   const TemporaryFolder folder;
   Wallet wallet(folder.path());
   const Error error = test::error_of(wallet.office("BW", "BW-AUTHORITY"));
-  EXPECT_EQ(error.reason, Reason::BAD_REQUEST) << "NOT_FOUND is what the ledger says";
+  EXPECT_EQ(error.reason, Reason::BAD_REQUEST) << "NOT_FOUND is reserved for ledger records";
   EXPECT_NE(error.field.find("BW/body-BW-AUTHORITY.key"), std::string::npos);
 }
 

@@ -37,7 +37,7 @@ TEST(Rule17Durable, OwnVoteCountsOnlyWhenDurable) {
   bench.wait(2 * kDelta);
   bench.vote(VoteKind::kNullify, 1, {}, others[0]);
   bench.vote(VoteKind::kNullify, 1, {}, others[1]);
-  EXPECT_EQ(bench.view(), 1U) << "two of others, and one of ours that is not on disk";
+  EXPECT_EQ(bench.view(), 1U) << "the replica's own vote, the third, is not on disk yet";
   bench.durable();
   EXPECT_EQ(bench.view(), 2U);
 }
@@ -56,7 +56,7 @@ TEST(Rule17Durable, ALaterSequenceCoversEarlierRecords) {
 TEST(Rule17Durable, FirstVoteOfViewIsJournalledWithEntryCertificate) {
   Bench bench;
   bench.work();
-  EXPECT_FALSE(bench.wait(2 * kDelta).persist.at(0).justification) << "view 1 needs none";
+  EXPECT_FALSE(bench.wait(2 * kDelta).persist.at(0).justification) << "view 1 needs no entry certificate";
   bench.certificate(VoteKind::kNullify, 1, {});
   const Actions actions = bench.wait(30'000);
   ASSERT_TRUE(persists(actions, VoteKind::kNullify));
@@ -83,8 +83,8 @@ TEST(Rule18Recover, ResendsVotesAndCastsNoConflictingOne) {
   EXPECT_TRUE(other.verify.empty());
   EXPECT_TRUE(other.persist.empty());
   const Actions given_up = bench.wait(30'000);
-  ASSERT_TRUE(persists(given_up, VoteKind::kNullify)) << "giving up is still allowed";
-  EXPECT_EQ(given_up.persist[0].sequence, 2U) << "sequences go on";
+  ASSERT_TRUE(persists(given_up, VoteKind::kNullify)) << "a nullify vote is still allowed";
+  EXPECT_EQ(given_up.persist[0].sequence, 2U) << "sequence numbers continue after the restart";
 }
 
 TEST(Rule18Recover, ANullifiedViewIsNeverNotarizedOrFinalized) {
@@ -100,7 +100,7 @@ TEST(Rule18Recover, AFinalizedViewIsNeverNullified) {
               with_journal({record(1, VoteKind::kNotarize, 1, kFirst.digest),
                             record(2, VoteKind::kFinalize, 1, kFirst.digest, notarization)},
                            {kFirst}));
-  EXPECT_EQ(bench.view(), 2U) << "the notarization came back with the vote";
+  EXPECT_EQ(bench.view(), 2U) << "the notarization was restored with the vote";
   const auto again = votes_sent(bench.started);
   ASSERT_EQ(again.size(), 1U);
   EXPECT_EQ(again[0].kind, VoteKind::kFinalize);
@@ -130,10 +130,10 @@ TEST(Rule18Recover, CertificatesThatTheJournalWillDropAreKeptUntilFinality) {
   for (std::uint64_t view = 1; view <= kLeftToTheJournal; ++view) lose(view);
   EXPECT_TRUE(kept.empty());
   lose(kLeftToTheJournal + 1);
-  ASSERT_EQ(kept.size(), kLeftToTheJournal + 1) << "all so far";
+  ASSERT_EQ(kept.size(), kLeftToTheJournal + 1) << "all earlier certificates are kept";
   EXPECT_EQ(kept.front().view, View{1});
   lose(kLeftToTheJournal + 2);
-  EXPECT_EQ(kept.size(), kLeftToTheJournal + 2) << "and each that follows";
+  EXPECT_EQ(kept.size(), kLeftToTheJournal + 2) << "every later certificate is kept too";
   const BlockRef block = make_block(kGenesis, kLeftToTheJournal + 3, 0x22);
   bench.notarize(block, block.view.value, 0);
   ASSERT_EQ(bench.certificate(VoteKind::kFinalize, block.view.value, block.digest).finalized, std::vector{block});
@@ -168,7 +168,7 @@ TEST(Rule18Recover, ALaterFinalizationOfACommittedBlockIsKept) {
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
   const Actions committed = bench.certificate(VoteKind::kFinalize, 1, kFirst.digest);
   ASSERT_EQ(committed.finalized, std::vector<BlockRef>{kFirst});
-  EXPECT_TRUE(committed.keep.empty()) << "the commit has it";
+  EXPECT_TRUE(committed.keep.empty()) << "the commit stores the finalization";
   const Actions again = bench.certificate(VoteKind::kFinalize, 2, kFirst.digest);
   EXPECT_TRUE(again.finalized.empty());
   EXPECT_EQ(again.keep, std::vector{bench.by_others(VoteKind::kFinalize, 2, kFirst.digest)});
@@ -187,7 +187,8 @@ TEST(Rule18Recover, LaterFinalizationOfCaughtUpBlockIsKept) {
   QuorumCertificate target = bench.by_others(VoteKind::kFinalize, 50, far.digest);
   target.height = far.height;
   ASSERT_TRUE(bench.step(Received{bench.others().front(), target}).catch_up);
-  EXPECT_TRUE(bench.certificate(VoteKind::kFinalize, 51, far.digest).keep.empty()) << "a commit would drop it";
+  EXPECT_TRUE(bench.certificate(VoteKind::kFinalize, 51, far.digest).keep.empty())
+      << "a commit would drop the certificate";
   const Actions caught_up = bench.step(CaughtUp{far, target});
   EXPECT_EQ(caught_up.keep, std::vector{bench.by_others(VoteKind::kFinalize, 51, far.digest)});
 }
@@ -236,7 +237,8 @@ TEST(Rule18Recover, StoredFinalizationAdvancesView) {
 
 TEST(Rule18Recover, ANotarizeVoteWhoseBodyWasLostWaitsForIt) {
   Bench bench(4, 4, with_journal({record(1, VoteKind::kNotarize, 1, kFirst.digest)}));
-  EXPECT_TRUE(votes_sent(bench.started).empty()) << "whoever holds the notarization could not get the body from us";
+  EXPECT_TRUE(votes_sent(bench.started).empty())
+      << "a peer with the notarization could not fetch the body from this replica";
   bench.work();
   EXPECT_TRUE(votes_sent(bench.wait(2 * kDelta - 1)).empty());
   bench.step(BodyReady{kFirst});
@@ -244,7 +246,7 @@ TEST(Rule18Recover, ANotarizeVoteWhoseBodyWasLostWaitsForIt) {
   bench.vote(VoteKind::kNotarize, 1, kFirst.digest, others[0]);
   EXPECT_EQ(bench.view(), 1U);
   bench.vote(VoteKind::kNotarize, 1, kFirst.digest, others[1]);
-  EXPECT_EQ(bench.view(), 2U) << "now it counts";
+  EXPECT_EQ(bench.view(), 2U) << "the vote counts once the body is available";
 }
 
 TEST(Rule18Recover, ResendsOnlyNullifyVoteInNullifiedView) {
@@ -271,7 +273,7 @@ TEST(Rule18Recover, ALeaderRepeatsItsProposal) {
   ASSERT_EQ(proposals.size(), 1U);
   EXPECT_EQ(proposals[0].second.block, block);
   EXPECT_EQ(proposals[0].second.parent_view, View{0});
-  EXPECT_FALSE(bench.work().build) << "and never another one";
+  EXPECT_FALSE(bench.work().build) << "the leader never builds a second block for the view";
 }
 
 TEST(Rule18Recover, DoesNotVoteInViewsOverwrittenInJournal) {
@@ -287,7 +289,7 @@ TEST(Rule18Recover, DoesNotVoteInViewsOverwrittenInJournal) {
                             record(2, VoteKind::kNullify, 6, {}, make_certificate(VoteKind::kNullify, 5, {}))}));
   whole.step(BodyReady{block});
   EXPECT_TRUE(persists(whole.certificate(VoteKind::kNotarize, 3, block.digest), VoteKind::kFinalize))
-      << "with no record dropped nothing was said in view 3";
+      << "no record was dropped, so the replica cannot have voted in view 3";
 }
 
 TEST(Rule18Recover, UnknownOwnVoteSignalsRollback) {
@@ -321,7 +323,7 @@ TEST(Rule18Recover, RolledBackInputStopsVoting) {
   Bench bench;
   EXPECT_TRUE(bench.step(RolledBack{}).rolled_back);
   EXPECT_TRUE(bench.status().rolled_back);
-  EXPECT_FALSE(bench.step(RolledBack{}).rolled_back) << "said once";
+  EXPECT_FALSE(bench.step(RolledBack{}).rolled_back) << "the rollback is reported only once";
   bench.work();
   EXPECT_TRUE(bench.wait(30'000).persist.empty());
   EXPECT_TRUE(bench.propose(kFirst, 1, 0).verify.empty());

@@ -67,7 +67,7 @@ TEST(Rule21Epochs, TheNextEpochBeginsAtViewOneOnTheClosingBlock) {
   const Actions begun = bench.begin_epoch(closing_block());
   EXPECT_EQ(bench.epoch(), Epoch{2});
   EXPECT_EQ(bench.view(), 1U);
-  ASSERT_TRUE(begun.build) << "the work of the epoch before is still there";
+  ASSERT_TRUE(begun.build) << "work from the previous epoch is still pending";
   EXPECT_EQ(begun.build->view, View{1});
   EXPECT_EQ(begun.build->parent.digest, closing_block().digest);
   const BlockRef first{digest_of(0x33), closing_block().digest, Height{2}, View{1}};
@@ -88,7 +88,8 @@ TEST(Rule21Epochs, IgnoresBlockBuiltForPreviousEpoch) {
   const BlockRef late = make_block(kGenesis, 1, 0x44);
   EXPECT_TRUE(bench.step(Built{View{1}, late}).persist.empty());
   const BlockRef first{digest_of(0x33), closing_block().digest, Height{2}, View{1}};
-  EXPECT_TRUE(persists(bench.step(Built{View{1}, first}), VoteKind::kNotarize)) << "the true answer still counts";
+  EXPECT_TRUE(persists(bench.step(Built{View{1}, first}), VoteKind::kNotarize))
+      << "the block built for this epoch is still accepted";
 }
 
 TEST(Rule21Epochs, JournalSequencesContinueAcrossEpochs) {
@@ -143,7 +144,8 @@ TEST_F(RestartInEpochTwo, VotesOfPreviousEpochAreNotBinding) {
 TEST_F(RestartInEpochTwo, VotesOfCurrentEpochAreBinding) {
   Replica replica = restarted({record(1, 1, VoteKind::kNullify, 9), record(2, 2, VoteKind::kNullify, 1)});
   replica.step(WorkChanged{true}, TimeMs{1000});
-  EXPECT_TRUE(replica.step(Tick{}, TimeMs{1000 + 2 * kDelta}).persist.empty()) << "view 1 was given up already";
+  EXPECT_TRUE(replica.step(Tick{}, TimeMs{1000 + 2 * kDelta}).persist.empty())
+      << "the replica has already voted to nullify view 1";
 }
 
 TEST_F(RestartInEpochTwo, JournalStartingInPreviousEpochClosesNoView) {
@@ -190,15 +192,16 @@ TEST_F(RestartBehindItsJournal, OwnVoteOfOlderEpochIsNoRollback) {
 
 TEST_F(RestartBehindItsJournal, JournalledVotesBindOnceTheirEpochBegins) {
   begin_epoch_two();
-  EXPECT_FALSE(see_own_vote(2, 1).rolled_back) << "the journal holds this vote";
-  EXPECT_TRUE(replica_.step(Tick{}, TimeMs{2000 + 2 * kDelta}).persist.empty()) << "view 1 was given up already";
+  EXPECT_FALSE(see_own_vote(2, 1).rolled_back) << "the journal contains this vote";
+  EXPECT_TRUE(replica_.step(Tick{}, TimeMs{2000 + 2 * kDelta}).persist.empty())
+      << "the replica has already voted to nullify view 1";
   QuorumCertificate over = make_certificate(VoteKind::kNullify, 1, {}, 4, 1);
   over.epoch = Epoch{2};
   replica_.step(Received{ValidatorIndex{1}, over}, TimeMs{4000});
   const Actions late = replica_.step(Tick{}, TimeMs{4000 + 4 * kDelta});
   ASSERT_TRUE(persists(late, VoteKind::kNullify));
   EXPECT_EQ(late.persist[0].vote.view, View{2});
-  EXPECT_EQ(late.persist[0].sequence, 2U) << "the journal goes on";
+  EXPECT_EQ(late.persist[0].sequence, 2U) << "the journal sequence continues";
 }
 
 TEST_F(RestartBehindItsJournal, UnknownOwnVoteInJournalEpochIsRollback) {

@@ -19,11 +19,11 @@ TEST(Rule9Retry, VotesOfTheViewAreRepeated) {
   Bench bench;
   bench.propose(kFirst, 1, 0);
   bench.step(Verified{View{1}, kFirst.digest, true});
-  EXPECT_TRUE(sent<VoteMessage>(bench.wait(2 * kDelta)).empty()) << "it is not durable yet";
+  EXPECT_TRUE(sent<VoteMessage>(bench.wait(2 * kDelta)).empty()) << "the vote is not durable yet";
   bench.durable();
   const auto votes = sent<VoteMessage>(bench.wait(2 * kDelta));
   ASSERT_FALSE(votes.empty());
-  EXPECT_FALSE(votes[0].first) << "to all";
+  EXPECT_FALSE(votes[0].first) << "the vote is broadcast";
   EXPECT_EQ(votes[0].second.vote.block, kFirst.digest);
 }
 
@@ -98,7 +98,7 @@ TEST(Rule15Pulling, DoesNotRepeatRequestWhileResponseArrives) {
   EXPECT_TRUE(sent<QuorumCertificateRequest>(bench.wait(kDelta / 4 - 1)).empty());
   const auto again = sent<QuorumCertificateRequest>(bench.wait(1));
   ASSERT_FALSE(again.empty());
-  EXPECT_EQ(again[0].second.from_view, View{3}) << "the fourth did not come";
+  EXPECT_EQ(again[0].second.from_view, View{3}) << "the fourth certificate did not arrive";
 }
 
 TEST(Rule14LateTip, RequestsFinalizationOnceThenOnRetries) {
@@ -108,7 +108,7 @@ TEST(Rule14LateTip, RequestsFinalizationOnceThenOnRetries) {
   bench.wait(kDelta - 1);
   const auto requests = sent<QuorumCertificateRequest>(bench.wait(1));
   ASSERT_EQ(requests.size(), 1U);
-  EXPECT_FALSE(requests[0].first) << "to all";
+  EXPECT_FALSE(requests[0].first) << "the request is broadcast";
   EXPECT_TRUE(requests[0].second.finalization_only);
   EXPECT_TRUE(sent<QuorumCertificateRequest>(bench.wait(1)).empty());
   EXPECT_FALSE(sent<QuorumCertificateRequest>(bench.wait(2 * kDelta)).empty());
@@ -130,8 +130,9 @@ TEST(Rule15Bounds, FarAheadVoteOnlyTriggersRequest) {
   for (const ValidatorIndex other : others) bench.vote(VoteKind::kNullify, 5000, {}, other);
   EXPECT_EQ(bench.view(), 1U) << "a quorum of votes beyond the horizon is not counted";
   const auto requests = sent<QuorumCertificateRequest>(bench.wait(kDelta / 4));
-  EXPECT_EQ(requests.size(), 2U) << "f + 1 of those ahead are asked";
-  EXPECT_FALSE(sent<QuorumCertificateRequest>(bench.wait(kDelta)).empty()) << "f + 1 cannot all lie: ask again";
+  EXPECT_EQ(requests.size(), 2U) << "the request goes to f + 1 of the peers that are ahead";
+  EXPECT_FALSE(sent<QuorumCertificateRequest>(bench.wait(kDelta)).empty())
+      << "one of f + 1 peers is honest, so the request is repeated";
 }
 
 TEST(Rule15Bounds, VotesWithinWindowCount) {
@@ -151,7 +152,7 @@ TEST(Rule15Response, SendsFinalizationFirstThenLaterCertificates) {
   ASSERT_EQ(all.size(), 4U);
   EXPECT_EQ(all[0].first, peer);
   EXPECT_EQ(all[0].second.kind, VoteKind::kFinalize);
-  EXPECT_EQ(all[1].second.view, View{4}) << "the certificate of our view, so that the peer may enter it";
+  EXPECT_EQ(all[1].second.view, View{4}) << "the peer needs this certificate to enter the replica's view";
   EXPECT_EQ(all[2].second.view, View{2});
   EXPECT_EQ(all[3].second.view, View{3});
   EXPECT_EQ(
@@ -189,7 +190,8 @@ TEST(PeerConnected, ExchangesPositionAndVotes) {
   const auto votes = sent<VoteMessage>(actions);
   ASSERT_EQ(votes.size(), 2U);
   EXPECT_EQ(votes[0].second.vote, make_vote(VoteKind::kNullify, 3, {}, bench.self()));
-  EXPECT_EQ(votes[1].second.vote, make_vote(VoteKind::kNullify, 2, {}, peer)) << "its own, from the certificate";
+  EXPECT_EQ(votes[1].second.vote, make_vote(VoteKind::kNullify, 2, {}, peer))
+      << "the peer's own vote is taken from the certificate";
 }
 
 TEST(PeerConnected, EchoesPeersNewestUndecidedVotes) {
@@ -221,7 +223,7 @@ TEST(Rule11Skip, SkipsDisconnectedLeader) {
   EXPECT_TRUE(persists(bench.step(PeerDisconnected{bench.leader(1)}), VoteKind::kNullify));
   EXPECT_EQ(bench.status().skipped, std::vector{bench.leader(1)});
   bench.step(PeerConnected{bench.leader(1)});
-  EXPECT_TRUE(bench.status().skipped.empty()) << "it is back";
+  EXPECT_TRUE(bench.status().skipped.empty()) << "the leader has reconnected";
 }
 
 TEST(Rule11Skip, ProposalOfDisconnectedLeaderGetsGracePeriod) {
@@ -239,7 +241,7 @@ TEST(Rule11Skip, SkipsNoLeaderIfMoreThanFAreDisconnected) {
   for (const ValidatorIndex other : bench.others())
     if (other != bench.leader(1)) bench.step(PeerDisconnected{other});
   EXPECT_FALSE(persists(bench.step(PeerDisconnected{bench.leader(1)}), VoteKind::kNullify))
-      << "then it is this replica that is cut off";
+      << "this replica is probably the disconnected one";
   EXPECT_TRUE(bench.status().skipped.empty());
 }
 
@@ -248,7 +250,7 @@ TEST(Rule15Bounds, AVoteBeyondTheWindowIsRefusedAndOneBehindItIsNot) {
   const ValidatorIndex peer = bench.others()[0];
   bench.certificate(VoteKind::kNullify, 20, {});
   EXPECT_TRUE(bench.vote(VoteKind::kNullify, 21 + 8, {}, peer).refused.empty());
-  EXPECT_TRUE(bench.vote(VoteKind::kNullify, 21 - 9, {}, peer).refused.empty()) << "it is merely late";
+  EXPECT_TRUE(bench.vote(VoteKind::kNullify, 21 - 9, {}, peer).refused.empty()) << "the vote is only late";
   const Actions actions = bench.vote(VoteKind::kNullify, 21 + 9, {}, peer);
   ASSERT_EQ(actions.refused.size(), 1U);
   EXPECT_EQ(actions.refused[0].validator, peer);
@@ -300,7 +302,7 @@ TEST(Rule19Evidence, DetectsConflictsInDecidedViewsWithinWindow) {
     const Actions actions = bench.vote(VoteKind::kNotarize, 1, digest_of(2), byzantine);
     EXPECT_EQ(actions.evidence.size(), remembered ? 1U : 0U) << later;
     EXPECT_EQ(bench.vote(VoteKind::kNullify, 1, {}, bench.others()[0]).evidence.size(), remembered ? 1U : 0U)
-        << "its finalize vote was in the certificate";
+        << "the validator's finalize vote was in the certificate";
   }
 }
 

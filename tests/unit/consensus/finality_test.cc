@@ -30,7 +30,8 @@ TEST(Rule8Commit, QuorumOfFinalizeVotesCommits) {
   const auto others = bench.others();
   bench.vote(VoteKind::kFinalize, 1, kFirst.digest, others[0]);
   EXPECT_TRUE(bench.vote(VoteKind::kFinalize, 1, kFirst.digest, others[1]).finalized.empty());
-  EXPECT_EQ(bench.durable().finalized, std::vector{kFirst}) << "our own vote is the third, once on disk";
+  EXPECT_EQ(bench.durable().finalized, std::vector{kFirst})
+      << "the replica's own vote completes the quorum once it is on disk";
 }
 
 TEST(Rule8Commit, SecondFinalizationOfBlockCommitsNothing) {
@@ -46,7 +47,7 @@ TEST(Rule8Commit, SecondFinalizationOfBlockCommitsNothing) {
 
 TEST(Rule16Fetch, FetchesMissingBodyFromVotersAndRetries) {
   Bench bench;
-  EXPECT_TRUE(bench.certificate(VoteKind::kNotarize, 1, kFirst.digest).fetch.empty()) << "it may be on its way";
+  EXPECT_TRUE(bench.certificate(VoteKind::kNotarize, 1, kFirst.digest).fetch.empty()) << "the body may still arrive";
   Actions actions = bench.wait(kDelta / 4);
   ASSERT_EQ(actions.fetch.size(), 1U);
   EXPECT_EQ(actions.fetch[0].digest, kFirst.digest);
@@ -68,7 +69,8 @@ TEST(Rule16Fetch, ProposalAfterNotarizationSuppliesBody) {
   EXPECT_EQ(actions.verify[0].view, View{1});
   EXPECT_EQ(actions.verify[0].block, kFirst);
   EXPECT_EQ(actions.verify[0].leader, bench.leader(1));
-  EXPECT_TRUE(bench.step(Verified{View{1}, kFirst.digest, true}).persist.empty()) << "its view is over: no vote for it";
+  EXPECT_TRUE(bench.step(Verified{View{1}, kFirst.digest, true}).persist.empty())
+      << "the view has ended, so the replica does not vote";
   const Actions ready = bench.step(BodyReady{kFirst});
   ASSERT_EQ(ready.persist.size(), 1U);
   EXPECT_EQ(ready.persist[0].vote.kind, VoteKind::kFinalize);
@@ -101,7 +103,7 @@ TEST(Rule16Fetch, ReProposalsFarAheadAreNotKept) {
   Bench bench;
   bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
   for (std::uint64_t view = 100; view < 200; ++view) bench.propose(kFirst, view, 1);
-  EXPECT_EQ(bench.view(), 2U) << "and the observer, who counts what is held, lets this go on";
+  EXPECT_EQ(bench.view(), 2U) << "the invariant checker, which limits the stored proposals, did not abort";
 }
 
 // The previous leader withholds the block's envelopes from this replica, which leads next and must not lose its turn.
@@ -144,15 +146,17 @@ TEST(Rule16Fetch, CommitsWhenLastBodyArrives) {
 
 TEST(Rule16CatchUp, StartsWhenChainIsUnknown) {
   Bench bench;
-  EXPECT_FALSE(bench.certificate(VoteKind::kFinalize, 7, digest_of(0x77)).catch_up) << "a body may bring its record";
+  EXPECT_FALSE(bench.certificate(VoteKind::kFinalize, 7, digest_of(0x77)).catch_up)
+      << "the block record may still arrive with a body";
   const Actions actions = bench.wait(kDelta);
   ASSERT_TRUE(actions.catch_up);
   EXPECT_EQ(actions.catch_up->block, digest_of(0x77));
-  EXPECT_FALSE(bench.certificate(VoteKind::kFinalize, 9, digest_of(0x79)).catch_up) << "one at a time";
+  EXPECT_FALSE(bench.certificate(VoteKind::kFinalize, 9, digest_of(0x79)).catch_up)
+      << "only one catch-up runs at a time";
   const BlockRef reached{digest_of(0x77), digest_of(0x76), Height{7}, View{7}};
   EXPECT_FALSE(bench.step(CaughtUp{reached, bench.by_others(VoteKind::kFinalize, 7, reached.digest)}).catch_up);
   EXPECT_EQ(bench.status().final_height, Height{7});
-  EXPECT_TRUE(bench.wait(kDelta).catch_up) << "the newer one remains";
+  EXPECT_TRUE(bench.wait(kDelta).catch_up) << "the newer target is still pending";
 }
 
 TEST(Rule16CatchUp, StartsImmediatelyWhenTooFarBehind) {

@@ -74,27 +74,27 @@ TEST_F(InvariantCheckerDeathTest, ValidStepPasses) {
 
 TEST_F(InvariantCheckerDeathTest, S3TwoNotarizeVotesInAView) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
-  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, digest_of(2)), "one notarize vote a view");
+  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, digest_of(2)), "to notarize at most once in a view");
 }
 
 TEST_F(InvariantCheckerDeathTest, S3NotarizeAfterNullify) {
   journal(VoteKind::kNullify, 1, {});
-  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, digest_of(2)), "none after giving it up");
+  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, digest_of(2)), "only as its first vote");
 }
 
 TEST_F(InvariantCheckerDeathTest, S3NullifyAfterFinalize) {
   journal(VoteKind::kFinalize, 1, digest_of(1));
-  EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "no view is given up");
+  EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "to nullify at most once in a view");
 }
 
 TEST_F(InvariantCheckerDeathTest, S3FinalizeAfterNullify) {
   journal(VoteKind::kNullify, 1, {});
-  EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(1)), "none beside nullify");
+  EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(1)), "never after voting to nullify");
 }
 
 TEST_F(InvariantCheckerDeathTest, S3FinalizeOfAnotherBlockThanNotarized) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
-  EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(2)), "finalize what was notarized");
+  EXPECT_DEATH(journal(VoteKind::kFinalize, 1, digest_of(2)), "same block as the replica's notarize vote");
 }
 
 TEST_F(InvariantCheckerDeathTest, S3ConflictWithRecoveredVote) {
@@ -103,7 +103,7 @@ TEST_F(InvariantCheckerDeathTest, S3ConflictWithRecoveredVote) {
   InvariantChecker restarted(config(), recovered);
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNotarize, 1, digest_of(1)));
-  EXPECT_DEATH(restarted.check(nullptr, actions, state_), "none after giving it up");
+  EXPECT_DEATH(restarted.check(nullptr, actions, state_), "only as its first vote");
 }
 
 TEST_F(InvariantCheckerDeathTest, FinalizeWithoutItsNotarization) {
@@ -115,7 +115,7 @@ TEST_F(InvariantCheckerDeathTest, FinalizeWithoutItsNotarization) {
 
 TEST_F(InvariantCheckerDeathTest, GapInJournalSequence) {
   ++sequence_;
-  EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "follow one another");
+  EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "consecutive sequence numbers");
 }
 
 TEST_F(InvariantCheckerDeathTest, VoteSentBeforeDurable) {
@@ -138,14 +138,14 @@ TEST_F(InvariantCheckerDeathTest, FinalizeVoteSentWhenOnlyNotarizeVoteIsDurable)
 TEST_F(InvariantCheckerDeathTest, AVoteThatWasNeverJournalled) {
   Actions sends;
   sends.send_after_persist.push_back(message(VoteKind::kNullify, 1, {}));
-  EXPECT_DEATH(check(sends), "was journalled");
+  EXPECT_DEATH(check(sends), "journalled before it is sent");
 }
 
 TEST_F(InvariantCheckerDeathTest, SentVoteDiffersFromJournalledVote) {
   journal(VoteKind::kNotarize, 1, digest_of(1));
   Actions sends;
   sends.send_after_persist.push_back(message(VoteKind::kNotarize, 1, digest_of(2)));
-  EXPECT_DEATH(check(sends), "what was journalled");
+  EXPECT_DEATH(check(sends), "same block as the journalled vote");
 }
 
 TEST_F(InvariantCheckerDeathTest, S1NotarizeOnABaseThatIsNotCertified) {
@@ -153,7 +153,7 @@ TEST_F(InvariantCheckerDeathTest, S1NotarizeOnABaseThatIsNotCertified) {
   execute(orphan);
   certificates_.add(make_certificate(VoteKind::kNullify, 1, {}));
   enter(2);
-  EXPECT_DEATH(journal(VoteKind::kNotarize, 2, orphan.digest), "stands on a certified block");
+  EXPECT_DEATH(journal(VoteKind::kNotarize, 2, orphan.digest), "extends a certified block");
 }
 
 TEST_F(InvariantCheckerDeathTest, S1NotarizeAcrossAViewThatWasNotNullified) {
@@ -178,7 +178,7 @@ TEST_F(InvariantCheckerDeathTest, S1NotarizeAcrossAViewThatWasNotNullified) {
 TEST_F(InvariantCheckerDeathTest, S1ABuildOnABlockThatIsNotCertified) {
   Actions actions;
   actions.build = BuildRequest{View{1}, first_};
-  EXPECT_DEATH(check(actions), "stands on a certified block");
+  EXPECT_DEATH(check(actions), "extends a certified block");
 }
 
 TEST_F(InvariantCheckerDeathTest, S2NotarizeWithoutVerification) {
@@ -186,9 +186,9 @@ TEST_F(InvariantCheckerDeathTest, S2NotarizeWithoutVerification) {
   const BlockRef fresh = make_block(kGenesis, 1, 0x55);
   actions.verify.push_back(VerifyRequest{View{1}, fresh, self_});
   check(actions);
-  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, fresh.digest), "was executed here");
+  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, fresh.digest), "executes a block before voting to notarize it");
   check(Verified{View{1}, fresh.digest, false}, Actions{});
-  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, fresh.digest), "was executed here");
+  EXPECT_DEATH(journal(VoteKind::kNotarize, 1, fresh.digest), "executes a block before voting to notarize it");
   check(Verified{View{1}, fresh.digest, true}, Actions{});
   journal(VoteKind::kNotarize, 1, fresh.digest);
 }
@@ -198,7 +198,7 @@ TEST_F(InvariantCheckerDeathTest, S1FinalBlockForksChain) {
   check(final_blocks({first_}));
   const BlockRef rival = make_block(kGenesis, 2, 0x22);
   state_.root = rival;
-  EXPECT_DEATH(check(final_blocks({rival})), "stands on the one before");
+  EXPECT_DEATH(check(final_blocks({rival})), "is the child of the previous final block");
 }
 
 TEST_F(InvariantCheckerDeathTest, AFinalBlockWithoutAQuorum) {
@@ -206,7 +206,7 @@ TEST_F(InvariantCheckerDeathTest, AFinalBlockWithoutAQuorum) {
   actions.finalization->validators.pop_back();
   actions.finalization->signatures.pop_back();
   state_.root = first_;
-  EXPECT_DEATH(check(actions), "by a quorum");
+  EXPECT_DEATH(check(actions), "a quorum's finalization of its last block");
 }
 
 TEST_F(InvariantCheckerDeathTest, ABlockAfterTheEndOfItsEpoch) {
@@ -224,7 +224,7 @@ TEST_F(InvariantCheckerDeathTest, ViewDecreases) {
   check(Actions{});
   state_.view = View{1};
   state_.entered_by = nullptr;
-  EXPECT_DEATH(check(Actions{}), "views only advance");
+  EXPECT_DEATH(check(Actions{}), "never decrease");
 }
 
 TEST_F(InvariantCheckerDeathTest, AViewEnteredWithoutACertificate) {
@@ -244,7 +244,7 @@ TEST_F(InvariantCheckerDeathTest, BuildByNonLeader) {
 TEST_F(InvariantCheckerDeathTest, VoteByNonVoter) {
   state_.may_vote = false;
   check(Actions{});
-  EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "who may not vote");
+  EXPECT_DEATH(journal(VoteKind::kNullify, 1, {}), "may not vote journals no votes");
 }
 
 TEST_F(InvariantCheckerDeathTest, Rule20AHeightBeyondSixteen) {
@@ -257,14 +257,14 @@ TEST_F(InvariantCheckerDeathTest, EvidenceWithoutConflict) {
   Actions actions;
   const Vote vote = make_vote(VoteKind::kNotarize, 1, digest_of(1), 2);
   actions.evidence.push_back(Evidence{2, vote, vote});
-  EXPECT_DEATH(check(actions), "no honest validator casts");
+  EXPECT_DEATH(check(actions), "two conflicting votes of the accused validator");
 }
 
 TEST_F(InvariantCheckerDeathTest, ASecondCatchUpBeforeTheFirstIsDone) {
   Actions actions;
   actions.catch_up = make_certificate(VoteKind::kFinalize, 40, digest_of(1));
   check(actions);
-  EXPECT_DEATH(check(actions), "no second one begins");
+  EXPECT_DEATH(check(actions), "no second catch-up starts");
 }
 
 TEST_F(InvariantCheckerDeathTest, B1MoreVotesThanTheWindow) {
@@ -281,18 +281,18 @@ TEST_F(InvariantCheckerDeathTest, B1MoreProposalsOrCertificatesThanTheWindow) {
 }
 
 TEST_F(InvariantCheckerDeathTest, DurableSequenceWithoutRecord) {
-  EXPECT_DEATH(check(Durable{1}, Actions{}), "was handed out");
+  EXPECT_DEATH(check(Durable{1}, Actions{}), "was passed to the journal");
 }
 
 TEST_F(InvariantCheckerDeathTest, VoteOfAnotherValidator) {
   Actions actions;
   actions.persist.push_back(record(VoteKind::kNullify, 1, {}));
   actions.persist[0].vote.validator = (self_ + 1) % 4;
-  EXPECT_DEATH(check(actions), "only our own votes");
+  EXPECT_DEATH(check(actions), "only the replica's own votes of this epoch are journalled");
   Actions sends;
   sends.send_after_persist.push_back(
       {std::nullopt, VoteMessage{make_vote(VoteKind::kNullify, 1, {}, (self_ + 1) % 4), View{}}});
-  EXPECT_DEATH(check(sends), "speaks for itself");
+  EXPECT_DEATH(check(sends), "sends only its own votes");
 }
 
 TEST_F(InvariantCheckerDeathTest, AJustificationWithoutAQuorum) {
@@ -306,7 +306,7 @@ TEST_F(InvariantCheckerDeathTest, AJustificationWithoutAQuorum) {
 
 TEST_F(InvariantCheckerDeathTest, RootAdvancesWithoutFinalizedAction) {
   state_.root = first_;
-  EXPECT_DEATH(check(Actions{}), "handed out last");
+  EXPECT_DEATH(check(Actions{}), "last block that it reported as final");
 }
 
 TEST_F(InvariantCheckerDeathTest, SequencesContinueInNextEpoch) {
@@ -322,7 +322,7 @@ TEST_F(InvariantCheckerDeathTest, SequencesContinueInNextEpoch) {
   actions.persist[0].vote.epoch = Epoch{2};
   second.check(nullptr, actions, state_);
   actions.persist[0].sequence = 1;
-  EXPECT_DEATH(second.check(nullptr, actions, state_), "follow one another");
+  EXPECT_DEATH(second.check(nullptr, actions, state_), "consecutive sequence numbers");
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ TEST(BlockTree, APathNeedsEveryLink) {
   EXPECT_TRUE(tree.ready(first.digest));
   tree.set_root(first);
   EXPECT_EQ(tree.path(second.digest), std::vector{second});
-  EXPECT_TRUE(tree.ready(first.digest)) << "the root's body is always here";
+  EXPECT_TRUE(tree.ready(first.digest)) << "the root's body is always available";
 }
 
 TEST(BlockTree, WrongHeightBreaksPath) {
@@ -181,7 +181,7 @@ TEST(ViewTimers, ASkippedLeaderHasNoTime) {
 TEST(PeerTracker, PeerIsSilentOnlyWhileQuorumIsActive) {
   PeerTracker peers(4);
   for (const ValidatorIndex active : {1U, 2U}) peers.record_vote(active, View{20});
-  EXPECT_FALSE(peers.silent_while_quorum_active(0, View{12}, 3)) << "perhaps it is we who hear nothing";
+  EXPECT_FALSE(peers.silent_while_quorum_active(0, View{12}, 3)) << "this replica may be the disconnected one";
   peers.record_vote(3, View{12});
   EXPECT_TRUE(peers.silent_while_quorum_active(0, View{12}, 3));
   peers.record_vote(0, View{12});
@@ -201,7 +201,8 @@ TEST(PeerTracker, PenaltyDoublesIntervalBetweenTurns) {
   for (const std::size_t turns_with_time : {512U, 256U, 128U, 64U, 32U, 16U, 8U, 4U, 2U, 1U, 1U}) {
     peers.record_lost_turn(0);
     EXPECT_EQ(skipped_turns(peers, 1), 1024 - turns_with_time);
-    EXPECT_FALSE(peers.penalty_skips_turn(0, 0, 1)) << "the same turn for all who doubt, whatever they counted";
+    EXPECT_FALSE(peers.penalty_skips_turn(0, 0, 1))
+        << "all replicas that penalize the leader allow the same turn, whatever their penalty";
   }
   for (const std::size_t turns_with_time : {2U, 4U, 8U, 16U, 32U, 64U, 128U, 256U, 512U, 1024U, 1024U}) {
     peers.record_used_turn(0);

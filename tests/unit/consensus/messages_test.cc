@@ -63,13 +63,13 @@ TEST(VerifyMessage, RefusesCertificates) {
   bad.validators.pop_back();
   EXPECT_EQ(verdict(bad), "MALFORMED certificate.signatures");
   bad.signatures.pop_back();
-  EXPECT_EQ(verdict(bad), "MALFORMED certificate.validators") << "fewer than q";
+  EXPECT_EQ(verdict(bad), "MALFORMED certificate.validators") << "fewer signatures than a quorum";
   bad = good;
   bad.validators[1] = bad.validators[0];
-  EXPECT_EQ(verdict(bad), "MALFORMED certificate.validators") << "one validator twice";
+  EXPECT_EQ(verdict(bad), "MALFORMED certificate.validators") << "a validator appears twice";
   bad = good;
   std::swap(bad.validators[0], bad.validators[1]);
-  EXPECT_EQ(verdict(bad), "MALFORMED certificate.validators") << "not ascending";
+  EXPECT_EQ(verdict(bad), "MALFORMED certificate.validators") << "the validators are not in ascending order";
   bad = good;
   bad.validators[2] = 4;
   EXPECT_EQ(verdict(bad), "FIELD_OUT_OF_RANGE certificate.validators");

@@ -20,7 +20,7 @@ TEST(Rule1Enter, VotesOfAQuorumEndAView) {
   bench.vote(VoteKind::kNullify, 1, {}, others[1]);
   EXPECT_EQ(bench.view(), 1U);
   bench.vote(VoteKind::kNullify, 1, {}, others[1]);
-  EXPECT_EQ(bench.view(), 1U) << "the same vote twice is one vote";
+  EXPECT_EQ(bench.view(), 1U) << "a repeated vote counts once";
   bench.vote(VoteKind::kNullify, 1, {}, others[2]);
   EXPECT_EQ(bench.view(), 2U);
 }
@@ -63,7 +63,7 @@ TEST(Rule2Lead, WaitsForTheNullificationOfEveryViewBetween) {
   bench.work();
   Actions actions = bench.certificate(VoteKind::kNullify, 3, {});
   EXPECT_EQ(bench.view(), 4U);
-  EXPECT_FALSE(actions.build) << "views 1 and 2 may hold something";
+  EXPECT_FALSE(actions.build) << "views 1 and 2 may have notarized blocks";
   const auto requests = sent<QuorumCertificateRequest>(actions);
   ASSERT_FALSE(requests.empty());
   EXPECT_EQ(requests[0].second.from_view, View{0});
@@ -97,7 +97,7 @@ TEST(Rule2Lead, EmptyBuildIsRetriedAfterDelay) {
   actions = bench.wait(kDelta / 2);
   EXPECT_TRUE(actions.build);
   bench.step(Built{View{1}, std::nullopt});
-  EXPECT_TRUE(bench.work().build) << "said again: something new is in the pool";
+  EXPECT_TRUE(bench.work().build) << "a repeated notification means that the pool has new work";
 }
 
 TEST(Rule2Lead, IgnoresBlockBuiltForAnotherView) {
@@ -121,7 +121,7 @@ TEST(Rule4Verify, TheFirstProposalOfTheLeaderIsVerified) {
   const Actions actions = bench.propose(kFirst, 1, 0);
   ASSERT_EQ(actions.verify.size(), 1U);
   EXPECT_EQ(actions.verify[0].block, kFirst);
-  EXPECT_TRUE(actions.persist.empty()) << "no vote before it is valid";
+  EXPECT_TRUE(actions.persist.empty()) << "the replica does not vote before the block is verified";
   EXPECT_TRUE(bench.propose(make_block(kGenesis, 1, 0x12), 1, 0).verify.empty());
 }
 
@@ -135,7 +135,8 @@ TEST(Rule4Verify, RequestsMissingParentCertificateFromLeader) {
   ASSERT_EQ(requests.size(), 1U);
   EXPECT_EQ(requests[0].first, bench.leader(2));
   EXPECT_EQ(requests[0].second.from_view, View{0});
-  EXPECT_TRUE(bench.certificate(VoteKind::kNotarize, 1, kFirst.digest).verify.empty()) << "its body is missing";
+  EXPECT_TRUE(bench.certificate(VoteKind::kNotarize, 1, kFirst.digest).verify.empty())
+      << "the parent's body is missing";
   actions = bench.step(BodyReady{kFirst});
   ASSERT_EQ(actions.verify.size(), 1U);
   EXPECT_EQ(actions.verify[0].block, second);
@@ -158,7 +159,7 @@ TEST(Rule4Verify, ProposalOnUncertifiedParentIsInvalid) {
   EXPECT_TRUE(actions.verify.empty());
   EXPECT_TRUE(persists(actions, VoteKind::kNullify));
   EXPECT_EQ(refusal(actions, bench.leader(2)), Reason::PROOF_INVALID);
-  EXPECT_TRUE(bench.wait(kDelta).refused.empty()) << "it is told once";
+  EXPECT_TRUE(bench.wait(kDelta).refused.empty()) << "the refusal is reported only once";
 }
 
 TEST(Rule4Verify, RefusesProposalByNonLeader) {
@@ -191,9 +192,10 @@ TEST(Rule5Notarize, AfterVerification) {
   bench.propose(kFirst, 1, 0);
   const Actions actions = bench.step(Verified{View{1}, kFirst.digest, true});
   ASSERT_EQ(persisted(actions, VoteKind::kNotarize).size(), 1U);
-  EXPECT_TRUE(actions.send.empty()) << "not before it is durable";
+  EXPECT_TRUE(actions.send.empty()) << "the vote is not sent before it is durable";
   ASSERT_EQ(actions.send_after_persist.size(), 1U);
-  EXPECT_TRUE(bench.step(Verified{View{1}, kFirst.digest, true}).persist.empty()) << "one a view";
+  EXPECT_TRUE(bench.step(Verified{View{1}, kFirst.digest, true}).persist.empty())
+      << "only one notarize vote is cast per view";
 }
 
 TEST(Rule5Notarize, NeverAfterNullify) {
@@ -292,7 +294,7 @@ TEST(Rule11Skip, ALeaderThatProposedInItsLastTurnKeepsTheNext) {
     turns.push_back(bench.durable());
     ASSERT_EQ(bench.view(), view + 1);
   }
-  EXPECT_FALSE(persists(turns[3], VoteKind::kNullify)) << "on entering view 5 it may still speak";
+  EXPECT_FALSE(persists(turns[3], VoteKind::kNullify)) << "the leader may still propose when view 5 begins";
 }
 
 // Otherwise a validator that votes in an idle network could delay the next event by the maximum view timeout.
@@ -423,16 +425,20 @@ TEST(Rule22LeaderPenalty, FailingLeaderIsSkippedMoreAndMoreOften) {
   // The failing leader leads views 1, 5, 9, ..., which are its turns 0, 1, 2, ... All validators keep voting.
   bench.certificate(VoteKind::kNullify, 1, {});
   EXPECT_EQ(bench.status().skipped, std::vector{bench.leader(1)});
-  EXPECT_TRUE(persists(make_final_until(bench, tip, 5), VoteKind::kNullify)) << "turn 1 after one that was lost";
+  EXPECT_TRUE(persists(make_final_until(bench, tip, 5), VoteKind::kNullify))
+      << "turn 1 is skipped after one failed turn";
   bench.certificate(VoteKind::kNullify, 5, {});
-  EXPECT_FALSE(persists(make_final_until(bench, tip, 9), VoteKind::kNullify)) << "turn 2: one without time is not lost";
+  EXPECT_FALSE(persists(make_final_until(bench, tip, 9), VoteKind::kNullify))
+      << "turn 2: a skipped turn does not count as failed";
   bench.certificate(VoteKind::kNullify, 9, {});
-  EXPECT_TRUE(persists(make_final_until(bench, tip, 13), VoteKind::kNullify)) << "turn 3 after two that were lost";
+  EXPECT_TRUE(persists(make_final_until(bench, tip, 13), VoteKind::kNullify))
+      << "turn 3 is skipped after two failed turns";
   bench.certificate(VoteKind::kNullify, 13, {});
   EXPECT_FALSE(persists(make_final_until(bench, tip, 17), VoteKind::kNullify)) << "turn 4";
-  EXPECT_FALSE(persists(make_final_until(bench, tip, 20), VoteKind::kNullify)) << "in which it makes a block";
+  EXPECT_FALSE(persists(make_final_until(bench, tip, 20), VoteKind::kNullify))
+      << "the leader produces a block in turn 4";
   EXPECT_TRUE(persists(make_final_until(bench, tip, 21), VoteKind::kNullify))
-      << "turn 5: it lost one more than it used";
+      << "turn 5: the leader has one more failed turn than successful turns";
   EXPECT_FALSE(persists(make_final_until(bench, tip, 25), VoteKind::kNullify)) << "turn 6";
 }
 
@@ -446,7 +452,7 @@ TEST(Rule22LeaderPenalty, BlockInSkippedTurnDoesNotLowerPenalty) {
   bench.certificate(VoteKind::kNullify, 5, {});
   EXPECT_FALSE(persists(make_final_until(bench, tip, 9), VoteKind::kNullify)) << "turn 2";
   bench.certificate(VoteKind::kNullify, 9, {});
-  EXPECT_TRUE(persists(make_final_until(bench, tip, 13), VoteKind::kNullify)) << "turn 3, doubt 2";
+  EXPECT_TRUE(persists(make_final_until(bench, tip, 13), VoteKind::kNullify)) << "turn 3, penalty 2";
   EXPECT_FALSE(persists(make_final_until(bench, tip, 17), VoteKind::kNullify)) << "turn 4";
   EXPECT_TRUE(persists(make_final_until(bench, tip, 21), VoteKind::kNullify)) << "turn 5: only turn 4 counted";
 }
@@ -478,7 +484,7 @@ TEST(Rule22LeaderPenalty, PenaltiesAreIgnoredWithoutRecentFinality) {
     tip = make_block(tip, view, static_cast<std::uint8_t>(view));
     bench.certificate(VoteKind::kNotarize, view, tip.digest);
   }
-  EXPECT_FALSE(persists(bench.wait(1), VoteKind::kNullify)) << "view 5, turn 1 after one that was lost";
+  EXPECT_FALSE(persists(bench.wait(1), VoteKind::kNullify)) << "view 5, turn 1 after one failed turn";
   EXPECT_TRUE(persists(bench.wait(3 * kDelta), VoteKind::kNullify));
 }
 

@@ -86,7 +86,7 @@ TEST(Actions, DependOnTheSigningKey) {
   World world(small_genesis(newest_supported_rules_version()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const auto importer = names(offered(world, office_key("EC"), record));
-  EXPECT_EQ(importer.front(), "cert.arrive") << "what has to follow stands first";
+  EXPECT_EQ(importer.front(), "cert.arrive") << "the next required step is listed first";
   EXPECT_THAT(importer, Contains("receipt.confirm"));
   EXPECT_THAT(names(offered(world, office_key("BW"), record)), Not(Contains("cert.arrive")));
   EXPECT_THAT(names(offered(world, office_key("IN"), record)), Not(Contains("cert.lost")));

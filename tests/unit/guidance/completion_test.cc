@@ -55,7 +55,7 @@ TEST_F(Completion, LeavesFieldsEmptyForUnknownCertificate) {
 TEST_F(Completion, UsesTheOfficesDateWithinTheAllowedSlack) {
   const Office east{.holder = "BW-AUTHORITY", .day = world_.today() + 1};
   const char* issue = R"({"action":"cert.issue","number":"BW-0000001"})";
-  EXPECT_EQ(filled(issue, east).at("issue_date").as_string(), date(0)) << "no slack";
+  EXPECT_EQ(filled(issue, east).at("issue_date").as_string(), date(0)) << "no slack is allowed";
   v1::NetworkRecord network = world_.state().record<v1::NetworkRecord>("network");
   network.mutable_parameters()->set_issue_date_slack_days(1);
   world_.state().put("network", network);
@@ -63,7 +63,8 @@ TEST_F(Completion, UsesTheOfficesDateWithinTheAllowedSlack) {
   EXPECT_EQ(filled(issue, east).at("expiry_date").as_string(), date(1 + test::kValidityDays));
   EXPECT_EQ(filled(issue, {.holder = "", .day = world_.today() - 2}).at("issue_date").as_string(), date(0));
   const Office backdated{.holder = "", .day = world_.today(), .recorded_day = world_.today() - 9};
-  EXPECT_EQ(filled(issue, backdated).at("issue_date").as_string(), date(-9)) << "the file says when";
+  EXPECT_EQ(filled(issue, backdated).at("issue_date").as_string(), date(-9))
+      << "the date from the file takes precedence";
 }
 
 TEST_F(Completion, ComputesExpiryFromTheGivenIssueDate) {

@@ -19,10 +19,11 @@ bool known(const World& world, const test::AnyEvent& input) {
 TEST(OnLedger, MatchesIssueWithTheSameFields) {
   World world = test::new_world();
   const v1::CertificateIssue issue = test::production(world, kNumber, "EC");
-  EXPECT_FALSE(known(world, issue)) << "nobody issued it";
+  EXPECT_FALSE(known(world, issue)) << "the certificate has not been issued";
   test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED);
-  EXPECT_TRUE(known(world, issue)) << "also if the goods went on since";
-  EXPECT_TRUE(known(world, test::with(issue, {{"issue_date", nullptr}, {"body", nullptr}}))) << "left to the import";
+  EXPECT_TRUE(known(world, issue)) << "the issue matches even after later events";
+  EXPECT_TRUE(known(world, test::with(issue, {{"issue_date", nullptr}, {"body", nullptr}})))
+      << "the import fills in these fields";
   for (const boost::json::object& change : {boost::json::object{{"carats", "1.00"}},
                                             {{"importer", "IN"}},
                                             {{"body", "BW-OTHER"}},
@@ -50,8 +51,9 @@ TEST(OnLedger, MatchesReceiptWithTheSameFigures) {
   ASSERT_LT(received, test::kWeight);
   const v1::Event receipt = test::confirm(kNumber, "EC", received);
   EXPECT_TRUE(known(world, receipt));
-  EXPECT_FALSE(known(world, test::confirm(kNumber, "EC"))) << "all of it";
-  EXPECT_FALSE(known(world, test::with(receipt, {{"carats", nullptr}}))) << "left out, it is as declared: all of it";
+  EXPECT_FALSE(known(world, test::confirm(kNumber, "EC"))) << "this receipt is for the full weight";
+  EXPECT_FALSE(known(world, test::with(receipt, {{"carats", nullptr}})))
+      << "an omitted weight means the full declared weight";
 }
 
 TEST(OnLedger, IssueDoesNotMatchAReplacement) {

@@ -41,7 +41,8 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
     EXPECT_EQ(assessment.verdict, meaning.verdict());
     EXPECT_FALSE(assessment.text.empty());
     EXPECT_EQ(full_text(assessment).find('{'), std::string::npos) << full_text(assessment);
-    EXPECT_EQ(full_text(assessment).find("  "), std::string::npos) << "a place is empty: " << full_text(assessment);
+    EXPECT_EQ(full_text(assessment).find("  "), std::string::npos)
+        << "a placeholder is empty: " << full_text(assessment);
     EXPECT_EQ(assess_record(world.state().certificate(number), world.now()).verdict, assessment.verdict);
     verdicts.insert(assessment.verdict);
   }
@@ -74,7 +75,8 @@ TEST(PrintedCertificates, ExpiresByDateUnlessShipped) {
   World other(small_genesis(newest_supported_rules_version()));
   const std::string shipped = certificate_in(other, v1::CERTIFICATE_STATE_SHIPPED);
   other.advance_days(61);
-  EXPECT_EQ(assess(other, shipped).verdict, v1::PAPER_VERDICT_VALID) << "what left in time may arrive later";
+  EXPECT_EQ(assess(other, shipped).verdict, v1::PAPER_VERDICT_VALID)
+      << "a parcel shipped before expiry may arrive after it";
 }
 
 /// A ledger that keeps its accepted envelopes, as a node's log does.
@@ -169,7 +171,8 @@ TEST(PrintedCertificates, IsNotReportedAsValidFromStaleState) {
   EXPECT_EQ(assess(world, shipped, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
   World other(small_genesis(newest_supported_rules_version()));
   const std::string used = certificate_in(other, v1::CERTIFICATE_STATE_CONFIRMED);
-  EXPECT_EQ(assess(other, used, {}, false).verdict, v1::PAPER_VERDICT_USED) << "that does not change any more";
+  EXPECT_EQ(assess(other, used, {}, false).verdict, v1::PAPER_VERDICT_USED)
+      << "a confirmed certificate cannot change any more";
 }
 
 }  // namespace

@@ -31,12 +31,12 @@ TEST(Warnings, FlagOutlyingPriceOrWeight) {
                kUsual);
   };
   EXPECT_EQ(issue(1'000, 100'000), "");
-  EXPECT_EQ(issue(1'000, 500'000), "") << "five times";
+  EXPECT_EQ(issue(1'000, 500'000), "") << "five times the usual price is tolerated";
   EXPECT_EQ(issue(1'000, 500'010), "price");
   EXPECT_EQ(issue(1'000, 20'000), "");
   EXPECT_EQ(issue(1'000, 19'990), "price");
   EXPECT_EQ(issue(10'000, 1'000'000), "weight");
-  EXPECT_EQ(issue(100'000, 100'000), "price weight") << "a lost decimal point";
+  EXPECT_EQ(issue(100'000, 100'000), "price weight") << "a decimal point is missing";
   EXPECT_EQ(issue(9'999, 999'900), "");
 }
 
@@ -50,7 +50,8 @@ TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
     EXPECT_EQ(warning_names(world, receipt), "less value");
   const v1::Event more = test::acknowledge("BW-0000001", declared + 1);
   EXPECT_EQ(warning_names(world, test::with(more, {{"value_cents", test::kValue + 5}})), "more");
-  EXPECT_EQ(warning_names(world, test::confirm("BW-0000009", "EC")), "") << "nothing is declared";
+  EXPECT_EQ(warning_names(world, test::confirm("BW-0000009", "EC")), "")
+      << "the certificate is unknown, so there is no declaration";
 }
 
 TEST(Warnings, AddSupplementToEarlierReceipt) {
@@ -68,8 +69,9 @@ TEST(Warnings, AreSentencesWithTheirFigures) {
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "5.00"}});
   const auto warnings = warnings_about(world.state(), receipt, [] { return std::nullopt; });
-  EXPECT_EQ(boost::json::serialize(warnings_to_json(warnings)),
-            R"([{"doubt":"less","values":{"less":"12.34"},"text":"That is 12.34 ct less than declared."}])");
+  EXPECT_EQ(
+      boost::json::serialize(warnings_to_json(warnings)),
+      R"([{"doubt":"less","values":{"less":"12.34"},"text":"The received weight is 12.34 ct less than declared."}])");
 }
 
 TEST(Warnings, UseMediansOfTheImportedRegister) {
@@ -82,7 +84,7 @@ TEST(Warnings, UseMediansOfTheImportedRegister) {
   EXPECT_EQ(usual_among(all).carat_cents, 100'00);
   EXPECT_EQ(usual_among(all).weight_centicarats, 1'00);
   all.pop_back();
-  EXPECT_EQ(usual_among(all).carat_cents, 0) << "four tell nothing";
+  EXPECT_EQ(usual_among(all).carat_cents, 0) << "four certificates are too few for a median";
 }
 
 }  // namespace

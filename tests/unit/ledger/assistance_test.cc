@@ -145,11 +145,11 @@ TEST(Assistance, InvariantsHoldInRandomHistories) {
       ASSERT_TRUE(need_invariants_hold(world, record)) << "history " << count << ", step " << step;
     }
   }
-  EXPECT_EQ(accepted.size(), 5U) << "each kind happens";
+  EXPECT_EQ(accepted.size(), 5U) << "every kind of event is accepted at least once";
   v1::NeedRecord broken;
   broken.set_participant("ZA");
   broken.set_donor("IN");
-  EXPECT_FALSE(need_invariants_hold(World(small_genesis(2)), broken)) << "who helps offered nothing";
+  EXPECT_FALSE(need_invariants_hold(World(small_genesis(2)), broken)) << "the donor made no offer";
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ bool in_set(const World& world, const std::string& key_name) {
 TEST(CandidateNodes, NodeVotesOnlyAfterItSendsReady) {
   World world = new_world();
   accept(world, root("BW"), register_node("BW/node2"));
-  EXPECT_TRUE(in_set(world, "BW/node")) << "the old node keeps the seat until then";
+  EXPECT_TRUE(in_set(world, "BW/node")) << "the old node remains a validator until the new node is ready";
   EXPECT_EQ(voting_set(world.state()).epoch, Epoch{1});
   ASSERT_EQ(candidates(world.state()).size(), 1U);
   EXPECT_EQ(candidates(world.state())[0].address, "node.BW.example:7000");

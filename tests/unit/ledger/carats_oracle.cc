@@ -108,10 +108,10 @@ std::vector<std::string> CaratsOracle::differences(const MemoryState& state) con
   const auto compare = [&](const std::string& number, std::int64_t received, std::int64_t drawn) {
     const auto account = accounts_.find(number);
     if (account == accounts_.end()) {
-      found.push_back(number + " is in the state and not in the book");
+      found.push_back(number + " is in the state but not in the oracle");
     } else if (account->second.received != received || account->second.drawn != drawn) {
       found.push_back(number + ": state received " + std::to_string(received) + " drawn " + std::to_string(drawn) +
-                      ", book received " + std::to_string(account->second.received) + " drawn " +
+                      ", oracle received " + std::to_string(account->second.received) + " drawn " +
                       std::to_string(account->second.drawn));
     }
   };
@@ -119,7 +119,7 @@ std::vector<std::string> CaratsOracle::differences(const MemoryState& state) con
   for (const v1::CertificateRecord& certificate : state.certificates())
     compare(certificate.number(), certificate.received_centicarats(), certificate.drawn_centicarats());
   if (accounts_.size() != state.lots().size() + state.certificates().size())
-    found.push_back("the book has " + std::to_string(accounts_.size()) + " accounts");
+    found.push_back("the oracle has " + std::to_string(accounts_.size()) + " accounts");
   return found;
 }
 

@@ -47,7 +47,7 @@ TEST(Chair, ViceChairTakesOverAfterTerm) {
   World world(chaired_genesis());
   expect_refused(world, root("BW"), select_vice("AE"), Reason::NOT_CHAIR);
   accept(world, root("EC"), select_vice("AE"));
-  EXPECT_EQ(chair_record(world).vice_chair(), "BW") << "until the handover";
+  EXPECT_EQ(chair_record(world).vice_chair(), "BW") << "the Vice-Chair is unchanged until the handover";
   expect_refused(world, root("EC"), hand_over("BW"), Reason::TERM_NOT_ENDED);
   world.advance_days(365);
   expect_refused(world, root("BW"), hand_over("BW"), Reason::NOT_CHAIR);

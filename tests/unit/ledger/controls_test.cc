@@ -271,11 +271,11 @@ TEST(Controls, RandomHistoriesConserveCarats) {
     }
     ASSERT_TRUE(carats_are_conserved(world)) << "step " << step;
   }
-  EXPECT_EQ(accepted.size(), 6U) << "each kind happens";
+  EXPECT_EQ(accepted.size(), 6U) << "every kind of event is accepted at least once";
   auto altered = world.state().record<v1::TradeNoteRecord>("trade-note/BW-P-1");
   altered.set_drawn_centicarats(altered.drawn_centicarats() + 1);
   world.state().put("trade-note/BW-P-1", altered);
-  EXPECT_FALSE(carats_are_conserved(world)) << "a carat that nobody took is missed";
+  EXPECT_FALSE(carats_are_conserved(world)) << "the check detects a missing carat";
 }
 
 }  // namespace

@@ -148,21 +148,21 @@ void check_membership(const Step& step, Violations& found) {
     if (was_on == is_on) continue;
     const std::string name(event_name(step.event));
     if (is_on && (name != "participant.admit" || !used_a_motion(step, "admit:" + code)))
-      found.push_back(code + " came to the roll without a motion");
+      found.push_back(code + " was admitted without a motion");
     if (!is_on && after.left_by() == v1::ROLL_EXIT_REMOVAL && !used_a_motion(step, "removal:" + code))
       found.push_back(code + " was removed without a motion");
     if (!is_on && after.left_by() == v1::ROLL_EXIT_WITHDRAWAL && step.signer.party != code)
-      found.push_back(code + " was withdrawn by another");
+      found.push_back(code + " was withdrawn by another party");
     if (!is_on && after.left_by() == v1::ROLL_EXIT_MERGER &&
         std::ranges::count(read<v1::MergerRecord>(step.after, "merger/")[code].agreed(), code) != 1)
-      found.push_back(code + " became part of another against its will");
+      found.push_back(code + " was merged without its consent");
   }
 }
 
 void check_motions(const Step& step, Violations& found) {
   for (const auto& [id, motion] : read<v1::MotionRecord>(step.after, "motion/")) {
     if (motion.state() == v1::MOTION_STATE_ADOPTED && !motion.objectors().empty())
-      found.push_back(id + " was adopted against an objection");
+      found.push_back(id + " was adopted despite an objection");
     if (std::ranges::find(motion.objectors(), "WDC") != motion.objectors().end())
       found.push_back("an observer objected to " + id);
   }
@@ -173,10 +173,10 @@ void check_chair(const Step& step, Violations& found) {
   v1::ChairRecord after;
   before.ParseFromString(step.before.at("chair"));
   after.ParseFromString(step.after.at("chair"));
-  if (after.chair().empty()) found.emplace_back("nobody holds the Chair");
+  if (after.chair().empty()) found.emplace_back("there is no Chair");
   if (before.chair() == after.chair()) return;
   if (after.past_size() != before.past_size() + 1 || after.past().rbegin()->participant() != before.chair())
-    found.emplace_back("the handover is not on record");
+    found.emplace_back("the handover is not recorded");
   if (after.chair() != before.vice_chair() && !used_a_motion(step, "chair:" + after.chair()))
     found.push_back(after.chair() + " took the Chair without being Vice-Chair");
 }
@@ -260,7 +260,7 @@ TEST(Governance, CheckersDetectViolations) {
   v1::MotionRecord motion;
   motion.set_state(v1::MOTION_STATE_ADOPTED);
   motion.add_objectors("ZA");
-  EXPECT_EQ(violations_of("motion/MO-1", motion), Violations{"MO-1 was adopted against an objection"});
+  EXPECT_EQ(violations_of("motion/MO-1", motion), Violations{"MO-1 was adopted despite an objection"});
   auto chair = world.state().record<v1::ChairRecord>("chair");
   chair.set_chair("ZA");
   EXPECT_EQ(violations_of("chair", chair).size(), 2U);

@@ -114,12 +114,12 @@ TEST(HonestMistakes, ReporterAndClaimedExporterCloseIncident) {
   accept(world, root("EC"), closing(forged));
   EXPECT_EQ(record(forged).closed_ms(), world.now().value);
   accept(world, office_key("IN"), incident(forged));
-  EXPECT_EQ(record(forged).closed_ms(), 0) << "another paper turned up";
+  EXPECT_EQ(record(forged).closed_ms(), 0) << "another printed certificate reopens the incident";
 
   accept(world, trader("AE"), kDuplicateReport);
   accept(world, root("AE"), closing(kCertificate));
   accept(world, root("BW"), closing(kCertificate));
-  EXPECT_NE(record(kCertificate).closed_ms(), 0) << "the number's prefix tells whose paper it claims to be";
+  EXPECT_NE(record(kCertificate).closed_ms(), 0) << "the prefix of the number identifies the claimed exporter";
 }
 
 TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {

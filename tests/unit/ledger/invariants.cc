@@ -91,7 +91,7 @@ Violations number_used_once(const Step& step) {
                       later->importer() == earlier.importer() && later->issued_ms() == earlier.issued_ms() &&
                       later->issue_day() == earlier.issue_day() && later->expiry_day() == earlier.expiry_day() &&
                       later->basis() == earlier.basis() && later->origin() == earlier.origin();
-    if (!same) found.push_back(number + " is another certificate than before");
+    if (!same) found.push_back(number + " changed an immutable field");
     bool kept = later->history_size() >= earlier.history_size();
     for (int line = 0; kept && line < earlier.history_size(); ++line)
       kept = later->history(line).SerializeAsString() == earlier.history(line).SerializeAsString();
@@ -110,7 +110,7 @@ Violations prefix_belongs_to_exporter(const Step& step) {
     if (holder.participant() == step.signer.party && holder.from_ms() <= step.now.value &&
         (holder.to_ms() == 0 || step.now.value < holder.to_ms()))
       return {};
-  return {"the prefix of " + number + " is not " + step.signer.party + "'s"};
+  return {"the prefix of " + number + " does not belong to " + step.signer.party};
 }
 
 Violations parties_trade_at_issue(const Step& step) {
@@ -120,7 +120,7 @@ Violations parties_trade_at_issue(const Step& step) {
   Violations found;
   if (exporter == importer) found.push_back("exporter and importer are both " + exporter);
   for (const std::string& party : {exporter, importer}) {
-    if (!admitted(step.before, party, step.now)) found.push_back(party + " is not on the roll");
+    if (!admitted(step.before, party, step.now)) found.push_back(party + " is not a participant");
     if (barred(step.before, party, step.now)) found.push_back(party + " may not trade");
   }
   return found;
@@ -163,10 +163,12 @@ Violations lots_are_conserved(const Step& step) {
       drawn[source.number()] += source.weight_centicarats();
       sum += source.weight_centicarats();
     }
-    if (sum != certificate.weight_centicarats()) found.push_back("the sources of " + number + " are not its carats");
+    if (sum != certificate.weight_centicarats())
+      found.push_back("the sources of " + number + " do not add up to its weight");
   }
   const auto check = [&](const std::string& number, std::int64_t received, std::int64_t stated) {
-    if (stated != drawn[number]) found.push_back(number + " states another sum of draws than there are");
+    if (stated != drawn[number])
+      found.push_back(number + " records a drawn weight that differs from the sum of its draws");
     if (stated < 0 || stated > received) found.push_back(number + " is overdrawn");
   };
   for (const auto& [id, lot] : step.after.lots) check(id, lot.weight_centicarats(), lot.drawn_centicarats());
@@ -203,7 +205,8 @@ Violations origin_is_proven(const Step& step) {
   for (const auto& [number, certificate] : step.after.certificates) {
     const std::string& origin = certificate.origin();
     if (certificate.basis() == v1::BASIS_PRODUCTION) {
-      if ((origin == "GL" ? "EC" : origin) != certificate.exporter()) found.push_back(number + " mined elsewhere");
+      if ((origin == "GL" ? "EC" : origin) != certificate.exporter())
+        found.push_back(number + " was not mined by its exporter");
       continue;
     }
     if (certificate.sources_size() == 0) continue;  // A replaced certificate has passed its sources on.
@@ -265,9 +268,9 @@ Violations received_within_tolerance(const Step& step) {
   for (const auto& [number, certificate] : step.after.certificates) {
     const std::int64_t received = certificate.received_centicarats();
     const std::int64_t declared = certificate.weight_centicarats();
-    if (received * 200 > declared * 201) found.push_back(number + " received more than it may");
+    if (received * 200 > declared * 201) found.push_back(number + " received more than the tolerance allows");
     if (certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED && received * 200 < declared * 199)
-      found.push_back(number + " is confirmed short");
+      found.push_back(number + " is confirmed despite a shortfall");
     if (!is_confirmed(certificate) && received != 0) found.push_back(number + " received without confirmation");
   }
   return found;
@@ -292,9 +295,9 @@ Violations monitored_exports_are_coapproved(const Step& step) {
     if (certificate.approvers_size() == 0 || certificate.shipped_ms() == 0) continue;
     const auto& named = certificate.approvers();
     if (std::ranges::find(named, certificate.coapproved_by()) == named.end())
-      found.push_back(number + " left without a named expert");
+      found.push_back(number + " was shipped without a named expert");
     const bool ordered = first_line(certificate, "cert.coapprove") < first_line(certificate, "cert.ship");
-    if (certificate.replaces().empty() && !ordered) found.push_back(number + " was co-approved after it left");
+    if (certificate.replaces().empty() && !ordered) found.push_back(number + " was co-approved after it was shipped");
   }
   return found;
 }
@@ -313,7 +316,7 @@ Violations measures_act_from_their_position(const Step& step) {
     if (!is_new && earlier->second.SerializeAsString() == later.SerializeAsString()) continue;
     if (!on_measures) found.push_back(id + " changed without an event on it");
     if (is_new ? later.from_ms() != step.now.value : later.to_ms() != step.now.value)
-      found.push_back(id + " acts from another time than its own position");
+      found.push_back(id + " starts or ends at a time other than that of its event");
   }
   if (on_measures && step.accepted)
     for (const auto& [number, later] : step.after.certificates) {
@@ -331,7 +334,7 @@ Violations delegation_in_force(const Step& step) {
   const v1::KeyRecord& record = key->second;
   const bool in_period = record.from_ms() <= step.now.value && (record.to_ms() == 0 || step.now.value < record.to_ms());
   if (in_period && record.revoked_ms() == 0 && record.party() == step.signer.party) return {};
-  return {"a key signed that was not in force, or not the party's"};
+  return {"the signing key was not in force or belongs to another party"};
 }
 
 Violations replacing_keeps_totals(const Step& step) {
@@ -345,15 +348,15 @@ Violations acknowledgement_confirms_within_bounds(const Step& step) {
   if (!step.accepted || !step.event.has_receipt_acknowledge()) return {};
   const v1::CertificateRecord* earlier = find(step.before, acted_on(step.event));
   const v1::CertificateRecord* later = find(step.after, acted_on(step.event));
-  if (earlier == nullptr || later == nullptr) return {"an acknowledgement of no certificate"};
+  if (earlier == nullptr || later == nullptr) return {"an unknown certificate was acknowledged"};
   Violations found;
   if (later->received_centicarats() * 200 > later->weight_centicarats() * 201)
-    found.push_back("an importer alone confirmed an excess");
+    found.push_back("an importer confirmed an excess without an office");
   const v1::ParticipantRecord& importer = step.before.participants.at(later->importer());
   const bool suffices = importer.receipt_policies_size() != 0 &&
                         importer.receipt_policies(0).policy() == v1::RECEIPT_POLICY_IMPORTER_SUFFICES;
   if (!suffices && (is_confirmed(*later) || later->received_centicarats() != 0))
-    found.push_back("an importer alone confirmed, against its participant's policy");
+    found.push_back("an importer confirmed without an office, against its participant's policy");
   return found;
 }
 

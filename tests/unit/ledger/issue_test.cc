@@ -402,7 +402,8 @@ TEST(CertIssue, RepeatedDrawsOnLargeRecordAreTooCostly) {
   const Outcome refused = world.submit(office_key("EC"), event_of(reexport(world, "EC-0000001", "AE", many, "BW")));
   ASSERT_FALSE(refused.accepted());
   EXPECT_EQ(refused.refusal->reason, Reason::TOO_COSTLY);
-  EXPECT_LT(refused.refusal->work_bytes, kEnvelopeWorkBytesMax + 3 * large.ByteSizeLong()) << "given up at once";
+  EXPECT_LT(refused.refusal->work_bytes, kEnvelopeWorkBytesMax + 3 * large.ByteSizeLong())
+      << "execution stops as soon as the limit is exceeded";
   const std::vector<Draw> some(draws_max * 3 / 4, {"BW-0000001", 1});
   accept(world, office_key("EC"), reexport(world, "EC-0000001", "AE", some, "BW"));
   accept(world, office_key("EC"), reexport(world, "EC-0000002", "AE", some, "BW"));

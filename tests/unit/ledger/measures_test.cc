@@ -1,5 +1,5 @@
 // Tests each kind of measure: what its target can still do, and what others can do with its stones.
-// node/ledger/README.md has the table.
+// deploy/manual/reference/rules.md has the table.
 #include <gtest/gtest.h>
 
 #include <string>

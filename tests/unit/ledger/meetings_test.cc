@@ -77,7 +77,7 @@ TEST(Parameters, ChangeByMotionAfterNotice) {
   world.advance_days(90);
   expect_refused(world, office_key("BW"), production(world, "BW-0000002", "EC"), Reason::VALIDITY_TOO_LONG);
   EXPECT_EQ(world.state().record<v1::NetworkRecord>("network").parameters().validity_days(), kValidityDays)
-      << "the record keeps what genesis said, and the change beside it";
+      << "the record keeps the genesis value and stores the change separately";
 }
 
 }  // namespace

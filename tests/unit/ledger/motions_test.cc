@@ -78,7 +78,7 @@ TEST(Motions, OneObjectionBlocksAdoption) {
             std::vector<std::string>{"GH"});
   EXPECT_EQ(std::vector<std::string>(motion.supporters().begin(), motion.supporters().end()),
             (std::vector<std::string>{"AE", "BW", "EC"}));
-  ASSERT_EQ(motion.objections_size(), 2) << "one a participant, its last";
+  ASSERT_EQ(motion.objections_size(), 2) << "only the latest objection of each participant is kept";
   EXPECT_EQ(motion.objections(0).cause(), "second");
   EXPECT_GT(motion.objections(1).withdrawn_ms(), 0);
 }

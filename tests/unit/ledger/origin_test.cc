@@ -109,7 +109,7 @@ TEST(Footprints, InvariantsHoldInRandomHistories) {
       const Signer& signer = signers[random() % signers.size()];
       const auto play = [&](const AnyEvent& source_event) {
         if (!world.submit(signer, source_event).accepted()) return false;
-        EXPECT_TRUE(group.contains(signer.party)) << signer.party << " is no expert";
+        EXPECT_TRUE(group.contains(signer.party)) << signer.party << " is not an expert";
         return true;
       };
       switch (random() % 5) {
@@ -145,12 +145,12 @@ TEST(Footprints, InvariantsHoldInRandomHistories) {
   v1::ComparisonRecord broken;
   broken.set_footprint("FP-BW-ORAPA");
   broken.set_expert("ZA");
-  EXPECT_FALSE(comparison_invariants_hold(world, broken)) << "nobody approved the footprint";
+  EXPECT_FALSE(comparison_invariants_hold(world, broken)) << "the footprint was not approved";
   accept(world, root("EC"), experts("ZA", "EC"));
   accept(world, root("ZA"), kApproval);
   EXPECT_TRUE(comparison_invariants_hold(world, broken));
   broken.set_second_expert("ZA");
-  EXPECT_FALSE(comparison_invariants_hold(world, broken)) << "one expert is not two";
+  EXPECT_FALSE(comparison_invariants_hold(world, broken)) << "the two experts must differ";
 }
 
 }  // namespace

@@ -145,7 +145,7 @@ void act_on_plan(World& world, std::mt19937_64& random, std::map<std::string, in
     case 1:
       if (play("agree", kAgree)) {
         EXPECT_NE(signers[who].party, world.state().record<v1::PlanRecord>(std::string("plan/") + kPlan).participant())
-            << "the one concerned agreed to its own plan";
+            << "the participant concerned approved its own plan";
       }
       break;
     case 2:

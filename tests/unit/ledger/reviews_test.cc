@@ -138,7 +138,7 @@ TEST(Reviews, PublicationNeedsMajorityOfTeam) {
   expect_refused(world, root("BW"), publish(), Reason::WRONG_STATE);
 
   accept(world, root("BW"), report('s'));
-  EXPECT_EQ(visit(world).signatures_size(), 0) << "nobody has signed the new text";
+  EXPECT_EQ(visit(world).signatures_size(), 0) << "the new text has no signatures yet";
   expect_refused(world, root("IN"), sign(), Reason::WRONG_STATE, "events[0].review_sign.digest");
   for (const Signer& member : {root("IN"), root("AE"), observer("GW")}) accept(world, member, sign("", 's'));
   accept(world, observer("WDC"), sign("", 's'), sign("stocks were counted", 's'));
@@ -362,11 +362,11 @@ TEST(Reviews, InvariantsHoldInRandomHistories) {
   unfair.set_state(v1::REVIEW_STATE_PUBLISHED);
   unfair.set_published_ms(30 * kDayMs);
   unfair.add_governments("IN");
-  EXPECT_FALSE(review_invariants_hold(unfair, true)) << "its leader's alone";
+  EXPECT_FALSE(review_invariants_hold(unfair, true)) << "the team has only its leader's government";
   unfair.add_signatures()->set_party("IN");
   EXPECT_TRUE(review_invariants_hold(unfair, true));
   unfair.set_published_ms(20 * kDayMs);
-  EXPECT_FALSE(review_invariants_hold(unfair, true)) << "nobody was heard";
+  EXPECT_FALSE(review_invariants_hold(unfair, true)) << "the participant had no chance to comment";
 }
 
 }  // namespace

@@ -46,9 +46,9 @@ TEST(LostKeepalive, IdleConnectionSurvivesOneLoss) {
   peer.start_dropping_packets();
   ASSERT_TRUE(node.wait_until([&] { return unanswered() != 0; }));
   peer.stop_dropping_packets();
-  ASSERT_EQ(unanswered(), 1) << "the connection stands, and one keepalive was lost";
+  ASSERT_EQ(unanswered(), 1) << "the connection is open, and one keepalive was lost";
   ASSERT_TRUE(node.wait_until([&] { return unanswered() != 1; }));
-  ASSERT_EQ(unanswered(), 0) << "the next one was answered";
+  ASSERT_EQ(unanswered(), 0) << "the next keepalive was answered";
   EXPECT_TRUE(node.disconnects().empty());
   EXPECT_TRUE(peer.write_frame("still here"));
   EXPECT_TRUE(node.wait_frames(1));

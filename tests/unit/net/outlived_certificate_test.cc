@@ -44,7 +44,7 @@ TEST(OutlivedCertificate, BothEndsConnectAgain) {
   int days = 0;
   int seconds = 0;
   ASSERT_EQ(ASN1_TIME_diff(&days, &seconds, start.get(), later.get()), 1);
-  ASSERT_GE(days, kDaysAhead) << "OpenSSL sees the years pass";
+  ASSERT_GE(days, kDaysAhead) << "OpenSSL sees the advanced clock";
 
   listener.network().punish(0, {Reason::MALFORMED, "test", "to end the connection"});
   EXPECT_TRUE(listener.wait_connects(2));

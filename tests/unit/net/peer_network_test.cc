@@ -64,7 +64,7 @@ TEST_F(PeerNetworkTest, RemovedPeerIsDisconnectedUntilAddedAgain) {
   EXPECT_TRUE(listening.network().set_peers({}).empty());
   ASSERT_TRUE(listening.wait_disconnects(1));
   EXPECT_FALSE(listening.state(0).configured);
-  ASSERT_TRUE(listening.wait_refused(1)) << "it dials again, and is a stranger now";
+  ASSERT_TRUE(listening.wait_refused(1)) << "the removed peer reconnects and is refused as unknown";
   const auto again = listening.network().set_peers({{"AA", initiator_.public_key(), ""}});
   EXPECT_EQ(again, std::vector<std::optional<std::size_t>>{0});
   ASSERT_TRUE(listening.wait_connects(2));
@@ -95,7 +95,7 @@ TEST_F(PeerNetworkTest, OnlyNewNodeOpensConnection) {
   elsewhere.non_blocking(true);
   boost::system::error_code none;
   elsewhere.accept(none);
-  EXPECT_EQ(none, boost::asio::error::would_block) << "nobody knocked there";
+  EXPECT_EQ(none, boost::asio::error::would_block) << "no connection was attempted to this address";
 }
 
 TEST_F(PeerNetworkTest, SimultaneousConnectsLeaveOneConnection) {

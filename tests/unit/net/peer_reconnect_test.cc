@@ -110,7 +110,7 @@ TEST_F(PeerReconnectTest, RateLimitsReportsOfVaryingErrors) {
   }
   ASSERT_TRUE(node_.wait_refused(kAttempts));
   EXPECT_LE(node_.disconnects().size(), stable_periods_elapsed());
-  EXPECT_NE(try_connect(), nullptr) << "nothing that was no connection makes it wait";
+  EXPECT_NE(try_connect(), nullptr) << "failed attempts do not delay a valid connection";
 }
 
 TEST_F(PeerReconnectTest, AcceptsImmediatelyAfterStableConnection) {

@@ -105,7 +105,7 @@ TEST_F(PeerRefusalTest, ClientWithRefusedKeyReportsUnknownKey) {
   TestNode connecting(listener_, {{&greater_, refusing.port()}});
   ASSERT_TRUE(connecting.wait_disconnects(1));
   EXPECT_EQ(connecting.disconnects()[0].reason, Reason::UNKNOWN_KEY) << connecting.disconnects()[0].to_string();
-  EXPECT_EQ(connecting.disconnects()[0].message, "the other side refuses this node's key");
+  EXPECT_EQ(connecting.disconnects()[0].message, "the peer rejected this node's key");
 }
 
 TEST_F(PeerRefusalTest, UnknownKey) {
@@ -359,7 +359,7 @@ TEST_F(PeerRefusalTest, IdleClientIsClosedAfterHandshakeTimeout) {
   RawPeer silent(node_.port());
   EXPECT_TRUE(silent.wait_closed());
   ASSERT_TRUE(node_.wait_refused(1));
-  EXPECT_NE(node_.network().listener().last_refusal.find("no handshake within"), std::string::npos);
+  EXPECT_NE(node_.network().listener().last_refusal.find("the handshake timed out after"), std::string::npos);
 }
 
 }  // namespace

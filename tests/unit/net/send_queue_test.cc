@@ -153,7 +153,7 @@ TEST(SendQueue, AMessageThatNoFrameCanHoldIsDroppedAndCounted) {
 
 TEST(SendQueueDeath, EmptyMessageAborts) {
   SendQueue queue;
-  EXPECT_DEATH(queue.push(Priority::kCatchUp, message("")), "1 byte at the least");
+  EXPECT_DEATH(queue.push(Priority::kCatchUp, message("")), "a queued message is not empty");
 }
 
 }  // namespace

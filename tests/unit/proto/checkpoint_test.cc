@@ -132,7 +132,7 @@ TEST(Checkpoint, ErrorListsMissingSigners) {
   const auto verified = verify_checkpoint(test::sample_checkpoint_note(sample_checkpoint(), {2}), kOrigin, four(), 2);
   ASSERT_FALSE(verified.has_value());
   EXPECT_EQ(verified.error().reason, Reason::NOT_ENOUGH_SIGNATURES);
-  EXPECT_THAT(verified.error().message, HasSubstr("1 of 2"));
+  EXPECT_THAT(verified.error().message, HasSubstr("1 of the 2 required signatures"));
   EXPECT_THAT(verified.error().message, HasSubstr("AE, EC, IN"));
 }
 

@@ -64,7 +64,7 @@ TEST(DisasterRecovery, RootKeysFinalizeABlockThatValidatorsCertified) {
                                                          .made_by_nodes = true});
   EXPECT_EQ(test::error_of(walk_links({first, second})).field,
             "epochs[1].finalization.rescue.certificate.signatures[2]")
-      << "two nodes have other keys in epoch 2: these votes are not theirs";
+      << "two nodes have different keys in epoch 2, so these votes are invalid";
 }
 
 struct InvalidRecovery {

@@ -84,7 +84,7 @@ TEST(Envelope, UnverifiedOpeningLeavesTheSignatureToTheCaller) {
   signed_envelope.set_signature(std::string(64, 'x'));
   const auto bad = test::must(open_envelope_unverified(serialize_canonical(signed_envelope), test::sample_chain_id()));
   EXPECT_FALSE(open_envelope((*bad)->signed_bytes(), test::sample_chain_id()));
-  EXPECT_NE((*bad)->id(), (*good)->id()) << "of other bytes";
+  EXPECT_NE((*bad)->id(), (*good)->id()) << "the id covers the signature";
 }
 
 TEST(Envelope, SignatureOverOtherBytesOrByAnotherKey) {

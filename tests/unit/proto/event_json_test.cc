@@ -99,12 +99,12 @@ TEST(EventJson, UnknownFieldErrorListsValidFields) {
   const Error error = error_of(R"({"action":"key.revoke","key":"aa"})");
   EXPECT_EQ(error.reason, Reason::UNKNOWN_FIELD);
   EXPECT_EQ(error.field, "key");
-  EXPECT_NE(error.message.find("there are public_key"), std::string::npos) << error.message;
+  EXPECT_NE(error.message.find("The available fields are: public_key"), std::string::npos) << error.message;
 }
 
 TEST(EventJson, UnknownEnumValueErrorListsValidValues) {
   const Error error = error_of(R"({"action":"cert.issue","basis":"gift"})");
-  EXPECT_EQ(error.message, "\"gift\" is none of production, reexport");
+  EXPECT_EQ(error.message, "\"gift\" is not one of: production, reexport");
 }
 
 TEST(MessageJson, FormatsRecords) {

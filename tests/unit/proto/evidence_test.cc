@@ -53,21 +53,21 @@ TEST(Evidence, VotesThatAgreeProveNothing) {
 TEST(Evidence, RejectsOneVoteEncodedInTwoWays) {
   auto written_out = vote(VOTE_KIND_NULLIFY, 0);
   written_out.set_block(std::string(Digest::kSize, '\0'));
-  EXPECT_EQ(fault(vote(VOTE_KIND_NULLIFY, 0), written_out), "second: the second signature does not hold");
-  EXPECT_EQ(fault(written_out, vote(VOTE_KIND_NULLIFY, 0)), "first: the first signature does not hold");
+  EXPECT_EQ(fault(vote(VOTE_KIND_NULLIFY, 0), written_out), "second: the second signature is not valid");
+  EXPECT_EQ(fault(written_out, vote(VOTE_KIND_NULLIFY, 0)), "first: the first signature is not valid");
   auto of_no_kind = vote(VOTE_KIND_FINALIZE, 'a');
   of_no_kind.clear_kind();
-  EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'b'), of_no_kind), "second: the second signature does not hold");
+  EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'b'), of_no_kind), "second: the second signature is not valid");
 }
 
 TEST(Evidence, RejectsInvalidVoteSignatures) {
   EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a', 2), vote(VOTE_KIND_NOTARIZE, 'b')),
-            "first: the first signature does not hold");
+            "first: the first signature is not valid");
   auto altered = vote(VOTE_KIND_NOTARIZE, 'b');
   altered.set_block(std::string(Digest::kSize, 'c'));
-  EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a'), altered), "second: the second signature does not hold");
+  EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a'), altered), "second: the second signature is not valid");
   altered.set_block("short");
-  EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a'), altered), "second: the second signature does not hold");
+  EXPECT_EQ(fault(vote(VOTE_KIND_NOTARIZE, 'a'), altered), "second: the second signature is not valid");
 }
 
 TEST(Evidence, VotesOfAnotherNetworkProveNothing) {
@@ -85,12 +85,12 @@ TEST(Evidence, AcceptsCheckpointsOfOneSizeWithTwoRoots) {
 }
 
 TEST(Evidence, RejectsInvalidCheckpointSignatures) {
-  EXPECT_EQ(fault(checkpoint(5, 'a', 2), checkpoint(5, 'b')), "first_checkpoint: the first signature does not hold");
+  EXPECT_EQ(fault(checkpoint(5, 'a', 2), checkpoint(5, 'b')), "first_checkpoint: the first signature is not valid");
   auto altered = checkpoint(5, 'b');
   altered.set_root(std::string(Digest::kSize, 'c'));
-  EXPECT_EQ(fault(checkpoint(5, 'a'), altered), "second_checkpoint: the second signature does not hold");
+  EXPECT_EQ(fault(checkpoint(5, 'a'), altered), "second_checkpoint: the second signature is not valid");
   altered.set_root("short");
-  EXPECT_EQ(fault(checkpoint(5, 'a'), altered), "second_checkpoint: the second signature does not hold");
+  EXPECT_EQ(fault(checkpoint(5, 'a'), altered), "second_checkpoint: the second signature is not valid");
 }
 
 }  // namespace

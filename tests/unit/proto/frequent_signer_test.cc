@@ -125,7 +125,7 @@ TEST(FrequentSigner, BuildsTablesAtThresholdAndEvictsLeastRecentlyUsed) {
   for (std::size_t others = 2; others < kFrequentSignersMax; ++others) make_frequent();
   EXPECT_NE(signers.find(first), nullptr);
   make_frequent();
-  EXPECT_NE(signers.find(first), nullptr) << "it was asked for just now";
+  EXPECT_NE(signers.find(first), nullptr) << "the key was used most recently";
   EXPECT_EQ(signers.find(second), nullptr);
 }
 

@@ -112,7 +112,7 @@ TEST(Genesis, ReportsAllErrorsAtOnce) {
   EXPECT_THAT(faults, HasSubstr("\nformat: "));
   EXPECT_THAT(faults, HasSubstr("\nnetwork_name: "));
   EXPECT_THAT(faults, HasSubstr("\nparticipants[1].code: "));
-  EXPECT_THAT(faults, HasSubstr("\nparticipants[2].root_key: 5 bytes instead of 32"));
+  EXPECT_THAT(faults, HasSubstr("\nparticipants[2].root_key: must have 32 bytes, but has 5"));
   EXPECT_THAT(faults, HasSubstr("\nlots[0].weight_centicarats: "));
 }
 
@@ -179,7 +179,7 @@ TEST(Genesis, Participants) {
                 p.mutable_bodies(0)->set_exporting(false);
                 p.mutable_bodies(0)->set_importing(false);
               }),
-              HasSubstr("neither exporting nor importing"));
+              HasSubstr("must be exporting, importing or both"));
   EXPECT_THAT(first([](auto& p) { p.mutable_traders(0)->set_to_ms(-1); }),
               HasSubstr("participants[0].traders[0].to_ms"));
   EXPECT_THAT(first([](auto& p) { p.mutable_traders(0)->set_private_digest("x"); }), HasSubstr("private_digest"));
@@ -191,7 +191,7 @@ TEST(Genesis, Participants) {
                 g.set_development(true);
                 g.mutable_participants(0)->clear_node_key();
               }),
-              HasSubstr("an address without a node key"));
+              HasSubstr("node_address: must be omitted when there is no node_key"));
 }
 
 TEST(Genesis, ReceiptPoliciesAreDatedInOrder) {
@@ -204,7 +204,8 @@ TEST(Genesis, ReceiptPoliciesAreDatedInOrder) {
       }
     };
   };
-  EXPECT_THAT(faults_after(policies(v1::RECEIPT_POLICY_AUTHORITY_ONLY, 5, 5)), HasSubstr("not later"));
+  EXPECT_THAT(faults_after(policies(v1::RECEIPT_POLICY_AUTHORITY_ONLY, 5, 5)),
+              HasSubstr("must be later than from_ms of the previous policy"));
   EXPECT_THAT(faults_after(policies(v1::RECEIPT_POLICY_UNSPECIFIED, 0, 5)), HasSubstr("receipt_policies[0].policy"));
   v1::Genesis genesis = test::sample_genesis();
   policies(v1::RECEIPT_POLICY_IMPORTER_SUFFICES, 0, 5)(genesis);
@@ -219,15 +220,17 @@ TEST(Genesis, Observers) {
 }
 
 TEST(Genesis, PrefixesAreDatedWithoutOverlap) {
-  EXPECT_THAT(faults_after([](auto& g) { add_prefix(g, "BW", "EC", 0, 0); }), HasSubstr("also held in prefixes[1]"));
-  EXPECT_THAT(faults_after([](auto& g) { add_prefix(g, "XX", "ZZ", 0, 0); }), HasSubstr("'ZZ' is not on the roll"));
+  EXPECT_THAT(faults_after([](auto& g) { add_prefix(g, "BW", "EC", 0, 0); }),
+              HasSubstr("also assigned in prefixes[1]"));
+  EXPECT_THAT(faults_after([](auto& g) { add_prefix(g, "XX", "ZZ", 0, 0); }),
+              HasSubstr("'ZZ' is not in the list of participants"));
   EXPECT_THAT(faults_after([](auto& g) { add_prefix(g, "xx", "EC", 0, 0); }), HasSubstr("not two capital letters"));
   EXPECT_THAT(faults_after([](auto& g) { add_prefix(g, "XX", "EC", 5, 5); }), HasSubstr("to_ms"));
   EXPECT_THAT(faults_after([](auto& g) {
                 add_prefix(g, "XX", "EC", 0, 10);
                 add_prefix(g, "XX", "IN", 9, 0);
               }),
-              HasSubstr("also held in prefixes[4]"));
+              HasSubstr("also assigned in prefixes[4]"));
   v1::Genesis genesis = test::sample_genesis();
   add_prefix(genesis, "XX", "EC", 0, 10);
   add_prefix(genesis, "XX", "IN", 10, 0);
@@ -239,7 +242,7 @@ TEST(Genesis, TerritoriesMeasuresLotsAndChair) {
               HasSubstr("territories[0].participant"));
   EXPECT_THAT(faults_after([](auto& g) { *g.add_measures() = g.measures(0); }), HasSubstr("appears twice"));
   EXPECT_THAT(faults_after([](auto& g) { g.mutable_measures(0)->set_kind(v1::MEASURE_KIND_SUSPENSION); }),
-              HasSubstr("'CI' is neither on the roll nor a territory"));
+              HasSubstr("'CI' is neither a participant nor a territory"));
   EXPECT_THAT(faults_after([](auto& g) { g.mutable_measures(0)->clear_kind(); }), HasSubstr("measures[0].kind"));
   EXPECT_THAT(faults_after([](auto& g) { g.mutable_measures(0)->set_imposed_by("ME"); }),
               HasSubstr("measures[0].imposed_by"));
@@ -258,7 +261,7 @@ TEST(Genesis, FourNodesUnlessDevelopment) {
     genesis.mutable_participants(0)->clear_node_key();
     genesis.mutable_participants(0)->clear_node_address();
   };
-  EXPECT_THAT(faults_after(fewer), HasSubstr("3 participants have a node key, at least 4 are needed"));
+  EXPECT_THAT(faults_after(fewer), HasSubstr("3 participants have a node key, but at least 4 must have one"));
   v1::Genesis genesis = test::sample_genesis();
   fewer(genesis);
   genesis.set_development(true);

@@ -263,7 +263,7 @@ TEST(MerkleLog, ProofsOfAHugeLogReadFewNodes) {
 TEST(MerkleLog, RandomProofsOfALargerLog) {
   const Leaves leaves = test::numbered_leaves(3'000);
   const StoredNodes nodes(leaves);
-  EXPECT_TRUE(rc::check("inclusion and consistency hold for the right leaf only", [&] {
+  EXPECT_TRUE(rc::check("inclusion and consistency proofs verify only for the right leaf", [&] {
     const auto size = *rc::gen::inRange<std::size_t>(1, leaves.size() + 1);
     const auto index = *rc::gen::inRange<std::size_t>(0, size);
     const auto other = *rc::gen::inRange<std::size_t>(0, size);
@@ -281,7 +281,7 @@ TEST(MerkleLog, RandomProofsOfALargerLog) {
 TEST(MerkleLogDeathTest, MisuseAborts) {
   const NodeReader reader = [](unsigned, std::uint64_t) -> Result<Digest> { return Digest{}; };
   EXPECT_DEATH((void)inclusion_proof(LogIndex{3}, LogSize{3}, reader), "inside the tree");
-  EXPECT_DEATH((void)consistency_proof(LogSize{4}, LogSize{3}, reader), "to a later one");
+  EXPECT_DEATH((void)consistency_proof(LogSize{4}, LogSize{3}, reader), "is at most the new size");
   EXPECT_DEATH(CompactRange(LogSize{3}, {Digest{}}), "one peak for each set bit");
 }
 

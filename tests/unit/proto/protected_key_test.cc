@@ -47,7 +47,7 @@ TEST(ProtectedKey, AnotherProgramAgrees) {
   const std::size_t first = text.find('|', text.find('\n', text.rfind('#'))) - 1;
   text[first] = text[first] == '0' ? '1' : '0';
   std::ofstream(altered, std::ios::binary) << text;
-  EXPECT_NE(check_keys(altered), 0) << "it sees a wrong seed";
+  EXPECT_NE(check_keys(altered), 0) << "the checker detects a wrong seed";
 }
 
 TEST(ProtectedKey, OpensWithOnlyTheRightPassphrase) {

@@ -115,9 +115,9 @@ TEST(Event, HasExactlyOneEncoding) {
   event.mutable_other()->set_type_url("kimberlite.v1.MotionSupport");
   EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other");
   event.mutable_other()->set_type_url("type.googleapis.com/kimberlite.v1.MotionRecord");
-  EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other") << "a record is no event";
+  EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other") << "a record is not an event";
   event.mutable_other()->PackFrom(test::sample_issue().certificate_issue());
-  EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other") << "those with a field of their own are not packed";
+  EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other") << "an event with its own field must not be packed in `other`";
   EXPECT_EQ(refused(v1::Event()), "MISSING_FIELD kind");
 }
 
@@ -176,7 +176,8 @@ TEST(Schema, NonPublicRecordsHaveASalt) {
     const auto* salt = kind.type->FindFieldByName("salt");
     EXPECT_EQ(salt == nullptr, kind.option->open()) << kind.type->name();
     if (salt != nullptr)
-      EXPECT_EQ(salt, kind.type->field(kind.type->field_count() - 1)) << kind.type->name() << " has it last";
+      EXPECT_EQ(salt, kind.type->field(kind.type->field_count() - 1))
+          << kind.type->name() << " must have the salt as its last field";
   }
 }
 

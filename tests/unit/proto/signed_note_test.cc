@@ -55,7 +55,7 @@ TEST(SignedNote, ExampleOfTheSpecification) {
   const std::string bytes = test::read_vector_file("note-quasimodo.txt");
   const Result<SignedNote> note = parse_note(bytes);
   ASSERT_TRUE(note.has_value()) << note.error().to_string();
-  EXPECT_TRUE(note->text.ends_with(":\n\ned \xc3\xa8 subito sera.\n")) << "text may hold empty lines";
+  EXPECT_TRUE(note->text.ends_with(":\n\ned \xc3\xa8 subito sera.\n")) << "the text may contain empty lines";
   ASSERT_EQ(note->signatures.size(), 1U);
   EXPECT_EQ(note->signatures[0].name, "quasimodo.example/salvatore");
   EXPECT_EQ(note->signatures[0].signature.size(), 64U);
@@ -106,7 +106,8 @@ TEST(Cosignature, CoversTimeAndTextAndHasItsOwnKeyHash) {
   EXPECT_NE(log.key_hash(), witness.key_hash());
   const SignedNote note{"text\n", {cosignature_line(witness, made), sign_note("text\n", "origin", key)}};
   EXPECT_EQ(verify_note(note, {log, witness}), (std::vector<std::size_t>{0, 1}));
-  EXPECT_EQ(verify_note({"text\n", {note.signatures[0]}}, {log}), std::vector<std::size_t>{}) << "unknown to it";
+  EXPECT_EQ(verify_note({"text\n", {note.signatures[0]}}, {log}), std::vector<std::size_t>{})
+      << "the log verifier does not recognize a cosignature";
   SignedNote later = note;
   ++later.signatures[0].signature[7];  // the last byte of the time
   EXPECT_EQ(verify_note(later, {log, witness}).error().reason, Reason::PROOF_INVALID);
@@ -124,7 +125,8 @@ TEST(Cosignature, RejectsTimeBeyondTheSpecification) {
 TEST(SignedNote, MalformedNotes) {
   const std::string line = "\xe2\x80\x94 name " + std::string(kSignature) + "\n";
   ASSERT_TRUE(parse_note("text\n\n" + line).has_value());
-  ASSERT_TRUE(parse_note("text\n\n\n" + line).has_value()) << "the last empty line parts text and signatures";
+  ASSERT_TRUE(parse_note("text\n\n\n" + line).has_value())
+      << "the last empty line separates the text from the signatures";
   for (const std::string& note : std::vector<std::string>{
            std::string(),
            std::string("\n"),
@@ -191,7 +193,8 @@ TEST(SignedNote, AKnownKeysWrongSignatureFailsTheNote) {
   SignedNote note = *parse_note(sample_note("text\n", {1, 2}));
   note.signatures[1].signature[0] = static_cast<char>(note.signatures[1].signature[0] ^ 1);
   EXPECT_EQ(test::error_of(verify_note(note, {verifier(1), verifier(2)})).reason, Reason::PROOF_INVALID);
-  EXPECT_EQ(verify_note(note, {verifier(1)}), (std::vector<std::size_t>{0})) << "unknown here, so ignored";
+  EXPECT_EQ(verify_note(note, {verifier(1)}), (std::vector<std::size_t>{0}))
+      << "the signature of an unknown key is ignored";
   note.signatures[1].signature.resize(63);
   EXPECT_FALSE(verify_note(note, {verifier(1), verifier(2)}).has_value());
   SignedNote altered = *parse_note(sample_note("text\n", {1}));

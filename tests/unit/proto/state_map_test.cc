@@ -90,7 +90,7 @@ TEST(StateMap, BothKindsOfAbsenceOccur) {
 }
 
 TEST(StateMap, RandomMaps) {
-  EXPECT_TRUE(rc::check("the proof of the naive map verifies for what the map holds, and only that",
+  EXPECT_TRUE(rc::check("the proof of the naive map verifies only for the value in the map",
                         [](const StateValues& values, const std::string& key, const std::string& other) {
                           const Digest root = test::naive_map_root(values);
                           const StateMapProof proof = test::naive_map_proof(values, key);

@@ -187,7 +187,7 @@ TEST(StateProof, TooFewSignatures) {
   const Error error = refusal(make_proof(sample));
   EXPECT_EQ(error.reason, Reason::NOT_ENOUGH_SIGNATURES);
   EXPECT_EQ(error.field, "checkpoint");
-  EXPECT_THAT(error.message, HasSubstr("1 of 2"));
+  EXPECT_THAT(error.message, HasSubstr("1 of the 2 required signatures"));
   EXPECT_THAT(error.message, HasSubstr("AE, BW, IN"));
 }
 
@@ -219,8 +219,8 @@ TEST(StateProof, RejectsRecordWithWrongValidatorsOrIndex) {
   sample.header.count = 1;
   const Error error = refusal(make_proof(sample));
   EXPECT_EQ(error.field, "record");
-  EXPECT_THAT(error.message, HasSubstr("stands at 5"));
-  EXPECT_THAT(error.message, HasSubstr("stands at 6"));
+  EXPECT_THAT(error.message, HasSubstr("the block record gives its log index as 5"));
+  EXPECT_THAT(error.message, HasSubstr("the proof gives 6"));
 }
 
 TEST(StateProof, RejectsLeafThatIsNotABlockRecord) {

@@ -46,7 +46,7 @@ json::value goods_meaning(const std::string& text) {
 template <typename Value, typename Format>
 json::value meaning(const Result<Value>& read, Format format) {
   if (read) return json::value(format(*read));
-  EXPECT_THAT(read.error().message, ::testing::AnyOf(::testing::HasSubstr("write"), ::testing::HasSubstr("format")));
+  EXPECT_THAT(read.error().message, ::testing::ContainsRegex("\\. (Write|Round|Format) "));
   return nullptr;
 }
 
@@ -74,7 +74,7 @@ json::value meaning_of(const std::string& kind, const std::string& text, const s
   if (kind == "goods") return goods_meaning(text);
   if (kind == "list") return meaning(parse_typed_list(text), as_it_is);
   if (kind == "country") return country_meaning(text);
-  ADD_FAILURE() << "nothing reads " << kind;
+  ADD_FAILURE() << "there is no parser for " << kind;
   return nullptr;
 }
 

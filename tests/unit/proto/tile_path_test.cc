@@ -110,7 +110,7 @@ TEST(TilePath, RejectsNulAndNonAsciiBytes) {
 }
 
 TEST(TilePath, EveryTileHasItsPath) {
-  const bool holds = rc::check("what is encoded is parsed", [] {
+  const bool holds = rc::check("a path survives a round trip", [] {
     const auto index = *rc::gen::arbitrary<std::uint64_t>();
     const auto level = *rc::gen::inRange(0U, kTileLevelMax + 1);
     const auto width = *rc::gen::inRange(1U, kTileWidth + 1);

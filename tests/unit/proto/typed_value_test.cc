@@ -20,14 +20,14 @@ TEST(TypedValue, ErrorNamesTheProblemAndTheFix) {
     EXPECT_THAT(read.error().message, ::testing::HasSubstr(why));
   };
   expect_error(parse_typed_amount("1,234"),
-               "'1,234' may mean 1234 or 1.234: write it with two decimals, such as 1234.00");
-  expect_error(parse_typed_amount("0.1234"), "'0.1234' has 4 decimals: hundredths are the smallest");
-  expect_error(parse_typed_amount("-5"), "is below zero");
-  expect_error(parse_typed_date("01/02/2007"), "may mean 2007-02-01 or 2007-01-02: write one of them");
-  expect_error(parse_typed_date("31/01/07"), "write it as 2007-01-31");
-  expect_error(normalize_count("2.000"), "may mean 2 or 2000");
-  expect_error(parse_typed_list("101,102"), "put semicolons between them");
-  expect_error(parse_typed_list("1.23457E+11"), "format its column as text");
+               "'1,234' could mean 1234 or 1.234. Write it with exactly two decimal places, such as 1234.00");
+  expect_error(parse_typed_amount("0.1234"), "'0.1234' has 4 decimal places. Round it to two");
+  expect_error(parse_typed_amount("-5"), "is negative");
+  expect_error(parse_typed_date("01/02/2007"), "could mean 2007-02-01 or 2007-01-02. Write the date as YYYY-MM-DD");
+  expect_error(parse_typed_date("31/01/07"), "Write it as YYYY-MM-DD, such as 2007-01-31");
+  expect_error(normalize_count("2.000"), "could mean 2 or 2000");
+  expect_error(parse_typed_list("101,102"), "separate several numbers with semicolons");
+  expect_error(parse_typed_list("1.23457E+11"), "Format the column as text");
 }
 
 TEST(TypedValue, NormalizesCodesByFieldForm) {
@@ -37,7 +37,7 @@ TEST(TypedValue, NormalizesCodesByFieldForm) {
   EXPECT_EQ(normalize_code(form, "bw-4"), "BW-4") << "a short number is ambiguous";
   form.set_form(v1::FieldOption::SOURCE_NUMBER);
   EXPECT_EQ(normalize_code(form, "bw 0000101"), "BW-0000101");
-  EXPECT_EQ(normalize_code(form, "BW0000101"), "BW0000101") << "a lot may be called so";
+  EXPECT_EQ(normalize_code(form, "BW0000101"), "BW0000101") << "this could be the name of a lot";
   form.set_form(v1::FieldOption::CODE);
   EXPECT_EQ(normalize_code(form, "India"), "IN");
   EXPECT_EQ(normalize_code(form, "Be"), "BE") << "member states need the participant list";

@@ -92,7 +92,7 @@ TEST(ValidatorSet, DigestIsOfPrefixedCodesAndKeys) {
 TEST(ValidatorSetDeathTest, DuplicatesAbort) {
   const PublicKey key = test::sample_key(1).public_key();
   EXPECT_DEATH(ValidatorSet({{"AE", key}, {"AE", test::sample_key(2).public_key()}}), "one validator");
-  EXPECT_DEATH(ValidatorSet({{"AE", key}, {"BW", key}}), "key of its own");
+  EXPECT_DEATH(ValidatorSet({{"AE", key}, {"BW", key}}), "no two validators share a key");
 }
 
 }  // namespace

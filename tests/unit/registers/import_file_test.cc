@@ -114,20 +114,20 @@ TEST(ImportFile, ReportsBadNdjsonLines) {
   for (std::size_t index = 0; index < fields.size(); ++index)
     EXPECT_EQ(file->lines[index].fault ? file->lines[index].fault->field : "", fields[index]) << index;
   EXPECT_EQ(file->lines[1].number, 3U);
-  EXPECT_FALSE(file->lines[7].event) << "an event that the ledger does not know is no fault";
+  EXPECT_FALSE(file->lines[7].event) << "an unknown event is not an error";
   EXPECT_EQ(format_of("a.csv"), ImportFormat::kSheet);
   EXPECT_EQ(format_of("a.ndjson"), ImportFormat::kNdjson);
 }
 
 TEST(ImportFile, RejectsDuplicateColumnsAndKeys) {
   EXPECT_EQ(test::error_of(read_import("event,number,event\ncert.ship,BW-0000001,cert.void\n", {})).message,
-            "the column \"action\" stands twice");
+            "the column \"action\" appears twice. Remove or rename one of the two columns.");
   EXPECT_TRUE(read_import("event,number,,\ncert.ship,BW-0000001,,\n", {})) << "columns without a name";
   const auto ndjson =
       test::must(read_import("{\"action\":\"cert.ship\",\"number\":\"BW-0000001\",\"number\":\"BW-0000002\"}\n",
                              {.format = ImportFormat::kNdjson}));
   ASSERT_TRUE(ndjson->lines.front().fault);
-  EXPECT_EQ(ndjson->lines.front().fault->message, "\"number\" stands twice");
+  EXPECT_EQ(ndjson->lines.front().fault->message, "the JSON key \"number\" appears twice");
 }
 
 TEST(ImportFile, ReportsOneErrorForAFileThatIsNotNdjson) {
@@ -136,8 +136,8 @@ TEST(ImportFile, ReportsOneErrorForAFileThatIsNotNdjson) {
     return file ? std::string("read") : file.error().message;
   };
   EXPECT_THAT(error_text("event,actor\ncert.ship,BW\n"), ::testing::HasSubstr("--format csv"));
-  EXPECT_THAT(error_text("[\n{\"action\":1\n}]\n"), ::testing::HasSubstr("a line of its own"));
-  EXPECT_THAT(error_text(""), ::testing::HasSubstr("no event"));
+  EXPECT_THAT(error_text("[\n{\"action\":1\n}]\n"), ::testing::HasSubstr("each event on its own line"));
+  EXPECT_THAT(error_text(""), ::testing::HasSubstr("no rows to import"));
 }
 
 TEST(ImportFile, HeadingsIgnoreCaseAndSpaces) {

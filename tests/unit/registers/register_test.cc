@@ -112,7 +112,7 @@ TEST(Register, OtherUnitsAndEqualColumnsAreAskedAbout) {
   EXPECT_THAT(read(declared_and_found + "BW-0000001,IN,124.52,9,124.02\n"),
               testing::AllOf(HasSubstr("?? columns Carats: two"), HasSubstr("?? columns Carats (2): two")));
   EXPECT_THAT(read(declared_and_found + "BW-0000001,IN,124.52,9,124.52\n"), HasSubstr("124.52ct"))
-      << "they say the same";
+      << "the two columns have the same value";
 }
 
 TEST(Register, InfersFieldsFromCells) {
@@ -125,7 +125,7 @@ TEST(Register, InfersFieldsFromCells) {
   const std::string nameless = read("Ref,A,B,Destination,C,D,Parcels,E,F,G\n" + row);
   EXPECT_THAT(nameless, testing::AllOf(HasSubstr("124.52ct $9000.00 2 710231:124.52 from BW-TRADER-01 to IN-TRADER-02"),
                                        HasSubstr("?? columns A: unread_days"), HasSubstr("?? columns B: unread_days")));
-  EXPECT_THAT(read("Reference,Name\n1,x\n"), HasSubstr("none holds certificates' numbers"));
+  EXPECT_THAT(read("Reference,Name\n1,x\n"), HasSubstr("nor a column of certificate numbers"));
 }
 
 TEST(Register, GoodsOfSeveralKindsTakeSeveralRows) {
@@ -136,10 +136,12 @@ TEST(Register, GoodsOfSeveralKindsTakeSeveralRows) {
   const auto refused = [](const std::string& second) {
     return read_rows("BW-0000001,IN,BW,100,5000,2,710231\n" + second);
   };
-  EXPECT_EQ(refused("BW-0000001,IN,BW,20,500,2,710221\n"), "! 2 parcels\n") << "two parcels, or four";
-  EXPECT_EQ(refused("BW-0000001,IN,BW,100,5000,,710221\n"), "! 2 hs\n") << "of all, or of each kind";
+  EXPECT_EQ(refused("BW-0000001,IN,BW,20,500,2,710221\n"), "! 2 parcels\n")
+      << "the rows could mean two parcels or four";
+  EXPECT_EQ(refused("BW-0000001,IN,BW,100,5000,,710221\n"), "! 2 hs\n")
+      << "the weight could be the total or that of one kind";
   EXPECT_EQ(refused("BW-0000001,AO,BW,20,500,,710221\n"), "! 2 importer\n");
-  EXPECT_EQ(refused("BW-0000001,IN,BW,x,500,,710221\n"), "! 2 carats\n") << "none of it is sent";
+  EXPECT_EQ(refused("BW-0000001,IN,BW,x,500,,710221\n"), "! 2 carats\n") << "no part of the certificate is sent";
   EXPECT_EQ(refused("BW-0000002,IN,BW,1,5,1,710221\nBW-0000001,IN,BW,20,500,,710221\n"),
             "! 2 number\nBW-0000002 IN 1.00ct $5.00 1 710221:1.00\n! 4 number\n");
 }
@@ -163,7 +165,7 @@ TEST(Register, ComparesTotalsWithRows) {
   const std::string reads =
       "BW-0000001 IN 100.00ct $5000.00 2 710231:100.00\nBW-0000002 IN 20.50ct $500.00 1 710231:20.50\n";
   EXPECT_EQ(read_rows(rows + "Total,,,120.50,5500,3,\n"), reads + "- 4 total\n");
-  EXPECT_EQ(read_rows(rows + ",,,120.50,5500,3,\n"), reads + "- 4 total\n") << "without a word";
+  EXPECT_EQ(read_rows(rows + ",,,120.50,5500,3,\n"), reads + "- 4 total\n") << "a total row needs no label";
   EXPECT_THAT(read_rows(rows + "Total January,,,220.50,5500,3,\n"), HasSubstr("?? totals 220.50: total_differs"));
   const auto file = test::must(read_import(std::string(kNames) + rows + "Total,,,120.50,5500,3,\n", {}));
   const Totals& totals = file->register_read->totals;
@@ -200,7 +202,7 @@ TEST(Register, CanBeReadAsDifferentEvents) {
   ASSERT_EQ(shipments->lines.size(), 1U);
   EXPECT_EQ(shipments->lines[0].event->certificate_ship().seals(1), "S-2");
   EXPECT_EQ(shipments->register_read->skipped.size(), 2U);
-  EXPECT_NE(issues->digest, shipments->digest) << "each has a journal of its own";
+  EXPECT_NE(issues->digest, shipments->digest) << "each event has its own journal";
 }
 
 TEST(Register, FailedRowsIncludeAllRowsOfACertificate) {
@@ -259,7 +261,7 @@ TEST(Register, DetectsLegacyEncodings) {
                    "BW-0000001;\xC8\xED\xE4\xE8\xFF;10;9\n"),
               HasSubstr("BW-0000001 IN 10.00ct"));
   EXPECT_THAT(read("Certificate;Destination;Carats;Remark\nBW-0000001;IN;10;caf\xE9\n"), HasSubstr("BW-0000001 IN"))
-      << "nobody reads the remark";
+      << "the remark column is ignored";
 }
 
 // A spreadsheet with a US locale stored 01/12/2026 as 12 January, and left 23/12/2026 as text.
@@ -298,7 +300,8 @@ TEST(Register, MergedCellsCountOnce) {
   table.rows[1].merged = {false, true};
   const RegisterRows shared = read_register_rows(table, map, {});
   ASSERT_EQ(shared.lines.size(), 2U);
-  for (const ImportLine& line : shared.lines) EXPECT_EQ(line.fault->field, "parcels") << "two parcels of whom?";
+  for (const ImportLine& line : shared.lines)
+    EXPECT_EQ(line.fault->field, "parcels") << "the merged cell cannot be assigned to one certificate";
 }
 
 TEST(Register, RecognizesHeadingsWithUnitOrDateFormat) {
@@ -325,13 +328,14 @@ TEST(RegisterMap, ReportsErrors) {
     return map ? std::string("read") : map.error().field + " " + map.error().message;
   };
   EXPECT_THAT(error_text("event = "), HasSubstr("c.toml:1"));
-  EXPECT_THAT(error_text("event = \"x\"\n[columns]\n[default]\n"), HasSubstr("event is none"));
+  EXPECT_THAT(error_text("event = \"x\"\n[columns]\n[default]\n"), HasSubstr("event must be one of"));
   const std::string begin = "event = \"cert.ship\"\n[columns]\n\"A\" = \"number\"\n";
   EXPECT_EQ(error_text(begin + "[default]\n"), "read");
-  EXPECT_THAT(error_text(begin + "\"B\" = \"number\"\n[default]\n"), HasSubstr("\"number\" stands twice"));
+  EXPECT_THAT(error_text(begin + "\"B\" = \"number\"\n[default]\n"),
+              HasSubstr("\"number\" is assigned to more than one column"));
   EXPECT_THAT(error_text(begin + "\"B\" = \"carats\"\n[default]\n"), HasSubstr("cert.ship has no field \"carats\""));
   EXPECT_THAT(error_text(begin + "\"B\" = 1\n[default]\n"), HasSubstr("text in quotes"));
-  EXPECT_THAT(error_text(begin + "[default]\n[notation]\n\"A\" = \"1.234\"\n"), HasSubstr("write 1234.56"));
+  EXPECT_THAT(error_text(begin + "[default]\n[notation]\n\"A\" = \"1.234\"\n"), HasSubstr("must be \"1234.56\""));
 }
 
 }  // namespace

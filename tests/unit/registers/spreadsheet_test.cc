@@ -85,7 +85,7 @@ TEST(Spreadsheet, ReportsIgnoredColumnsAndRows) {
   ASSERT_TRUE(file && file->lines[0].event);
   EXPECT_EQ(file->unread, (std::vector<std::string>{"Remarks", "Office"}));
   const Error error = test::error_of(read_import("event,number,casue\ncert.void,BW-0000001,late\n", {}));
-  EXPECT_THAT(error.message, ::testing::HasSubstr("is it \"cause\"?"));
+  EXPECT_THAT(error.message, ::testing::HasSubstr("Did you mean \"cause\"?"));
   EXPECT_EQ(test::error_of(read_import("cert.arrive,BW-0000001,EC\nevent,number,actor\n", {})).field, "line 1");
 }
 
@@ -114,10 +114,11 @@ TEST(FailedRows, CanBeImportedAgain) {
             "cert.void;BW-0000002;'=SUM(A1);\"WRONG_STATE number: no; \"\"held\"\"\"\r\n");
   const auto again = read_import(rows, {});
   ASSERT_TRUE(again && again->lines[0].event);
-  EXPECT_EQ(again->lines[0].event->certificate_void().cause(), "=SUM(A1)") << "text stays text";
+  EXPECT_EQ(again->lines[0].event->certificate_void().cause(), "=SUM(A1)")
+      << "the text is not changed by formula escaping";
   EXPECT_TRUE(again->unread.empty());
   EXPECT_EQ(rest_of(rows, ImportFormat::kSheet, {{2, "WRONG_STATE number: no; \"held\""}}), rows)
-      << "the column stands there once";
+      << "the error column is not added twice";
 
   const std::string objects = "{\"action\":\"cert.void\",\"number\":\"BW-0000001\",\"cause\":\"x\"}\n";
   const std::string failed_object = rest_of(objects, ImportFormat::kNdjson, {{1, "WRONG_STATE"}});

@@ -25,7 +25,7 @@ TEST(WorkbookNumber, RoundsToFifteenDigits) {
 TEST(WorkbookNumber, HasTheDecimalsOfItsFormat) {
   EXPECT_EQ(in_format("134.5249", "0.00"), "134.52!");
   EXPECT_EQ(in_format("134.52", "0"), "135!");
-  EXPECT_EQ(in_format("2.675", "#,##0.00"), "2.68!") << "though the double is a little less";
+  EXPECT_EQ(in_format("2.675", "#,##0.00"), "2.68!") << "the nearest double is slightly less than 2.675";
   EXPECT_EQ(in_format("999.996", "#,##0.00"), "1000.00!");
   EXPECT_EQ(in_format("0.5", "0"), "1!");
   EXPECT_EQ(in_format("0.004", "0.00"), "0.00!");
@@ -45,9 +45,9 @@ TEST(WorkbookNumber, KeepsUnitsAndLiterals) {
   EXPECT_EQ(in_format("10508.82", "[$\u20AC-2]\\ #,##0.00"), "\u20AC 10508.82");
   EXPECT_EQ(in_format("10508.82", "_(\"$\"* #,##0.00_);_(\"$\"* \\(#,##0.00\\);_(\"$\"* \"-\"??_);_(@_)"),
             "$ 10508.82");
-  EXPECT_EQ(in_format("10508.82", "[$-409]#,##0.00"), "10508.82!") << "a language is no currency";
+  EXPECT_EQ(in_format("10508.82", "[$-409]#,##0.00"), "10508.82!") << "a locale code is not a currency";
   EXPECT_EQ(in_format("24.9", "0.00\" g\""), "24.90 g");
-  EXPECT_EQ(in_format("12.5", "0.000\" ct\""), "12.50 ct") << "12.500 could be twelve thousand";
+  EXPECT_EQ(in_format("12.5", "0.000\" ct\""), "12.50 ct") << "12.500 could be read as 12500";
   EXPECT_EQ(in_format("2601", "\"BW-\"0000000"), "BW-0002601");
   EXPECT_EQ(in_format("710231", "0000\\.00"), "7102.31");
   EXPECT_EQ(in_format("0.245", "0.0%"), "24.5%");
@@ -76,7 +76,7 @@ TEST(WorkbookNumber, DateFormatsYieldIsoDates) {
   EXPECT_EQ(in_format("0.4375", "h:mm"), "10:30");
   EXPECT_EQ(in_format("-1", "dd/mm/yyyy"), "-1");
   EXPECT_EQ(in_format("1E+9", "dd/mm/yyyy"), "1E+9");
-  EXPECT_EQ(in_format("46379", "\"day\" 0"), "day 46379") << "letters in quotes are no day";
+  EXPECT_EQ(in_format("46379", "\"day\" 0"), "day 46379") << "quoted letters are not a date format";
   for (const int id : {14, 22, 27, 36, 45, 57}) EXPECT_TRUE(number_format(built_in_format(id)).is_day) << id;
   for (const int id : {0, 4, 13, 23, 37, 44, 49, 59}) EXPECT_FALSE(number_format(built_in_format(id)).is_day) << id;
 }

@@ -47,7 +47,7 @@ TEST(Xlsx, FormulasYieldTheirResultOrTheirText) {
   EXPECT_EQ(read(Xlsx{.rows = rows}), "[2026]\n1: 5!|=A2*2|=A2*2|0!||0!\n");
   EXPECT_EQ(read(Xlsx{.rows = rows, .book = R"(<calcPr fullCalcOnLoad="1"/>)"}),
             "[2026]\n1: 5!|=A2*2|=A2*2|=A2*2|=IF(A2,\"\",\"x\")|0!\n")
-      << "0 is what programs write that do not compute";
+      << "programs that do not evaluate formulas write 0";
 }
 
 TEST(Xlsx, MergedCellsAllHaveTheValue) {
@@ -79,12 +79,12 @@ TEST(Xlsx, DocumentTypesAreRefused) {
     if (name == "xl/worksheets/sheet1.xml")
       text = R"(<!DOCTYPE worksheet [<!ENTITY a "5">]><worksheet><sheetData><row><c><v>&a;</v></c></row></sheetData>
                 </worksheet>)";
-  EXPECT_THAT(read(archive_of(parts)), HasSubstr("document type"));
+  EXPECT_THAT(read(archive_of(parts)), HasSubstr("DOCTYPE declaration"));
 }
 
 TEST(Xlsx, ReportsDamage) {
   const std::string valid = archive_of(Xlsx{.rows = R"(<row><c t="s"><v>7</v></c></row>)"}.parts());
-  EXPECT_THAT(read(valid), HasSubstr("damaged")) << "there is no text 7";
+  EXPECT_THAT(read(valid), HasSubstr("damaged")) << "shared string 7 does not exist";
   EXPECT_THAT(read(valid.substr(0, valid.size() / 2)), HasSubstr("damaged"));
   EXPECT_THAT(read(Xlsx{.rows = "<row>"}), HasSubstr("damaged"));
   EXPECT_THAT(read(Xlsx{.rows = R"(<row r="2"><c><v>1</v></c></row><row r="1"><c><v>1</v></c></row>)"}),
@@ -97,11 +97,11 @@ TEST(Xlsx, ReportsDamage) {
 }
 
 TEST(Workbook, EnforcesSizeLimits) {
-  EXPECT_THAT(read(std::string(kFileBytesMax + 1, 'x')), HasSubstr("64 megabytes"));
+  EXPECT_THAT(read(std::string(kFileBytesMax + 1, 'x')), HasSubstr("64 MB"));
   EXPECT_THAT(read(Xlsx{.rows = "<row><c t=\"str\"><v>" + std::string(kCellBytesMax + 1, 'x') + "</v></c></row>"}),
               HasSubstr("a cell"));
   EXPECT_THAT(read(Xlsx{.rows = "<row " + std::string(5 * kCellBytesMax, ' ') + "/>"}), HasSubstr("damaged"))
-      << "a tag without end";
+      << "the tag is too long";
   std::string nested;
   for (int depth = 0; depth < 100'000; ++depth) nested += "<row>";
   EXPECT_THAT(read(Xlsx{.rows = nested}), HasSubstr("damaged"));
@@ -135,7 +135,7 @@ TEST(Workbook, IdentifiesOtherArchives) {
   EXPECT_THAT(read(archive_of({{"word/document.xml", ""}})), HasSubstr("Word"));
   EXPECT_THAT(read(archive_of({{"Index/Document.iwa", ""}})), HasSubstr("Numbers"));
   EXPECT_THAT(read(archive_of({{"register.xlsx", ""}})), HasSubstr("\"register.xlsx\""));
-  EXPECT_THAT(read(archive_of({{"scan.jpg", ""}})), HasSubstr("without a workbook"));
+  EXPECT_THAT(read(archive_of({{"scan.jpg", ""}})), HasSubstr("contains no spreadsheet"));
 }
 
 }  // namespace

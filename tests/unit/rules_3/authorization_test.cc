@@ -136,14 +136,14 @@ TEST(Authorization, ParticipantCanLeaveMinimalValidatorSet) {
   ASSERT_EQ(validator_count(), 4);
   accept(world, root("BW"), json_event({{"action", "participant.withdraw"}, {"cause", "a law"}}));
   EXPECT_GT(world.state().record<v1::ParticipantRecord>("participant/BW").withdrawn_ms(), 0);
-  EXPECT_EQ(validator_count(), 4) << "four must vote";
+  EXPECT_EQ(validator_count(), 4) << "at least four validators must remain";
   accept(world, root("ZA"),
          json_event({{"action", "node.register"},
                      {"public_key", key_named("ZA node").public_key().hex()},
                      {"node_address", "node.example:7100"}}));
   const Signer node{"ZA", &key_named("ZA node")};
   accept(world, node, json_event({{"action", "node.ready"}, {"public_key", node.public_key().hex()}}));
-  EXPECT_EQ(validator_count(), 5) << "one change in an epoch";
+  EXPECT_EQ(validator_count(), 5) << "the validator set changes only once per epoch";
   world.begin_next_epoch();
   accept(world, root("IN"), json_event({{"action", "participant.withdraw"}, {"cause", "a law"}}));
   EXPECT_EQ(validator_count(), 4);
@@ -195,7 +195,7 @@ TEST(Authorization, WriteQuotaStopsFloodAndRefills) {
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   int accepted = 0;
   while (world.submit(root("GH"), flood).accepted()) ++accepted;
-  EXPECT_EQ(accepted, 8) << "of the 365 kB of a year";
+  EXPECT_EQ(accepted, 8) << "the write quota is 365 kB per year";
   const auto balance = [&] { return guidance::write_quota_of(world.state(), "GH", world.now()); };
   EXPECT_LT(balance()->bytes, 41'000);
   EXPECT_EQ(balance()->daily_bytes, 1'000);

@@ -127,7 +127,7 @@ TEST(Histories, OneParticipantCannotBlockOthers) {
       if (rules == 3) EXPECT_EQ(lost, std::vector<std::string>{}) << "history " << history << ": " << sent;
     }
   }
-  EXPECT_GT(blocked_before, 0) << "the judge sees a right that is taken away";
+  EXPECT_GT(blocked_before, 0) << "the test oracle detects a blocked event";
 }
 
 }  // namespace

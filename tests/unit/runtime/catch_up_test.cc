@@ -34,7 +34,7 @@ void commit(storage::Store& store, const std::vector<ExecutedPtr>& blocks) {
       final_block.envelope_ids.push_back(envelope->id());
     }
   }
-  KIMBERLITE_ASSERT(store.commit(final_blocks, "finalization"), "the store takes them");
+  KIMBERLITE_ASSERT(store.commit(final_blocks, "finalization"), "the store commits the blocks");
 }
 
 /// Builds and commits the store's next block, which issues the certificate with this number.

@@ -114,7 +114,7 @@ TEST(Checkpoints, PublishesPeerSignaturesOnceTheLocalRootIsKnown) {
   world.checkpoints->add_local_root(LogSize{5}, root);
   ASSERT_EQ(world.published.size(), 1U);
   EXPECT_TRUE(verify_checkpoint(world.published[0], kOrigin, world.validators, 3));
-  EXPECT_FALSE(world.checkpoints->own_newest()) << "it was not signed";
+  EXPECT_FALSE(world.checkpoints->own_newest()) << "this node did not sign the checkpoint";
   world.checkpoints->add_local_root(LogSize{6}, root);
   EXPECT_EQ(test::error_of(world.checkpoints->add(kPeer, world.vote(1, 6, sha256("theirs")))).reason,
             Reason::LOG_INCONSISTENT);
@@ -167,7 +167,7 @@ TEST_F(ContradictingCheckpoints, AreReportedOnce) {
 TEST_F(ContradictingCheckpoints, AreReportedEvenIfTheFalseRootWasRejected) {
   publish(5);
   add(3, 5, false_root_);
-  EXPECT_TRUE(world_.contradictions.empty()) << "one signature is no pair";
+  EXPECT_TRUE(world_.contradictions.empty()) << "a contradiction needs two signatures";
   add(3, 5, true_root_);
   expect_one(5);
 }
@@ -196,7 +196,7 @@ TEST(Checkpoints, KeepsCosignaturesInASeparateNote) {
   const Checkpoints::Note note = world.checkpoints->newest();
   EXPECT_EQ(world.cosigners(note.cosigned), (std::vector<std::size_t>{0, 1}));
   EXPECT_TRUE(verify_checkpoint(note.cosigned, kOrigin, world.validators, 3));
-  EXPECT_EQ(parse_note(note.bytes)->signatures.size(), 3U) << "readers of release 0.1.0 take no cosignature";
+  EXPECT_EQ(parse_note(note.bytes)->signatures.size(), 3U) << "readers of release 0.1.0 do not accept cosignatures";
   // The third validator is upgraded, restarts, and resends its vote with a cosignature.
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.cosigned_vote(2, 5, root)));
   EXPECT_EQ(world.cosigners(world.checkpoints->newest().cosigned), (std::vector<std::size_t>{0, 1, 2}));
@@ -248,14 +248,14 @@ class ServedCheckpoint : public ::testing::Test {
 TEST_F(ServedCheckpoint, IsTheNewestThatAllSigned) {
   EXPECT_EQ(served_size(), 0U);
   publish(5, 3);
-  EXPECT_EQ(served_size(), 5U) << "there is no other";
+  EXPECT_EQ(served_size(), 5U) << "there is no other checkpoint";
   add(3, 5);
   publish(6, 3);
   EXPECT_EQ(world_.checkpoints->newest().size, LogSize{6});
   EXPECT_EQ(served_size(), 5U);
   publish(7, 3);
   add(3, 6);
-  EXPECT_EQ(served_size(), 6U) << "the last signature may come when there is a newer checkpoint";
+  EXPECT_EQ(served_size(), 6U) << "the last signature may arrive after a newer checkpoint is published";
   add(3, 7);
   EXPECT_EQ(served_size(), 7U);
 }
@@ -265,7 +265,7 @@ TEST_F(ServedCheckpoint, FallsBackToTheNewestIfAValidatorIsOffline) {
   publish(6, 3);
   EXPECT_EQ(served_size(), 5U);
   EXPECT_EQ(served_size(kCompletePreferredMs), 6U);
-  EXPECT_EQ(served_size(), 6U) << "nobody is shown a smaller log than before";
+  EXPECT_EQ(served_size(), 6U) << "the served log never shrinks";
   publish(7, 3);
   EXPECT_EQ(served_size(), 7U);
   publish(8, 4);
@@ -394,7 +394,7 @@ TEST_F(NextEpoch, TheClosingPrefixIsSignedByThePreviousSet) {
   sign(10);
   add(2, 10);
   add(4, 10);
-  EXPECT_TRUE(world_.published.empty()) << "the new key does not vouch for the epoch before it";
+  EXPECT_TRUE(world_.published.empty()) << "the new key cannot sign for the previous epoch";
   add(0, 10);
   ASSERT_EQ(world_.published.size(), 1U);
   EXPECT_TRUE(verify_checkpoint(world_.published[0], kOrigin, world_.validators, 3));
@@ -405,7 +405,7 @@ TEST_F(NextEpoch, LongerPrefixesAreSignedByTheNewSet) {
   sign(11);
   add(2, 11);
   add(0, 11);
-  EXPECT_TRUE(world_.published.empty()) << "the key that was replaced vouches for nothing new";
+  EXPECT_TRUE(world_.published.empty()) << "the replaced key cannot sign longer prefixes";
   add(4, 11);
   ASSERT_EQ(world_.published.size(), 1U);
   EXPECT_TRUE(verify_checkpoint(world_.published[0], kOrigin, next_, 3));
@@ -440,7 +440,7 @@ TEST_F(NextEpoch, PublishesOnlyTheNewestReadyPrefix) {
     add(3, size);
     add(4, size, kPeer + size);
   }
-  EXPECT_TRUE(world_.published.empty()) << "the fifth key is nobody's yet";
+  EXPECT_TRUE(world_.published.empty()) << "the fifth key is not a validator key yet";
   begin();
   ASSERT_EQ(world_.published.size(), 1U);
   EXPECT_EQ(world_.checkpoints->newest().size, LogSize{12});
@@ -463,7 +463,7 @@ TEST_F(NextEpoch, KeepsOneUnknownKeySignaturePerPeer) {
   begin();
   sign(11);
   ASSERT_EQ(world_.published.size(), 1U);
-  EXPECT_EQ(world_.checkpoints->newest().signatures, 4U) << "no other peer takes the new key's place";
+  EXPECT_EQ(world_.checkpoints->newest().signatures, 4U) << "another peer cannot evict the new key's signature";
 }
 
 TEST_F(NextEpoch, AStoredNoteOfTheClosingPrefixSurvivesARestart) {

@@ -11,10 +11,10 @@ constexpr std::int64_t kOffMs = 3'600'000;
 
 TEST(ClockSkew, UsesTheMedianClockAsReference) {
   EXPECT_EQ(median_offset({}), 0);
-  EXPECT_EQ(median_offset({200, -100, kOffMs}), 0) << "one of the others is off";
-  EXPECT_EQ(median_offset({kOffMs, kOffMs, kOffMs + 100}), kOffMs) << "ours is off";
-  EXPECT_EQ(median_offset({-kOffMs}), 0) << "of two nobody knows, and ours counts";
-  EXPECT_EQ(median_offset({kOffMs, kOffMs, 0}), 0) << "two against two";
+  EXPECT_EQ(median_offset({200, -100, kOffMs}), 0) << "one peer's clock is wrong";
+  EXPECT_EQ(median_offset({kOffMs, kOffMs, kOffMs + 100}), kOffMs) << "the local clock is wrong";
+  EXPECT_EQ(median_offset({-kOffMs}), 0) << "with only two clocks, the local clock is the reference";
+  EXPECT_EQ(median_offset({kOffMs, kOffMs, 0}), 0) << "in a tie, the local clock is the reference";
 }
 
 TEST(ClockSkew, SlowClockPreventsVotingSoonerThanFastClock) {

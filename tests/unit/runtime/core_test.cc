@@ -239,7 +239,7 @@ TEST(Core, BoundsTheDiskUsageOfUndecidedBlocks) {
     harness.send_from(harness.bystander(), harness.certificate(VoteKind::kNullify, view, {}));
     ++view.value;
   }
-  EXPECT_TRUE(harness.voted_for(propose(view, 1)->digest)) << "the network goes on";
+  EXPECT_TRUE(harness.voted_for(propose(view, 1)->digest)) << "the node still votes";
 
   // A block that this node rejected is still accepted once the other validators finalize it.
   harness.send_from(harness.bystander(),

@@ -21,7 +21,8 @@ std::string after_days(std::int64_t days, std::optional<std::uint64_t> free, std
 
 TEST(DiskSpace, ProjectsDaysLeftFromTheGrowthRate) {
   EXPECT_THAT(after_days(100, 50 * kGibibyte, 100 * kGibibyte), HasSubstr("full in 49 days"));
-  EXPECT_THAT(after_days(100, 100 * kGibibyte, 100 * kGibibyte), IsEmpty()) << "in 99 days";
+  EXPECT_THAT(after_days(100, 100 * kGibibyte, 100 * kGibibyte), IsEmpty())
+      << "the disk is full in 99 days, which needs no warning";
 }
 
 TEST(DiskSpace, IgnoresTheGrowthRateOfANewLog) {

@@ -55,7 +55,7 @@ TEST_F(EpochTest, AReplacedKeyBeginsAnEpochAndVotesInIt) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   while (!std::ranges::all_of(kFour, has_all_peers) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  EXPECT_TRUE(std::ranges::all_of(kFour, has_all_peers)) << "the old key, which never comes back, is waited for";
+  EXPECT_TRUE(std::ranges::all_of(kFour, has_all_peers)) << "a node still waits for the replaced key";
   // With one of the other three nodes offline, the quorum needs the new key's vote.
   network_.stop("IN");
   issue("EC");

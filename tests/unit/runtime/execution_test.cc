@@ -320,17 +320,17 @@ TEST_F(ExecutionTest, DetectsDuplicateEnvelopesPerBranch) {
   };
   const auto losing = block(genesis, {shared, lone});
   const auto winning = block(genesis, {shared});
-  ASSERT_TRUE(losing && winning) << "each chain may have it";
+  ASSERT_TRUE(losing && winning) << "each branch may contain the envelope";
   ASSERT_EQ(execution.newest(), winning->digest);
-  EXPECT_TRUE(execution.undecided_has(lone->id())) << "the newest has not, and may be the one that loses";
-  EXPECT_EQ(block(losing->digest, {lone}), nullptr) << "it is there already";
+  EXPECT_TRUE(execution.undecided_has(lone->id())) << "the envelope is only in the older branch, which may still win";
+  EXPECT_EQ(block(losing->digest, {lone}), nullptr) << "the envelope is already in this branch";
   const auto child = test::must(block(winning->digest, {lone}));
   EXPECT_TRUE(execution.undecided_has(shared->id()));
   EXPECT_TRUE(execution.undecided_has(lone->id()));
 
   commit(builder_, {winning});
   execution.advance(builder_.store->snapshot());
-  EXPECT_EQ(execution.undecided(), 1U) << "the rival is gone";
+  EXPECT_EQ(execution.undecided(), 1U) << "the rival block was discarded";
   EXPECT_FALSE(execution.undecided_has(shared->id()));
   EXPECT_TRUE(execution.final_location(shared->id()));
   EXPECT_TRUE(execution.undecided_has(lone->id()));
@@ -358,7 +358,7 @@ TEST_F(ExecutionTest, CachedValuesFollowTheFinalState) {
     EXPECT_NE(blind.get(key), after->get(key)) << key;
   }
   for (std::size_t i = 0; i <= kCachedValuesMax; ++i) EXPECT_FALSE(newer.get("none/" + std::to_string(i)));
-  for (const auto& [key, value] : changes) EXPECT_EQ(newer.get(key), after->get(key)) << "after forgetting all";
+  for (const auto& [key, value] : changes) EXPECT_EQ(newer.get(key), after->get(key)) << "after the cache was cleared";
 }
 
 TEST_F(ExecutionTest, BoundsTheNumberOfUndecidedBlocks) {

@@ -39,11 +39,11 @@ TEST_F(FetchPacerTest, WindowGrowsWithEachResponseUpToItsLimit) {
 
 TEST_F(FetchPacerTest, TimeoutsHalveTheWindowAndExtendTheTimeout) {
   for (int i = 0; i < 10; ++i) time_out();
-  EXPECT_EQ(pace.window(), 2U) << "one of them may be silent, and not the line slow";
+  EXPECT_EQ(pace.window(), 2U) << "a single silent peer could explain the timeouts";
   EXPECT_EQ(pace.timeout(), milliseconds(kBackoffTimeoutMaxMs));
   respond_after(milliseconds(5));
   for (int i = 0; i < 10; ++i) time_out();
-  EXPECT_EQ(pace.window(), 1U) << "an answer said that somebody is there";
+  EXPECT_EQ(pace.window(), 1U) << "a response showed that the peer is reachable";
   FetchPacer one(1);
   one.on_timeout(now);
   EXPECT_EQ(one.window(), 1U);
@@ -54,7 +54,7 @@ TEST_F(FetchPacerTest, TimeoutIsTwiceTheMedianLatency) {
   const auto few = pace.window();
   EXPECT_FALSE(respond_after(milliseconds(5'000)));
   EXPECT_EQ(pace.timeout(), milliseconds(10'000));
-  EXPECT_EQ(pace.window(), few) << "it came late";
+  EXPECT_EQ(pace.window(), few) << "the response was late";
   EXPECT_TRUE(respond_after(milliseconds(5'000)));
   EXPECT_EQ(pace.window(), few + 1);
   respond_after(milliseconds(60'000));
@@ -81,7 +81,7 @@ TEST_F(FetchPacerTest, OneUnresponsivePeerDoesNotShrinkTheWindow) {
   EXPECT_EQ(pace.window(), kMost);
   EXPECT_EQ(pace.timeout(), milliseconds(kResponseTimeoutMinMs));
   time_out();
-  EXPECT_EQ(pace.window(), kMost / 2) << "now nobody does";
+  EXPECT_EQ(pace.window(), kMost / 2) << "no peer responds any more";
 }
 
 // If all responses are slow, a timeout indicates a saturated link even though responses still arrive.

@@ -62,7 +62,7 @@ TEST(FirstVote, FaultyValidatorsCanNeitherHastenNorBlockIt) {
 // heights.
 TEST(FirstVote, MinimalQuorumOfFourRequiresBothReportedHeights) {
   EXPECT_FALSE(has_caught_up(4, Height{}, {Height{}, kHonest}));
-  EXPECT_FALSE(has_caught_up(4, kHonest, {kHonest, kHuge})) << "the third may still come";
+  EXPECT_FALSE(has_caught_up(4, kHonest, {kHonest, kHuge})) << "the third peer may still report its height";
   EXPECT_TRUE(has_caught_up(4, kHonest, {kHonest, kHonest}));
   EXPECT_TRUE(has_caught_up(4, kHonest, {kHonest, kHonest, kHuge}));
 }
@@ -98,9 +98,9 @@ JournalSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
 TEST(JournalSpan, RecreatedJournalCoversNoEarlierViews) {
   const auto voted = voted_in(1, {{2, 7}, {2, 9}, {2, 8}});
   for (const std::uint64_t view : {7, 8, 9}) EXPECT_TRUE(voted.covers(Epoch{2}, View{view})) << view;
-  EXPECT_FALSE(voted.covers(Epoch{2}, View{6})) << "a life before it proposed there";
+  EXPECT_FALSE(voted.covers(Epoch{2}, View{6})) << "the node proposed in this view before the journal was recreated";
   EXPECT_FALSE(voted.covers(Epoch{1}, View{8}));
-  EXPECT_FALSE(voted.covers(Epoch{2}, View{10})) << "it is an old copy";
+  EXPECT_FALSE(voted.covers(Epoch{2}, View{10})) << "the journal is an old copy";
   EXPECT_FALSE(voted.covers(Epoch{3}, View{1}));
 }
 

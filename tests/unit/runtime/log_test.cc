@@ -54,7 +54,7 @@ TEST(Log, AddsPriorityPrefixesForTheSystemdJournal) {
     ASSERT_TRUE(std::getline(lines, line));
     EXPECT_TRUE(line.starts_with(priority)) << line;
   }
-  EXPECT_FALSE(logged("text").starts_with("<")) << "no journal, but a file or a terminal";
+  EXPECT_FALSE(logged("text").starts_with("<")) << "standard error is a file or a terminal, not the journal";
 }
 
 TEST(Log, JsonFormatIsParseable) {

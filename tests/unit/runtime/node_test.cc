@@ -175,7 +175,7 @@ TEST(Node, APeerThatRefusesOurKeyIsNamedAsTheReason) {
   network.start_all();
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   const auto why = [&] { return network.node("BW").status().core.why; };
-  constexpr const char* kWanted = "EC (the other side refuses this node's key)";
+  constexpr const char* kWanted = "EC (the peer rejected this node's key)";
   while (why().find(kWanted) == std::string::npos && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   EXPECT_NE(why().find(kWanted), std::string::npos) << why();
@@ -255,7 +255,8 @@ void submit_until_proposed_by(TestNetwork& network, const std::string& code, std
   const auto begun = network.node("BW").snapshot()->tip().height;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   for (bool proposed = false; !proposed;) {
-    ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "every node leads in its turn; " << describe(network);
+    ASSERT_LT(std::chrono::steady_clock::now(), deadline)
+        << "the node did not get a turn as leader; " << describe(network);
     ASSERT_EQ(network.submit("BW", network.issue("BW", "EC", ++number)).outcome, Outcome::kFinal) << describe(network);
     const auto state = network.node("BW").snapshot();
     for (Height height = state->tip().height; height > begun; --height.value)
@@ -286,7 +287,7 @@ TEST(Node, WipedNodeThatProposedBeforeNeverVotesAgain) {
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
     EXPECT_TRUE(has_noticed()) << network.node("AE").status().core.role;
     ASSERT_EQ(network.submit("AE", network.issue("BW", "IN", ++number)).outcome, Outcome::kFinal)
-        << "it serves as a follower";
+        << "the node still accepts submissions as a follower";
     network.stop("AE");
   }
   for (const auto& code : kFour) {
@@ -359,7 +360,8 @@ TEST(Node, AnOldBackupIsNoticedInTheLog) {
   EXPECT_FALSE(status.core.votes);
   EXPECT_NE(status.core.role.find("JOURNAL_ROLLED_BACK"), std::string::npos) << status.core.role;
   submit();
-  ASSERT_TRUE(network.wait_equal(network.node("BW").snapshot()->tip().height.value)) << "it follows";
+  ASSERT_TRUE(network.wait_equal(network.node("BW").snapshot()->tip().height.value))
+      << "the node still follows the log";
 }
 
 // Deleting RocksDB's newest write-ahead log loses the latest blocks. The node must log that and fetch them again.
@@ -382,7 +384,7 @@ TEST(Node, ADeletedLogIsNoticedAndItsBlocksComeBack) {
   EXPECT_NE(log_output.find("had_reached=" + std::to_string(height.value)), std::string::npos) << log_output;
   ASSERT_TRUE(network.wait_equal(height.value)) << describe(network);
   submit_until_proposed_by(network, "AE", number);
-  EXPECT_TRUE(network.node("AE").status().core.votes) << "its journal is whole";
+  EXPECT_TRUE(network.node("AE").status().core.votes) << "the node's journal is intact";
   for (const auto& code : kFour) EXPECT_TRUE(network.node(code).evidence().empty());
 }
 

@@ -118,7 +118,7 @@ class BusyWorkersTest : public PeerInboxTest {
 // A validator that replays old certificates must not be able to occupy the network thread.
 TEST_F(BusyWorkersTest, EvenSmallCertificatesGoToTheWorkers) {
   receive_bad_certificate(0);
-  EXPECT_EQ(refused_[0], 0U) << "it was looked at on the network's thread";
+  EXPECT_EQ(refused_[0], 0U) << "the certificate was verified on the network thread";
   workers_.run();
   EXPECT_EQ(refused_[0], 1U);
 }
@@ -129,11 +129,11 @@ TEST_F(BusyWorkersTest, VoteFloodOverflowsToTheWorkers) {
   for (std::size_t i = 0; i < kVotes; ++i) receive_bad_vote(0);
   EXPECT_EQ(refused_[0], kConsecutiveInlineMax);
   receive_bad_vote(1);
-  EXPECT_EQ(refused_[1], 1U) << "another peer's vote waited";
+  EXPECT_EQ(refused_[1], 1U) << "another peer's vote was queued";
   workers_.run();
   EXPECT_EQ(refused_[0], kVotes);
   receive_bad_vote(0);
-  EXPECT_EQ(refused_[0], kVotes + 1) << "nothing of it waits any more";
+  EXPECT_EQ(refused_[0], kVotes + 1) << "the peer has no queued votes left";
 }
 
 TEST(VerifiedEnvelopeCache, HoldsWeakPointersAndEvictsTheOldest) {
@@ -149,7 +149,7 @@ TEST(VerifiedEnvelopeCache, HoldsWeakPointersAndEvictsTheOldest) {
   }
   EXPECT_EQ(known.find(held.front()->id()), held.front());
   known.add(make(kVerifiedEnvelopesMax));
-  EXPECT_EQ(known.find(sha256(std::to_string(kVerifiedEnvelopesMax))), nullptr) << "nobody holds it";
+  EXPECT_EQ(known.find(sha256(std::to_string(kVerifiedEnvelopesMax))), nullptr) << "the envelope has no owner left";
   EXPECT_EQ(known.find(held.front()->id()), nullptr);
   EXPECT_EQ(known.find(held.back()->id()), held.back());
 }

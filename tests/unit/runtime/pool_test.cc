@@ -41,7 +41,7 @@ TEST(Pool, KeepsOrderAndTakesEachIdOnce) {
 TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   Pool pool(10);
   const Digest id = envelope(1)->id();
-  EXPECT_FALSE(pool.needs_dry_run(id)) << "it is not here";
+  EXPECT_FALSE(pool.needs_dry_run(id)) << "the envelope is not in the pool";
   pool.add_unvalidated(envelope(1), Height{1}, 7);
   EXPECT_TRUE(pool.needs_dry_run(id));
   pool.mark_precheck_failed(id, 7);
@@ -51,7 +51,7 @@ TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   pool.mark_blocked(id);
   EXPECT_TRUE(pool.needs_dry_run(id));
   pool.mark_decided(id);
-  EXPECT_FALSE(pool.needs_dry_run(id)) << "it is in a block that is final";
+  EXPECT_FALSE(pool.needs_dry_run(id)) << "the envelope is in a final block";
 }
 
 TEST(Pool, RefusesWhenFull) {
@@ -68,7 +68,7 @@ TEST(Pool, HalfFullPoolLimitsEachParticipantToAQuarter) {
   Pool pool(8);
   for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add(envelope_of("BW", i), Height{}), Pool::Added::kNew);
   EXPECT_EQ(pool.add(envelope_of("BW", 5), Height{}), Pool::Added::kFull);
-  EXPECT_EQ(pool.add_needed(envelope_of("BW", 5), Height{}, 7), Pool::Added::kNew) << "a proposal names it";
+  EXPECT_EQ(pool.add_needed(envelope_of("BW", 5), Height{}, 7), Pool::Added::kNew) << "a proposal needs the envelope";
   for (std::uint16_t i = 6; i <= 7; ++i) EXPECT_EQ(pool.add(envelope_of("IN", i), Height{}), Pool::Added::kNew);
   EXPECT_EQ(pool.add_unvalidated(envelope_of("IN", 8), Height{}, 7), Pool::Added::kFull);
   EXPECT_EQ(pool.add(envelope_of("ZA", 9), Height{}), Pool::Added::kNew);
@@ -85,9 +85,9 @@ TEST(Pool, AdmitsAProposalsEnvelopesWhenFull) {
   pool.mark_precheck_failed(envelope(2)->id(), 7);
   EXPECT_EQ(pool.add(envelope(4), Height{}), Pool::Added::kFull);
   pool.evict_for_proposal({envelope(3)->id()});
-  EXPECT_FALSE(pool.find(envelope(2)->id())) << "it made room";
+  EXPECT_FALSE(pool.find(envelope(2)->id())) << "the envelope was evicted";
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 7), Pool::Added::kNew);
-  EXPECT_EQ(pool.add_needed(envelope(4), Height{}, 7), Pool::Added::kNew) << "beyond the bound";
+  EXPECT_EQ(pool.add_needed(envelope(4), Height{}, 7), Pool::Added::kNew) << "the limit may be exceeded for a proposal";
   EXPECT_EQ(pool.size(), 3U);
 }
 
@@ -105,7 +105,7 @@ TEST(Pool, EvictsTheEnvelopesOfAFailedProposal) {
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 8), Pool::Added::kFull);
   pool.evict_for_proposal({envelope(2)->id(), envelope(3)->id()});
   EXPECT_EQ(pool.add_needed(envelope(3), Height{}, 8), Pool::Added::kNew);
-  EXPECT_EQ(pool.size(), 3U) << "the client's own, and what is wanted";
+  EXPECT_EQ(pool.size(), 3U) << "only the client's envelope and the needed envelopes remain";
   EXPECT_TRUE(pool.find(envelope(1)->id()));
   EXPECT_TRUE(pool.find(envelope(2)->id()));
 }
@@ -146,7 +146,7 @@ TEST(Pool, CountsPrecheckFailuresPerPeer) {
   pool.remove(envelope(1)->id());
   EXPECT_EQ(pool.precheck_failures(7), 1U);
   EXPECT_EQ(pool.on_final(Height{1}).size(), 2U);
-  EXPECT_FALSE(pool.has_work()) << "before they are tried again";
+  EXPECT_FALSE(pool.has_work()) << "the envelopes have not been revalidated yet";
   pool.mark_valid(envelope(2)->id());
   EXPECT_TRUE(pool.has_work());
   EXPECT_EQ(pool.precheck_failures(7), 0U);
@@ -166,7 +166,7 @@ TEST(Pool, BlockedAndDecidedEnvelopesAreNoWork) {
   EXPECT_TRUE(pool.find(envelope(2)->id()));
   pool.remove(envelope(2)->id());
   EXPECT_EQ(pool.on_final(Height{1}).size(), 1U);
-  EXPECT_FALSE(pool.has_work()) << "until it passes a trial";
+  EXPECT_FALSE(pool.has_work()) << "the envelope has not passed a dry run yet";
   pool.mark_valid(envelope(1)->id());
   EXPECT_TRUE(pool.has_work());
   pool.remove(envelope(1)->id());
@@ -208,13 +208,13 @@ TEST(Pool, RevalidatesABacklogInBoundedBatches) {
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(i), Height{5});
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.add(envelope(kBacklog + i), Height{6});
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.mark_blocked(envelope(i)->id());
-  EXPECT_EQ(pool.on_final(Height{7}).size(), kBacklog) << "a submitter waits for the answer about each";
+  EXPECT_EQ(pool.on_final(Height{7}).size(), kBacklog) << "a client is waiting for the result of each envelope";
   for (std::uint16_t i = 0; i < kBacklog; ++i) pool.mark_valid(envelope(i)->id());
   std::set<Digest> seen;
   for (std::uint64_t height = 8; height < 8 + kBacklog / kRevalidatedMax; ++height) {
     const auto again = pool.on_final(Height{height});
     ASSERT_EQ(again.size(), kRevalidatedMax);
-    for (const auto& one : again) EXPECT_TRUE(seen.insert(one->id()).second) << "the others have waited longer";
+    for (const auto& one : again) EXPECT_TRUE(seen.insert(one->id()).second) << "other envelopes have waited longer";
   }
 }
 
@@ -222,7 +222,7 @@ TEST(Pool, UnvalidatedEnvelopesAreNoWork) {
   Pool pool(10);
   for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add_unvalidated(envelope(i), Height{}, 7), Pool::Added::kNew);
   EXPECT_FALSE(pool.has_work());
-  EXPECT_EQ(pool.in_order(10).size(), 4U) << "a leader may put it in a block";
+  EXPECT_EQ(pool.in_order(10).size(), 4U) << "a leader may still put an unvalidated envelope in a block";
   ASSERT_TRUE(pool.next_unvalidated());
   EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(1)->id());
   EXPECT_EQ(pool.next_unvalidated()->peer, 7U);
@@ -258,7 +258,7 @@ TEST(Pool, LimitsUnvalidatedEnvelopes) {
   EXPECT_FALSE(pool.unvalidated_limit_reached());
   pool.add_unvalidated(envelope(++number, kUnvalidatedBytesMax), Height{}, 8);
   pool.remove(envelope(2)->id());
-  EXPECT_TRUE(pool.unvalidated_limit_reached()) << "by their bytes";
+  EXPECT_TRUE(pool.unvalidated_limit_reached()) << "the byte limit is still reached";
   pool.remove(envelope(number)->id());
   EXPECT_FALSE(pool.unvalidated_limit_reached());
 }

@@ -240,7 +240,7 @@ TEST_F(RangeFetchTest, BacksOffFromAnUnresponsivePeer) {
   EXPECT_TRUE(std::ranges::none_of(requests, [](const Request& request) { return request.peer == kSilent; }));
   respond_to_all(answer);
   expect_all();
-  EXPECT_TRUE(punished.empty()) << "silence proves nothing";
+  EXPECT_TRUE(punished.empty()) << "a timeout is not evidence of misbehaviour";
 }
 
 // Every response takes longer than the initial timeout, and must be accepted anyway.
@@ -250,7 +250,7 @@ TEST_F(RangeFetchTest, AcceptsLateResponses) {
   ASSERT_TRUE(respond_after_delay([] { return std::chrono::milliseconds(3'000); }));
   expect_all();
   EXPECT_TRUE(punished.empty());
-  EXPECT_LT(request_count, 2 * 41) << "and few of the 41 segments are asked for twice";
+  EXPECT_LT(request_count, 2 * 41) << "few of the 41 segments are requested twice";
 }
 
 TEST_F(RangeFetchTest, AcceptsALateResponseAfterRetryingWithAnotherPeer) {
@@ -267,7 +267,7 @@ TEST_F(RangeFetchTest, AcceptsALateResponseAfterRetryingWithAnotherPeer) {
   const Request second = requests.front();
   fetch.on_range(second.peer, log.response(second.first, second.count));
   drain();
-  EXPECT_EQ(taken.size(), kSegmentLeaves) << "what is here already is ignored";
+  EXPECT_EQ(taken.size(), kSegmentLeaves) << "leaves that were already received are ignored";
   respond_honestly();
   expect_all();
   EXPECT_TRUE(punished.empty());
@@ -348,7 +348,7 @@ TEST_F(RangeFetchTest, BacksOffFromAPeerThatTricklesLeaves) {
   });
   expect_all();
   EXPECT_LE(asked, static_cast<int>(kSegmentsPerPeerMax));
-  EXPECT_TRUE(punished.empty()) << "what it said is true";
+  EXPECT_TRUE(punished.empty()) << "the peer sent only valid data";
 }
 
 TEST_F(RangeFetchTest, IgnoresUnsolicitedResponses) {

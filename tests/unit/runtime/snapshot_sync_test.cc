@@ -34,7 +34,8 @@ class StoppedNetwork {
     for (const auto& code : kFour) network_.configuration(code).snapshot_every_blocks = 0;
     network_.start_all();
     for (std::uint64_t number = 1; number <= 6; ++number) issue(number);
-    KIMBERLITE_ASSERT(network_.wait_equal(network_.node("AE").snapshot()->tip().height.value), "all have all");
+    KIMBERLITE_ASSERT(network_.wait_equal(network_.node("AE").snapshot()->tip().height.value),
+                      "all nodes reach the same height");
     network_.stop("IN");
     take(*store_of("IN"), "older");
     const auto key = SecretKey::generate();
@@ -47,7 +48,8 @@ class StoppedNetwork {
     take(*store_of("IN"), "closing");
     network_.start("IN");
     for (std::uint64_t number = 7; number <= 12; ++number) issue(number);
-    KIMBERLITE_ASSERT(network_.wait_equal(network_.node("AE").snapshot()->tip().height.value), "all have all");
+    KIMBERLITE_ASSERT(network_.wait_equal(network_.node("AE").snapshot()->tip().height.value),
+                      "all nodes reach the same height");
     for (const auto& code : kFour) network_.stop(code);
     store_ = store_of("BW");
     take(*store_, "offered");
@@ -314,7 +316,7 @@ TEST_F(SnapshotSyncTest, AcceptsLateResponses) {
   EXPECT_TRUE(punished_.empty());
   const auto offered = storage::StateSnapshot::newest(network_->folder() / "offered");
   const int chunks = 1 << (4 * offered->manifest().depth);
-  EXPECT_LE(requests_by_kind_[v1::PeerMessage::kStateChunkRequest], 2 * chunks) << "and few are asked for twice";
+  EXPECT_LE(requests_by_kind_[v1::PeerMessage::kStateChunkRequest], 2 * chunks) << "few chunks are requested twice";
   expect_same_store();
 }
 
@@ -425,7 +427,8 @@ TEST_F(SnapshotSyncTest, StopsAtTheFirstForgedLink) {
   ASSERT_TRUE(run());
   EXPECT_EQ(punished_.size(), 1U);
   EXPECT_TRUE(punished_.contains(0));
-  EXPECT_EQ(requests_by_kind_[v1::PeerMessage::kEpochLinksRequest], 2) << "of the liar once, and of another";
+  EXPECT_EQ(requests_by_kind_[v1::PeerMessage::kEpochLinksRequest], 2)
+      << "one request goes to the Byzantine peer and one to another peer";
   expect_same_store();
 }
 
@@ -465,7 +468,7 @@ TEST_F(SnapshotSyncTest, AbandonsAPeerThatKeepsChangingItsOffer) {
     return true;
   };
   ASSERT_TRUE(run());
-  EXPECT_GT(ahead, 1U) << "it changed its offer";
+  EXPECT_GT(ahead, 1U) << "the peer changed its offer";
   EXPECT_TRUE(punished_.empty());
   expect_same_store();
 }

@@ -53,8 +53,9 @@ TEST(Submissions, CachedRefusalAppliesUntilTheStateChanges) {
   Submissions submissions;
   submissions.cache_refusal(id(1), {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}, Height{3});
   EXPECT_TRUE(submissions.current_refusal(id(1), Height{3}));
-  EXPECT_FALSE(submissions.current_refusal(id(1), Height{4})) << "what it lacked may have come";
-  EXPECT_TRUE(submissions.cached_refusal(id(1))) << "who asks by id is told the last word";
+  EXPECT_FALSE(submissions.current_refusal(id(1), Height{4}))
+      << "a later block may have removed the cause of the refusal";
+  EXPECT_TRUE(submissions.cached_refusal(id(1))) << "a lookup by id still returns the last refusal";
   submissions.cache_refusal(id(1), {Reason::DUPLICATE_NUMBER, 0, "number", "used"}, Height{4});
   EXPECT_EQ(submissions.current_refusal(id(1), Height{4})->reason, Reason::DUPLICATE_NUMBER);
 }
@@ -65,7 +66,7 @@ TEST(Submissions, CachesOnlyRefusalsDeliveredToAClient) {
   Submissions submissions;
   const SubmitResult refused{Outcome::kRefused, {}, {Reason::UNKNOWN_CERTIFICATE, 0, "number", "not there yet"}};
   submissions.resolve(id(1), refused, Height{3});
-  EXPECT_FALSE(submissions.cached_refusal(id(1))) << "nobody asked";
+  EXPECT_FALSE(submissions.cached_refusal(id(1))) << "no client was waiting for the result";
   submissions.wait(id(2), kLater, [](const SubmitResult&) {});
   submissions.resolve(id(2), refused, Height{3});
   EXPECT_TRUE(submissions.cached_refusal(id(2)));

@@ -250,7 +250,7 @@ TEST_F(TableWriterTest, ATableOfRecordsWithAnotherColumnIsFilledFromTheState) {
   EXPECT_GT(reads_.records, kCertificates);
   EXPECT_EQ(marked(), 2U);
   change(kUnmark);
-  EXPECT_THAT(differences(), IsEmpty()) << "with the sums that triggers keep of them";
+  EXPECT_THAT(differences(), IsEmpty()) << "the sums that triggers maintain are rebuilt too";
 }
 
 TEST_F(TableWriterTest, RebuildsAChangedEventsTable) {
@@ -317,7 +317,7 @@ TEST_F(TableWriterTest, ResumesAnInterruptedRebuild) {
       const auto height = database ? rows(*database, "SELECT height FROM tables") : std::unexpected(database.error());
       return height && *height == std::vector<std::string>{"|5"};
     }));
-    EXPECT_EQ(content(file_).value(), before) << "whoever asks meanwhile sees the old tables";
+    EXPECT_EQ(content(file_).value(), before) << "queries see the old tables during the rebuild";
   }
   EXPECT_EQ(content(file_).value(), before);
   const std::uint64_t log_size = decode_block_leaf(*store_->snapshot()->record_leaf(half))->log_size().value;
@@ -476,7 +476,8 @@ TEST_F(TableWriterTest, RecreatesADamagedRefusalsFileAndKeepsTheTables) {
     testing::internal::CaptureStderr();
     EXPECT_TRUE(refuse(*writer())) << name;
     const std::string log_output = testing::internal::GetCapturedStderr();
-    EXPECT_NE(log_output.find("what this node refused so far"), std::string::npos) << name << ": " << log_output;
+    EXPECT_NE(log_output.find("the history of events that this node rejected"), std::string::npos)
+        << name << ": " << log_output;
   }
   EXPECT_EQ(marked(), 2U);
 }

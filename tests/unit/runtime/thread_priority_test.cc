@@ -27,7 +27,7 @@ TEST(ThreadPriority, LowersOnlyTheCallingThreadAndOnlyOnce) {
     }).join();
   }).join();
   EXPECT_EQ(after, std::min(before + kLowPriorityNice, 19));
-  EXPECT_EQ(of_its_child, after) << "it began as nice as the thread that started it";
+  EXPECT_EQ(of_its_child, after) << "a thread inherits the nice value of its creator";
   EXPECT_EQ(own_nice(), before);
 }
 

@@ -144,10 +144,11 @@ class CrashScenarioTest : public ::testing::Test {
     expect_whole(**store, expected_[round]);
 
     const std::vector<Store::Body> bodies = testing::bodies_of(**store);
-    for (const Store::Body& body : bodies) EXPECT_GT(body.height.value, height) << "dropped by the commit";
+    for (const Store::Body& body : bodies)
+      EXPECT_GT(body.height.value, height) << "the commit drops bodies up to its height";
     const std::size_t at_least = bodies_put > round ? 3 : round > 0 ? 1 : 0;
     EXPECT_GE(bodies.size(), at_least)
-        << "acknowledged bodies of the act under way, and the one kept by the last commit";
+        << "the acknowledged bodies of the current round and the body kept by the last commit survive";
 
     ChainBuilder chain((*store)->snapshot());
     const CrashRound next = testing::crash_round(chain, static_cast<int>(round));
@@ -171,7 +172,7 @@ TEST_P(CrashTest, AtEveryStepOfSeveralCommits) {
   const auto [torn_percent, shard] = GetParam();
   std::uint64_t step = shard;
   while (crash_at(step, torn_percent) && !HasFailure()) step += kShards;
-  EXPECT_GT(step, 50U) << "the steps of five commits and of opening again between them";
+  EXPECT_GT(step, 50U) << "the test covers five commits and the reopening between them";
 }
 
 INSTANTIATE_TEST_SUITE_P(Torn, CrashTest,

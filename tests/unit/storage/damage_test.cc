@@ -189,7 +189,7 @@ TEST_F(DamageTest, AFlippedBitInTheManifestIsReportedOrCostsWholeCommits) {
   for (int start = 0; start < 2; ++start) {
     const auto store = Store::open(test_options(sound()));
     ASSERT_TRUE(store && commit_next(**store));
-    ASSERT_TRUE((*store)->set_journal_created(SecretKey::generate().public_key())) << "writes tables";
+    ASSERT_TRUE((*store)->set_journal_created(SecretKey::generate().public_key())) << "this call writes table files";
     ASSERT_TRUE(commit_next(**store));
   }
   leaves_ = *(*Store::open(test_options(sound())))->snapshot()->leaves(LogIndex{0}, kNoLimit, kNoLimit);
@@ -225,7 +225,7 @@ TEST_F(DamageTest, ATornRecordAtTheEndOfTheLogIsCutOff) {
       const auto store = test::must(Store::open(test_options(damaged())));
       EXPECT_EQ((*store)->checkpoint(), "an older one");
       EXPECT_EQ((*store)->snapshot()->tip().log_size.value, sizes_.back());
-      EXPECT_FALSE((*store)->height_before_loss()) << "nothing that was final is gone";
+      EXPECT_FALSE((*store)->height_before_loss()) << "no final block was lost";
     }
   }
 }
@@ -244,7 +244,7 @@ TEST_F(DamageTest, ZerosInMiddleOfLogAreReported) {
     damage(log, with_zeros(bytes, page, page + kPageBytes));
     const Error store = test::error_of(Store::open(test_options(damaged())));
     EXPECT_EQ(store.reason, Reason::STORE_CORRUPT);
-    EXPECT_NE(store.message.find("sound records follow"), std::string::npos) << store.to_string();
+    EXPECT_NE(store.message.find("valid records follow"), std::string::npos) << store.to_string();
   }
 }
 
@@ -291,7 +291,7 @@ TEST_F(DamageTest, MisdirectedLogWriteIsReportedOrCostsWholeCommits) {
       const std::size_t from = place % places;
       const std::size_t to = place / places;
       if (from == to) continue;
-      SCOPED_TRACE(std::to_string(stray_bytes) + " bytes of place " + std::to_string(from) + " at " +
+      SCOPED_TRACE(std::to_string(stray_bytes) + " bytes from offset " + std::to_string(from) + " at " +
                    std::to_string(to));
       std::string damaged_bytes = bytes;
       damaged_bytes.replace(to * stray_bytes, stray_bytes, bytes, from * stray_bytes, stray_bytes);
@@ -314,14 +314,14 @@ TEST_F(DamageTest, AFlippedBitInALogTableIsReported) {
         EXPECT_EQ(store.error().reason, Reason::STORE_CORRUPT) << store.error().to_string();
         ++reported;
       } else {
-        EXPECT_EQ((*store)->statistics().damage, "") << "nobody read it yet";
+        EXPECT_EQ((*store)->statistics().damage, "") << "the damaged part has not been read yet";
         const bool right = reads_correctly(*(*store)->snapshot());
         EXPECT_EQ((*store)->statistics().damage.empty(), right);
         if (!right) ++reported;
       }
     }
   }
-  EXPECT_GT(reported, 20) << "all but properties that nothing reads";
+  EXPECT_GT(reported, 20) << "all damage is reported, except in properties that are never read";
 }
 
 using DamageDeathTest = DamageTest;

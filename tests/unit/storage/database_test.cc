@@ -54,7 +54,7 @@ TEST(Database, LookupsInALargeTableReadNothingTwice) {
   for (const Family family : {Family::kState, Family::kEnvelopes}) {
     fill_one_table(**database, family);
     rocksdb::SetPerfLevel(rocksdb::PerfLevel::kEnableCount);
-    EXPECT_GT(blocks_read(**database, family), 0U) << "nothing was remembered yet";
+    EXPECT_GT(blocks_read(**database, family), 0U) << "the cache is still empty";
     EXPECT_EQ(blocks_read(**database, family), 0U) << kFamilyNames[static_cast<std::size_t>(family)];
     rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable);
   }

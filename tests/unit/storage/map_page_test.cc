@@ -83,7 +83,7 @@ TEST(MapPage, ReplaceSlotsOverwritesChangedSlots) {
   MapPage last = after;
   last.set_node(7, sha256("deeper still"));
   const auto joined = MapPage::replace_slots(slots, last.encode(1U << 7));
-  ASSERT_TRUE(joined) << "replacements are joined with one another first, if RocksDB wants";
+  ASSERT_TRUE(joined) << "RocksDB may merge replacements with each other first";
   EXPECT_EQ(MapPage::replace_slots(before.encode(), *joined), last.encode());
 }
 

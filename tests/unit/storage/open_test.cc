@@ -33,7 +33,7 @@ class Editor {
     ASSERT_TRUE(database_->rocks().Put({}, database_->family(family), key, value).ok());
   }
   void remove(Family family, const std::string& key) {
-    ASSERT_TRUE(get(family, key)) << "there is something to remove";
+    ASSERT_TRUE(get(family, key)) << "the key to remove must exist";
     ASSERT_TRUE(database_->rocks().Delete({}, database_->family(family), key).ok());
   }
   // Writes a range deletion, as older releases did when an import switched to another snapshot.
@@ -89,7 +89,7 @@ class OpenRowTest : public OpenTest, public ::testing::WithParamInterface<Row> {
 
 TEST_P(OpenRowTest, IsRefused) {
   make_store(GetParam().at_genesis ? 0 : kHeight);
-  ASSERT_TRUE(Store::open(test_options(folder_.path()))) << "sound before the change";
+  ASSERT_TRUE(Store::open(test_options(folder_.path()))) << "the store opens before it is damaged";
   {
     Editor editor(folder_.path());
     GetParam().change(editor);
@@ -241,7 +241,7 @@ TEST_F(OpenTest, TablesWithoutCurrentAreRefused) {
   std::filesystem::remove(folder_.path() / "CURRENT");
   const Error error = test::error_of(Store::open(test_options(folder_.path())));
   EXPECT_EQ(error.reason, Reason::STORE_CORRUPT) << error.to_string();
-  EXPECT_FALSE(std::filesystem::exists(folder_.path() / "CURRENT")) << "nothing was made over the old store";
+  EXPECT_FALSE(std::filesystem::exists(folder_.path() / "CURRENT")) << "no new store was created over the old one";
 }
 
 TEST_F(OpenTest, OtherGenesisStateIsRefused) {
@@ -309,7 +309,7 @@ TEST_F(OpenTest, AStoreInUseByAnotherProcessIsLocked) {
   ASSERT_FALSE(opened);
   EXPECT_EQ(opened.error().reason, Reason::STORE_LOCKED) << opened.error().to_string();
   EXPECT_EQ(opened.error().field, folder_.path().string());
-  EXPECT_TRUE(Store::open(test_options(folder_.path()))) << "free again";
+  EXPECT_TRUE(Store::open(test_options(folder_.path()))) << "the lock was released";
 }
 
 TEST_F(OpenTest, AFolderThatCannotBeMadeIsAnIoError) {

@@ -32,7 +32,7 @@ TEST(PageCache, HitsOnlyForHeightsSinceLastChange) {
   const MapPagePtr young = page_numbered(2);
   cache.advance(Height{7}, {{id, {young, 1}}});
   EXPECT_EQ(cache.find(id, Height{7}), young);
-  EXPECT_EQ(cache.find(id, Height{6}), std::nullopt) << "an old snapshot asks the database";
+  EXPECT_EQ(cache.find(id, Height{6}), std::nullopt) << "an old snapshot reads from the database";
 }
 
 TEST(PageCache, IgnoresPagesReadByOldSnapshots) {
@@ -55,7 +55,7 @@ TEST(PageCache, EvictsUnusedPages) {
   const auto count = static_cast<int>(kCachedPagesMax);
   for (int number = 0; number < count; ++number) {
     cache.put(id_numbered(number), Height{1}, page);
-    EXPECT_TRUE(cache.find(id_numbered(0), Height{1})) << "used all the time, at " << number;
+    EXPECT_TRUE(cache.find(id_numbered(0), Height{1})) << "the frequently used page was evicted at " << number;
   }
   EXPECT_FALSE(cache.find(id_numbered(1), Height{1}));
   EXPECT_TRUE(cache.find(id_numbered(count - 1), Height{1}));

@@ -174,7 +174,7 @@ TEST(StateOverlay, NoBitOfAProofCanBeChanged) {
     saw_empty = saw_empty || !other;
     expect_every_bit_matters(*state, key, std::nullopt);
   }
-  EXPECT_TRUE(saw_other_leaf && saw_empty) << "both kinds of absence were looked at";
+  EXPECT_TRUE(saw_other_leaf && saw_empty) << "both kinds of absence proof were tested";
 }
 
 TEST(StateOverlay, ReadsGoThroughAllLayers) {
@@ -289,7 +289,7 @@ TEST(StateOverlayDeathTest, MisuseStopsTheProcess) {
   EXPECT_DEATH(static_cast<void>(open.page_changes()), "sealed");
   EXPECT_DEATH(open.rebase(parent), "has a root");
   EXPECT_DEATH(sealed->rebase(nothing()), "same state");
-  EXPECT_DEATH(StateOverlay(nullptr), "stands on something");
+  EXPECT_DEATH(StateOverlay(nullptr), "an overlay has a parent");
   const auto deferred = deferred_on(parent, {{"b", "1"}}, Digest{});
   EXPECT_DEATH(deferred->apply({{"c", "1"}}), "takes no more changes");
   EXPECT_DEATH(deferred->defer(Digest{}), "before it is sealed");

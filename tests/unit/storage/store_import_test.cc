@@ -122,7 +122,7 @@ TEST_F(StoreImportTest, ResumesAfterInterruptionAtEveryStep) {
       missing.resize(std::min(missing.size(), kChunksAStep));
       for (const std::uint32_t chunk : missing) ASSERT_TRUE(import->put_chunk(chunk, *snapshot->chunk(chunk)));
     } else {
-      EXPECT_FALSE(store_exists(folder.path() / "store")) << "it has the store's name only when it is whole";
+      EXPECT_FALSE(store_exists(folder.path() / "store")) << "the folder is renamed only when the import is complete";
       ASSERT_TRUE(import->finish({}));
       break;
     }
@@ -138,7 +138,7 @@ TEST_F(StoreImportTest, ResumesAfterLostLogPage) {
   constexpr std::size_t kPageBytes = 4096;
   constexpr std::size_t kPagesApart = 9;
   const auto finish = [this](StoreImport& import) {
-    ASSERT_TRUE(import.begin(snapshot->manifest())) << "again, if the beginning was lost";
+    ASSERT_TRUE(import.begin(snapshot->manifest())) << "begin() is repeated in case its record was lost";
     ASSERT_TRUE(import.append(
         std::vector(leaves.begin() + static_cast<std::ptrdiff_t>(import.log_size().value), leaves.end())));
     for (const std::uint32_t chunk : import.missing()) ASSERT_TRUE(import.put_chunk(chunk, *snapshot->chunk(chunk)));
@@ -194,7 +194,7 @@ TEST_F(StoreImportTest, AbandonedImportIsDropped) {
   EXPECT_TRUE(drop_import(folder.path() / "store"));
   EXPECT_FALSE(drop_import(folder.path() / "store"));
   EXPECT_EQ(std::ranges::distance(std::filesystem::directory_iterator(folder.path())), 3)
-      << "the source, the snapshots, and the store that was made";
+      << "only the source, the snapshots and the new store remain";
 }
 
 TEST_F(StoreImportTest, AnotherSnapshotKeepsTheLogAndDropsTheChunks) {
@@ -208,7 +208,7 @@ TEST_F(StoreImportTest, AnotherSnapshotKeepsTheLogAndDropsTheChunks) {
   source = store->snapshot();
   std::ranges::move(chain.leaves(), std::back_inserter(leaves));
   const auto later = *StateSnapshot::take(folder.path() / "snapshots", *source, store->finalization());
-  EXPECT_EQ(later->manifest().depth, 0U) << "an ordinary chunk holds all of a small state";
+  EXPECT_EQ(later->manifest().depth, 0U) << "a small state fits in one chunk of the default size";
   ASSERT_TRUE(import->begin(later->manifest()));
   EXPECT_EQ(import->missing().size(), 1U);
   EXPECT_EQ(import->log_size().value, 11U);
@@ -410,7 +410,7 @@ TEST_F(StoreImportTest, FindsNewestCompleteSnapshot) {
   const auto found = StateSnapshot::newest(files);
   ASSERT_NE(found, nullptr);
   EXPECT_EQ(found->manifest(), snapshot->manifest());
-  EXPECT_FALSE(std::filesystem::exists(files / "99999999999999999999.new")) << "what was left half done is removed";
+  EXPECT_FALSE(std::filesystem::exists(files / "99999999999999999999.new")) << "an incomplete snapshot is removed";
   EXPECT_EQ(StateSnapshot::newest(folder.path() / "nothing"), nullptr);
 }
 

@@ -112,7 +112,7 @@ TEST_F(StoreTest, PagesAreReadFromTheDiskOnce) {
     ChainBuilder chain(store_->snapshot());
     const FinalBlock block = chain.next(0, {{"key", "1"}});
     commit({block});
-    EXPECT_EQ(store_->snapshot()->page(MapPageId{}), block.state->page(MapPageId{})) << "just written";
+    EXPECT_EQ(store_->snapshot()->page(MapPageId{}), block.state->page(MapPageId{})) << "the page was just written";
   }
   reopen();
   const auto snapshot = store_->snapshot();
@@ -196,7 +196,8 @@ TEST_F(StoreTest, ChangedSinceListsKeysOfRecentBlocks) {
     const auto old = store_->snapshot();
     EXPECT_EQ(all_since(*old, Height{3}), Keys());
     EXPECT_EQ(all_since(*old, Height{2}), (Keys{"a", "c", "last/height"}));
-    EXPECT_EQ(all_since(*old, Height{1}), (Keys{"a", "b", "c", "last/height"})) << "a commit is told as one";
+    EXPECT_EQ(all_since(*old, Height{1}), (Keys{"a", "b", "c", "last/height"}))
+        << "the blocks of one commit are reported together";
     EXPECT_EQ(old->changed_since(Height{1}, "", 2), (Keys{"a", "b"}));
     EXPECT_EQ(old->changed_since(Height{1}, "b", 2), (Keys{"c", "last/height"}));
     EXPECT_EQ(old->changed_since(Height{1}, "last/height", 2), Keys());
@@ -208,11 +209,11 @@ TEST_F(StoreTest, ChangedSinceListsKeysOfRecentBlocks) {
       commit(later);
       chain.rebase(store_->snapshot());
     }
-    EXPECT_EQ(all_since(*old, Height{2}), (Keys{"a", "c", "last/height"})) << "as it was";
+    EXPECT_EQ(all_since(*old, Height{2}), (Keys{"a", "c", "last/height"})) << "an old snapshot is unchanged";
   }
   reopen();
   EXPECT_EQ(all_since(*store_->snapshot(), Height{3}), (Keys{"d", "last/height"}));
-  EXPECT_EQ(all_since(*store_->snapshot(), Height{2}), std::nullopt) << "too long ago";
+  EXPECT_EQ(all_since(*store_->snapshot(), Height{2}), std::nullopt) << "the height is too old";
 }
 
 TEST_F(StoreTest, LeavesComeInBoundedPieces) {
@@ -223,7 +224,7 @@ TEST_F(StoreTest, LeavesComeInBoundedPieces) {
   EXPECT_EQ(snapshot->leaves(LogIndex{4}, 3, kNoLimit)->size(), 3U);
   EXPECT_EQ(snapshot->leaves(LogIndex{4}, 3, kNoLimit)->front(), all[4]);
   EXPECT_EQ(snapshot->leaves(LogIndex{4}, 3, all[4].size() + all[5].size())->size(), 2U);
-  EXPECT_EQ(snapshot->leaves(LogIndex{4}, 3, 0)->size(), 1U) << "at least one, however large";
+  EXPECT_EQ(snapshot->leaves(LogIndex{4}, 3, 0)->size(), 1U) << "at least one leaf is returned, however large";
   EXPECT_EQ(snapshot->leaves(LogIndex{8}, 100, kNoLimit)->size(), 2U);
   EXPECT_TRUE(snapshot->leaves(LogIndex{10}, 1, kNoLimit)->empty());
   EXPECT_TRUE(snapshot->leaves(LogIndex{UINT64_MAX}, 1, kNoLimit)->empty());
@@ -236,7 +237,7 @@ TEST_F(StoreTest, BodiesAreKeptUntilTheirHeightIsFinal) {
                                         {sha256("c"), Height{2}, std::string("\0two", 4)}};
   const std::uint64_t before = store_->statistics().synced_writes;
   ASSERT_TRUE(store_->put_bodies(bodies));
-  EXPECT_EQ(store_->statistics().synced_writes, before + 1) << "several share one sync";
+  EXPECT_EQ(store_->statistics().synced_writes, before + 1) << "several bodies share one sync";
   EXPECT_EQ(testing::bodies_of(*store_).size(), 3U);
   commit({ChainBuilder(store_->snapshot()).next(1)});
   ASSERT_EQ(testing::bodies_of(*store_).size(), 1U);
@@ -245,7 +246,7 @@ TEST_F(StoreTest, BodiesAreKeptUntilTheirHeightIsFinal) {
   EXPECT_EQ(testing::bodies_of(*store_)[0].bytes, std::string("\0two", 4));
   reopen();
   commit({ChainBuilder(store_->snapshot()).next(1)});
-  EXPECT_TRUE(testing::bodies_of(*store_).empty()) << "also of bodies that were there before the store was opened";
+  EXPECT_TRUE(testing::bodies_of(*store_).empty()) << "bodies from before the store was opened are dropped too";
 }
 
 TEST_F(StoreTest, CheckpointEvidenceAndJournalFlagAreKept) {
@@ -264,13 +265,13 @@ TEST_F(StoreTest, CheckpointEvidenceAndJournalFlagAreKept) {
   ASSERT_TRUE(store_->retire_key(kNodeKey));
   EXPECT_TRUE(store_->key_retired(kNodeKey));
   EXPECT_FALSE(store_->key_retired(PublicKey{}));
-  EXPECT_FALSE(store_->journal_created(PublicKey{})) << "another key has a journal of its own";
+  EXPECT_FALSE(store_->journal_created(PublicKey{})) << "another key has its own journal";
 }
 
 TEST_F(StoreTest, KeptCertificatesStayUntilTheNextCommit) {
   const std::vector<std::string> first = {"nullification of view 5", "nullification of view 6"};
   ASSERT_TRUE(store_->keep_certificates(first));
-  ASSERT_TRUE(store_->keep_certificates(first)) << "the same one is kept once";
+  ASSERT_TRUE(store_->keep_certificates(first)) << "the same certificate is kept once";
   ASSERT_TRUE(store_->keep_certificates(std::vector<std::string>{"nullification of view 7"}));
   reopen();
   EXPECT_EQ(store_->kept_certificates().size(), 3U);
@@ -278,7 +279,7 @@ TEST_F(StoreTest, KeptCertificatesStayUntilTheNextCommit) {
   EXPECT_TRUE(store_->kept_certificates().empty());
   reopen();
   EXPECT_TRUE(store_->kept_certificates().empty());
-  EXPECT_FALSE(store_->finalization().empty()) << "the others of that family stay";
+  EXPECT_FALSE(store_->finalization().empty()) << "the other entries of the column family remain";
 }
 
 TEST_F(StoreTest, ASnapshotOutlivesItsStore) {
@@ -305,17 +306,17 @@ TEST_F(StoreDeathTest, ABlockThatDoesNotFollowStopsTheProcess) {
   dies("parent is the tip", [](FinalBlock& block) { block.header.parent = sha256("another"); });
   dies("later than its parent", [](FinalBlock& block) { block.header.time_ms = TimeMs{1000}; });
   dies("where the log ends", [](FinalBlock& block) { block.header.first_index = LogIndex{3}; });
-  dies("as many envelopes", [](FinalBlock& block) { block.header.count = 3; });
+  dies("envelope count matches its header", [](FinalBlock& block) { block.header.count = 3; });
   dies("has an id", [](FinalBlock& block) { block.envelope_ids.pop_back(); });
   dies("log root after its envelopes", [](FinalBlock& block) { block.header.events_root = sha256("another"); });
   dies("root of its state", [](FinalBlock& block) { block.header.state_root = sha256("another"); });
-  dies("stands on its parent's", [](FinalBlock& block) { block.state = nullptr; });
-  dies("stands on its parent's", [&](FinalBlock& block) {
+  dies("is based on its parent's state", [](FinalBlock& block) { block.state = nullptr; });
+  dies("is based on its parent's state", [&](FinalBlock& block) {
     auto elsewhere = std::make_shared<StateOverlay>(good.state);
     elsewhere->seal();
     block.state = elsewhere;
   });
-  dies("has its map pages", [&](FinalBlock& block) {
+  dies("has the map pages", [&](FinalBlock& block) {
     auto deferred = std::make_shared<StateOverlay>(store_->snapshot());
     deferred->apply(good.state->changes());
     deferred->defer(good.header.state_root);

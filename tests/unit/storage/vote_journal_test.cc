@@ -157,7 +157,7 @@ void tear_last_record(std::uint64_t count) {
       ASSERT_TRUE(journal) << "torn at byte " << bytes << ": " << journal.error().to_string();
       const std::uint64_t next = (*journal)->next_sequence();
       ASSERT_TRUE(next == count + 1 || next == count + 2) << "torn at byte " << bytes;
-      ASSERT_TRUE(bytes < kJournalBlockBytes || next == count + 2) << "whole in one copy at least";
+      ASSERT_TRUE(bytes < kJournalBlockBytes || next == count + 2) << "the record is complete in at least one copy";
       ASSERT_GE((*journal)->recovered().size(), std::min(count, kBlocks - 1));
       ASSERT_TRUE((*journal)->append(std::vector{entry(next)}));
     }
@@ -235,7 +235,7 @@ TEST(VoteJournal, CorruptionInOneCopyIsRepaired) {
       const auto journal = open(disk);
       ASSERT_TRUE(journal) << number << " " << byte << journal.error().to_string();
       ASSERT_EQ((*journal)->recovered().size(), 5U);
-      ASSERT_EQ(disk->synced, sound->current) << "healed and synced";
+      ASSERT_EQ(disk->synced, sound->current) << "the journal is repaired and synced";
     }
   }
 }
@@ -248,7 +248,7 @@ TEST(VoteJournal, CorruptionInBothCopiesOfOlderBlockIsReported) {
       const auto disk = disk_of(sound->current);
       for (const unsigned half : {0U, 1U}) disk->current[offset_of(number, half) + 500] ^= 1;
       EXPECT_EQ(reason_of(open(disk)), Reason::JOURNAL_CORRUPT) << number << " of " << count;
-      EXPECT_TRUE(disk->unsynced.empty()) << "a journal that is not trusted is not touched";
+      EXPECT_TRUE(disk->unsynced.empty()) << "a corrupt journal is not modified";
     }
   }
 }
@@ -282,7 +282,7 @@ TEST(VoteJournal, MisdirectedWriteInOneCopyIsRepaired) {
       const auto journal = open(disk);
       ASSERT_TRUE(journal) << count << " at " << to << journal.error().to_string();
       ASSERT_EQ((*journal)->recovered().back().sequence, count);
-      ASSERT_EQ(disk->synced, sound->current) << "healed and synced";
+      ASSERT_EQ(disk->synced, sound->current) << "the journal is repaired and synced";
     }
   }
 }
@@ -359,7 +359,7 @@ TEST(VoteJournal, EveryCallMadeToFailLosesNothingAcknowledged) {
         }
         failed = true;
         EXPECT_EQ(done.error().reason, Reason::STORE_IO);
-        EXPECT_FALSE((*journal)->append(std::vector{entry(first)})) << "a failed journal takes nothing more";
+        EXPECT_FALSE((*journal)->append(std::vector{entry(first)})) << "a failed journal accepts no more records";
       }
     }
     if (!failed) break;
@@ -400,13 +400,13 @@ TEST(VoteJournal, AGroupWhoseSyncFailedIsWrittenAgain) {
     ASSERT_NE(error.message.find("sync"), std::string::npos);
     disk->fail_at = UINT64_MAX;
   }
-  ASSERT_EQ((*open(disk))->next_sequence(), 4U) << "it is read back from the cache, and acted on";
-  EXPECT_EQ((*open(disk_of(disk->synced)))->next_sequence(), 4U) << "so a power cut must not undo it";
+  ASSERT_EQ((*open(disk))->next_sequence(), 4U) << "the group is read back from the page cache and used";
+  EXPECT_EQ((*open(disk_of(disk->synced)))->next_sequence(), 4U) << "a power cut must not undo a group that was used";
 }
 
 TEST(VoteJournalDeathTest, MisuseStopsTheProcess) {
   const auto journal = open(disk_with(2));
-  EXPECT_DEATH(static_cast<void>((*journal)->append(std::vector{entry(4)})), "ascend by one");
+  EXPECT_DEATH(static_cast<void>((*journal)->append(std::vector{entry(4)})), "consecutive sequence numbers");
   EXPECT_DEATH(
       static_cast<void>((*journal)->append(std::vector{JournalEntry{3, std::string(kJournalPayloadMax + 1, 'x')}})),
       "at most kJournalPayloadMax");
@@ -433,7 +433,8 @@ TEST(JournalFile, MissingExistingAndHalfMadeFiles) {
   EXPECT_EQ(open_journal_file(path).error().reason, Reason::STORE_IO);
   EXPECT_EQ(create_journal_file(folder.path() / "none" / "votes", kFileBytes).error().reason, Reason::STORE_IO);
   ASSERT_TRUE(create_journal_file(path, kFileBytes));
-  EXPECT_EQ(create_journal_file(path, kFileBytes).error().reason, Reason::STORE_IO) << "never written over";
+  EXPECT_EQ(create_journal_file(path, kFileBytes).error().reason, Reason::STORE_IO)
+      << "an existing journal is never overwritten";
   EXPECT_EQ(std::filesystem::file_size(path), kFileBytes);
   std::filesystem::rename(path, path.string() + ".new");  // as a crash in the middle of creation leaves it
   EXPECT_TRUE(create_journal_file(path, kFileBytes));

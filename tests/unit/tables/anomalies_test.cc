@@ -323,7 +323,7 @@ TEST_F(AnomaliesTest, IndicatorsMatchTheReferenceDefinitions) {
     name.pop_back();
     const auto expected = rows("SELECT * FROM temp." + name);
     EXPECT_EQ(rows("SELECT indicator, subject, period, quantity, value, detail FROM main." + name), expected) << name;
-    EXPECT_FALSE(expected.empty()) << name << ": the ledger has nothing odd of it";
+    EXPECT_FALSE(expected.empty()) << name << ": the ledger has no anomaly of this kind";
   }
 }
 

@@ -51,14 +51,14 @@ TEST_F(Columns, AcceptEveryStoredValueInConditions) {
 }
 
 TEST_F(Columns, RejectImpossibleValues) {
-  EXPECT_THAT(refusal("certificates?state=sent"), HasSubstr("is one of pending_coapproval, issued,"));
+  EXPECT_THAT(refusal("certificates?state=sent"), HasSubstr("must be one of pending_coapproval, issued,"));
   EXPECT_THAT(refusal("certificates?issued.from=23.12.2007"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("certificates?issued.from=2007-13-45"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("today?due.to=tomorrow"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("certificates?weight_centicarats.from=10.50"), HasSubstr("1050 for 10.50"));
-  EXPECT_THAT(refusal("today?days_late.from=abc"), HasSubstr("has numbers"));
-  EXPECT_THAT(refusal("today?participant=EG"), HasSubstr("on the roll"));
-  EXPECT_EQ(refusal("today?participant=BW&duty=to+dance"), "0 rows") << "nobody knows all duties";
+  EXPECT_THAT(refusal("today?days_late.from=abc"), HasSubstr("contains numbers"));
+  EXPECT_THAT(refusal("today?participant=EG"), HasSubstr("no participant, observer or applicant has this code"));
+  EXPECT_EQ(refusal("today?participant=BW&duty=to+dance"), "0 rows") << "duty names are not validated";
 }
 
 TEST_F(Columns, MatchADateAsTheWholeDay) {

@@ -310,7 +310,8 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   std::map<std::string, std::string> ends;
   for (const std::string& row : LedgerWithTables(genesis()).rows("SELECT DISTINCT event, duty FROM duties")) {
     const std::size_t blank = row.find(' ');
-    EXPECT_TRUE(ends.emplace(row.substr(blank + 1), row.substr(0, blank)).second) << row << ": a second event";
+    EXPECT_TRUE(ends.emplace(row.substr(blank + 1), row.substr(0, blank)).second)
+        << row << ": more than one event ends this duty";
   }
   EXPECT_GT(ends.size(), 30U);
   for (const auto& [duty, play] : duty_scenarios()) EXPECT_TRUE(ends.contains(duty)) << duty << " is in no table";
@@ -319,7 +320,7 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
     if (event.empty()) continue;  // A decision has no fixed event, and has a test of its own below.
     const auto found = duty_scenarios().find(duty);
     if (found == duty_scenarios().end()) {
-      ADD_FAILURE() << "say here how it begins and ends";
+      ADD_FAILURE() << "add a scenario in which this duty begins and ends";
       continue;
     }
     const DutyScenario& play = found->second;
@@ -333,8 +334,8 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
       until = due(played, play, duty);
       EXPECT_EQ(last, play.begins);
     }
-    EXPECT_NE(until, "none") << "nobody ever had it";
-    EXPECT_NE(due(played, play, duty), until) << "it did not end";
+    EXPECT_NE(until, "none") << "the duty was never assigned";
+    EXPECT_NE(due(played, play, duty), until) << "the duty did not end";
     EXPECT_EQ(last, event);
   }
 }
@@ -354,11 +355,12 @@ TEST(Duties, AreNotAssignedToThePartyConcerned) {
                 {observer("GW"), indication("CI-EC", "EC")},
                 {observer("GW"), indication("CI-ZA", "ZA")},
                 {observer("GW"), indication("CI-GH", "GH")}});
-  EXPECT_EQ(duties_about(played, "RV-1"), Lines{"IN team to name"}) << "it is about the Chair";
+  EXPECT_EQ(duties_about(played, "RV-1"), Lines{"IN team to name"}) << "the review concerns the Chair";
   EXPECT_EQ(duties_about(played, "CI-EC"), Lines{"IN indication to weigh"});
   play(played, {{root("EC"), appoint("WGM", "ZA")}});
   EXPECT_EQ(duties_about(played, "CI-GH"), Lines{"ZA indication to weigh"});
-  EXPECT_EQ(duties_about(played, "CI-ZA"), Lines{"EC indication to weigh"}) << "it is about who leads the group";
+  EXPECT_EQ(duties_about(played, "CI-ZA"), Lines{"EC indication to weigh"})
+      << "the indication concerns the chair of the group";
 }
 
 TEST(Duties, EndForEachPartyThatHasActed) {
@@ -381,7 +383,8 @@ TEST(Duties, AlternateDuringAnIndicationsDialogue) {
   const ScenarioStep asks{root("EC"), weighed("asked")};
   const ScenarioStep answers{root("GH"), kNote};
   play(played, {{observer("GW"), indication("CI-1", "GH")}, answers, asks});
-  EXPECT_EQ(duties_about(played, "CI-1"), Lines{"GH indication to answer"}) << "what it said before is no answer";
+  EXPECT_EQ(duties_about(played, "CI-1"), Lines{"GH indication to answer"})
+      << "an earlier response does not answer the new question";
   play(played, {answers});
   EXPECT_EQ(duties_about(played, "CI-1"), Lines{"EC indication to weigh"});
   play(played, {asks});
@@ -396,7 +399,8 @@ TEST(Duties, OfAGroupFallToItsChair) {
   EXPECT_EQ(duties_about(played, "SQ-1"), Lines{"ZA question on statistics"});
   EXPECT_EQ(duties_about(played, "R-1"), Lines{"ZA recommendation"});
   play(played, {{root("ZA"), progress("accepted")}, {root("ZA"), progress("done")}});
-  EXPECT_EQ(duties_about(played, "R-1"), Lines{"EC recommendation to verify"}) << "nobody verifies what it did itself";
+  EXPECT_EQ(duties_about(played, "R-1"), Lines{"EC recommendation to verify"})
+      << "a participant does not verify its own work";
 }
 
 TEST(Duties, OfAMergedParticipantFallToItsSuccessor) {
@@ -416,7 +420,7 @@ TEST(Duties, ShowSupportsGivenAndNeeded) {
     return played.rows("SELECT remarks FROM today WHERE participant = 'ZA' AND duty = 'motion'");
   };
   play(played, {{root("BW"), kOpen}, {root("BW"), kSupport}});
-  EXPECT_EQ(supports(), Lines{"1 of 4 supports"}) << "seven are on the roll";
+  EXPECT_EQ(supports(), Lines{"1 of 4 supports"}) << "there are seven participants";
 }
 
 TEST(Duties, AssignAnAdoptedDecisionToItsAuthor) {
@@ -448,7 +452,7 @@ TEST(Duties, TrackEachIncidentReportSeparately) {
   EXPECT_EQ(duties_about(played, forged), Lines{"EC incident to close"});
   play(played, {{office_key("AE"), incident(forged)}});
   EXPECT_EQ(duties_about(played, forged), (Lines{"EC incident to close", "GH incident to answer"}))
-      << "a second paper turned up";
+      << "a second printed certificate was reported";
   play(played, {ScenarioStep(1), {root("GH"), kAnswerIncident}, {root("EC"), kAnswerIncident}});
   EXPECT_EQ(duties_about(played, forged), Lines{"AE incident to close"});
   play(played, {{root("AE"), kAnswerIncident}});
@@ -486,7 +490,7 @@ TEST(Duties, ReportsAreOwedSinceTheLedgerBegan) {
                    "2006 2007-03-31 86 second reminder ", "2007Q1 2007-05-31 25 reminder "}));
   EXPECT_EQ(played.rows("SELECT detail FROM anomalies WHERE indicator = 'A26' AND subject = 'BW'"),
             Lines{"2007Q1 2006Q4"})
-      << "what was due before was reported elsewhere";
+      << "reports that were due before the ledger began are not owed";
   play(played, {{root("BW"), R"({"action":"stats.unable","period":"2007Q1","cause":"the office burnt down"})"},
                 {root("EC"), R"({"action":"notice.nonreporting","target":"BW","periods":["2007Q1"]})"},
                 {root("BW"), R"({"action":"stats.production","period":"2006H2","carats":"1.00"})"},

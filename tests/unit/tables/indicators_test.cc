@@ -58,7 +58,7 @@ TEST_F(IndicatorsTest, AReplacedReportStaysPublishedUntilTheNewOneIs) {
     auto row = database_->prepare("SELECT mined_centicarats FROM published WHERE participant = 'BW'");
     return row->step().value_or(false) ? row->number(0) : 0;
   };
-  EXPECT_EQ(published("2008-01-31T00:00:00Z"), 0) << "six months are not over";
+  EXPECT_EQ(published("2008-01-31T00:00:00Z"), 0) << "six months have not passed yet";
   EXPECT_EQ(published("2008-02-02T00:00:00Z"), 100);
   EXPECT_EQ(published("2008-07-31T00:00:00Z"), 100);
   EXPECT_EQ(published("2008-08-02T00:00:00Z"), 120);
@@ -75,7 +75,7 @@ TEST_F(IndicatorsTest, A01CaratsThatLeftAndArrived) {
   change(certificate("2007-02-01", 100'000, 1), "received_centicarats = 90000");
   change(certificate("2007-05-01", 100'000, 1), "received_centicarats = 96000");
   change(certificate("2007-08-01", 100'000, 1), "received_centicarats = 0, received = NULL, state = 'shipped'");
-  EXPECT_EQ(found("A01"), Lines{"EC/AE 2007Q1 10.53"}) << "goods under way are no difference";
+  EXPECT_EQ(found("A01"), Lines{"EC/AE 2007Q1 10.53"}) << "goods in transit do not count as a difference";
 }
 
 TEST_F(IndicatorsTest, A02ValueThatChangesOnTheWay) {
@@ -232,11 +232,11 @@ TEST_F(IndicatorsTest, A30SeveralDonorsForOneNeed) {
   need("TA-1", "2008-06-01");
   offer("TA-1", "CA", "2008-12-31");
   offer("TA-1", "EC", "2008-06-30");
-  EXPECT_EQ(found("A30"), Lines()) << "one of them has lapsed";
+  EXPECT_EQ(found("A30"), Lines()) << "one of the offers has lapsed";
   offer("TA-1", "ZA", "2008-07-01");
   EXPECT_EQ(found("A30"), Lines{"GH 2008 2"});
   run("UPDATE needs SET state = 'matched'");
-  EXPECT_EQ(found("A30"), Lines()) << "one was chosen";
+  EXPECT_EQ(found("A30"), Lines()) << "one donor was chosen";
 }
 
 TEST_F(IndicatorsTest, A31NeedsWhoseOffersHaveLapsed) {

@@ -53,7 +53,7 @@ TEST(ParametersNow, MatchTheLedgerRules) {
   LedgerWithTables played(small_genesis(kDefaultRulesVersion));
   const std::string before = by_rules(played.world);
   EXPECT_EQ(by_tables(played), before);
-  EXPECT_NE(before.find("objection_days= "), std::string::npos) << "the network says nothing of it";
+  EXPECT_NE(before.find("objection_days= "), std::string::npos) << "the genesis document does not set this parameter";
   EXPECT_NE(before.find("confirmation_clock_days=30 "), std::string::npos) << before;
 
   for (const ParameterRange& range : parameter_ranges()) {
@@ -63,7 +63,7 @@ TEST(ParametersNow, MatchTheLedgerRules) {
   }
   // This change is adopted last, so it overrides an earlier change even if that one takes effect later.
   change(played.world, "validity_days", 7, 110);
-  EXPECT_EQ(by_tables(played), before) << "no change has begun";
+  EXPECT_EQ(by_tables(played), before) << "the change has not taken effect yet";
 
   std::string earlier = before;
   for (const int days : {100, 10, 10}) {

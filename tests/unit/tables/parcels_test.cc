@@ -40,7 +40,7 @@ TEST_F(ParcelsTest, AreFoundByNumberSealOrTrader) {
   EXPECT_TRUE(column("search?text=" + seal.substr(0, seal.find(';')), "number").contains("BW-0002601"));
   const std::string trader = *column("parcels?number=BW-0002601", "importer_trader").begin();
   EXPECT_TRUE(column("search?text=" + trader, "number").contains("BW-0002601"));
-  EXPECT_TRUE(column("search?text=%25", "number").empty()) << "no text has a meaning of its own";
+  EXPECT_TRUE(column("search?text=%25", "number").empty()) << "% is not a wildcard";
   EXPECT_FALSE(run_query(database_, parse_query("search?text=BW&state=held").value()));
 }
 

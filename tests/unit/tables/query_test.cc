@@ -54,7 +54,7 @@ TEST_F(QueryTest, ConditionsOrderAndPages) {
   EXPECT_EQ(numbers("parcels?order=-carats"), "BAC");
   EXPECT_EQ(numbers("parcels?order=carats&limit=1"), "C+");
   EXPECT_EQ(numbers("parcels?order=carats&limit=2&offset=1"), "AB");
-  EXPECT_EQ(numbers("parcels?order=note"), "ABC") << "what has none comes last";
+  EXPECT_EQ(numbers("parcels?order=note"), "ABC") << "rows without a value come last";
 }
 
 TEST_F(QueryTest, ComparesComputedColumnsByCellType) {
@@ -79,15 +79,15 @@ TEST_F(QueryTest, ResistsSqlInjection) {
 
 TEST_F(QueryTest, ErrorsNameTheAllowedValues) {
   ASSERT_TRUE(database_->run("CREATE TABLE traders (name TEXT)"));
-  EXPECT_THAT(numbers("parcel"), HasSubstr("is none of parcels."));
-  EXPECT_THAT(numbers("shipments"), HasSubstr("is none of parcels, tables, traders."));
-  EXPECT_THAT(numbers("parcels?limit=1001"), HasSubstr("up to 1000"));
-  EXPECT_THAT(numbers("parcels?limit=-1"), HasSubstr("up to 1000"));
+  EXPECT_THAT(numbers("parcel"), HasSubstr("Use one of these tables: parcels."));
+  EXPECT_THAT(numbers("shipments"), HasSubstr("Use one of these tables: parcels, tables, traders."));
+  EXPECT_THAT(numbers("parcels?limit=1001"), HasSubstr("from 0 to 1000"));
+  EXPECT_THAT(numbers("parcels?limit=-1"), HasSubstr("from 0 to 1000"));
   EXPECT_THAT(numbers("parcels?offset=x"), HasSubstr("a whole number"));
   EXPECT_THAT(numbers("parcels?carats"), HasSubstr("column=value"));
-  EXPECT_THAT(numbers("parcels?number=%4"), HasSubstr("two hex digits"));
+  EXPECT_THAT(numbers("parcels?number=%4"), HasSubstr("two hexadecimal digits"));
   EXPECT_THAT(numbers("parcels?format=xml"), HasSubstr("json, csv, sheet, html or atom"));
-  EXPECT_THAT(numbers("trace"), HasSubstr("the number of a certificate"));
+  EXPECT_THAT(numbers("trace"), HasSubstr("Set number to a certificate number"));
 }
 
 TEST_F(QueryTest, UrlFormRoundTrips) {
@@ -129,7 +129,8 @@ TEST_F(QueryTest, SumsCoverAllMatchingRows) {
   EXPECT_EQ(to_csv(*run_target("weights?sums=&centicarats.to=100")), "rows,centicarats\r\n3,18\r\n");
   EXPECT_EQ(to_csv(*run_target("weights?sums=bare&order=-rows&centicarats.to=100")),
             "bare,rows,centicarats\r\n0,2,25\r\n1,1,-7\r\n");
-  EXPECT_EQ(run_target("weights?sums=")->rows[0][1].text, "9223372036854775807") << "no sum is too large to be told";
+  EXPECT_EQ(run_target("weights?sums=")->rows[0][1].text, "9223372036854775807")
+      << "a very large sum does not cause an error";
   EXPECT_THAT(numbers("weights?sums=colour"), HasSubstr("has no column"));
 }
 

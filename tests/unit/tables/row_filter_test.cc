@@ -92,11 +92,12 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   std::vector<std::string> foreign;
   std::ranges::set_difference(seen, own, std::back_inserter(foreign));
   EXPECT_TRUE(foreign.empty()) << foreign.size() << " such as " << foreign.front();
-  EXPECT_GT(numbers_in(everything(whole, reader)).size(), own.size()) << "without it he would see more";
-  EXPECT_FALSE(query_page(database, "flows").rows.empty()) << "his own trade";
+  EXPECT_GT(numbers_in(everything(whole, reader)).size(), own.size())
+      << "the trader would see more without the row filter";
+  EXPECT_FALSE(query_page(database, "flows").rows.empty()) << "the trader's own trade is visible";
   for (const char* owed : {"report_duties", "scheme_duties"}) {
     EXPECT_FALSE(query_page(whole, owed).rows.empty());
-    EXPECT_TRUE(query_page(database, owed).rows.empty()) << "governments owe it, not traders";
+    EXPECT_TRUE(query_page(database, owed).rows.empty()) << "only governments have these duties";
   }
   const auto motions = may_query(reader, {.table = "motions"});
   ASSERT_FALSE(motions);
@@ -192,12 +193,12 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
   const std::string before = sums("dollars");
   const std::string all_before = sums("flows");
   correct(shipped.rows[0][0].text, "2007-07-01T00:00:00.000Z", 1'000'001);
-  EXPECT_NE(sums("flows"), all_before) << "members see it at once";
+  EXPECT_NE(sums("flows"), all_before) << "members see the correction immediately";
   EXPECT_EQ(sums("dollars"), before);
   correct(shipped.rows[0][0].text, "2007-08-01T00:00:00.000Z", 1'000'002);
-  EXPECT_EQ(sums("dollars"), before) << "nor after a second one";
+  EXPECT_EQ(sums("dollars"), before) << "a second late correction is ignored too";
   correct(shipped.rows[1][0].text, "2007-06-30T23:59:59.999Z", 1'000'003);
-  EXPECT_NE(sums("dollars"), before) << "what is corrected in time counts";
+  EXPECT_NE(sums("dollars"), before) << "a timely correction is included";
 }
 
 /// Adds three reviews to the file: an unpublished one without observers on the team, an unpublished one with an
@@ -239,7 +240,8 @@ TEST(RowFilter, ObserverSeesUnpublishedReportsOnlyOfOwnTeam) {
     EXPECT_EQ(rows({AccessScope::kWithoutDollars, "WDC"}, table), 2U) << table;
     EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, table), 1U) << table;
   }
-  EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, "reviews"), 3U) << "that there is a review is no secret";
+  EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, "reviews"), 3U)
+      << "the existence of a review is not confidential";
 }
 
 TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {
@@ -286,7 +288,7 @@ TEST(RowFilter, AnonymousClientSeesPublicTables) {
   EXPECT_EQ(query_page(database, "check?number=bw0002601").rows.at(0).at(1).text, "yes");
   EXPECT_FALSE(run_query(database, parse_query("check?number=BW-2601").value()));
   EXPECT_EQ(query_page(database, "check?number=BW-9999999").rows.at(0).at(1).text, "no");
-  EXPECT_FALSE(run_query(database, {.table = "check"})) << "one at a time";
+  EXPECT_FALSE(run_query(database, {.table = "check"})) << "a check requires one certificate number";
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ TEST(SchemaObjectsTest, TriggersParseInTheOldestSupportedSqlite) {
   for (const SchemaObject& object : expected_schema())
     if (object.kind == "trigger")
       EXPECT_EQ(object.statement.find("ON CONFLICT DO"), std::string::npos)
-          << object.name << ": name the key, as for 3.34";
+          << object.name << ": name the conflict target, which SQLite 3.34 requires";
 }
 
 TEST(SchemaObjectsTest, UnchangedTablesKeepRowsAndIndexes) {
@@ -52,7 +52,7 @@ TEST(SchemaObjectsTest, UnchangedTablesKeepRowsAndIndexes) {
   ASSERT_TRUE(apply_schema(*database, after));
   const auto found = read_schema(*database);
   ASSERT_TRUE(found);
-  EXPECT_TRUE(std::ranges::is_permutation(*found, after)) << "a trigger that went with its table is back";
+  EXPECT_TRUE(std::ranges::is_permutation(*found, after)) << "a trigger that was dropped with its table is recreated";
   auto rows = database->prepare("SELECT (SELECT count(*) FROM kept), (SELECT count(*) FROM changed)");
   ASSERT_TRUE(*rows->step());
   EXPECT_EQ(rows->number(0), 1);
