@@ -85,39 +85,40 @@ std::vector<InvalidRecovery> invalid_recoveries() {
   };
   return {
       {"two of four", with([](auto& s) { s.signers = {0, 1}; }), Reason::NOT_ENOUGH_SIGNATURES, ""},
-      {"one twice", with([](auto& s) { s.signers = {0, 1, 1}; }), Reason::FIELD_OUT_OF_RANGE, ".validators"},
+      {"one signer twice", with([](auto& s) { s.signers = {0, 1, 1}; }), Reason::FIELD_OUT_OF_RANGE, ".validators"},
       {"on another block", with([](auto& s) { s.alter_last_block = [](BlockHeader& h) { h.parent = sha256("x"); }; }),
        Reason::PROOF_INVALID, ".rescue"},
-      {"not said to be one", with([](auto& s) { s.alter_last_block = [](BlockHeader& h) { h.is_recovery = false; }; }),
-       Reason::PROOF_INVALID, ".rescue"},
-      {"said to be one, and made by the nodes", with([](auto& s) {
+      {"not marked as a recovery",
+       with([](auto& s) { s.alter_last_block = [](BlockHeader& h) { h.is_recovery = false; }; }), Reason::PROOF_INVALID,
+       ".rescue"},
+      {"marked as a recovery, but built by the nodes", with([](auto& s) {
          s.made_by_nodes = true;
          s.alter_last_block = [](BlockHeader& h) { h.is_recovery = true; };
        }),
        Reason::PROOF_INVALID, ".rescue"},
-      {"made by the nodes, and given up by them", with([](auto& s) {
+      {"built and nullified by the nodes", with([](auto& s) {
          s.made_by_nodes = true;
          s.alter = [](v1::Rescue& r) { r.mutable_certificate()->set_kind(v1::VOTE_KIND_NULLIFY); };
        }),
        Reason::PROOF_INVALID, ".rescue.certificate"},
-      {"made by the nodes on another block", with([](auto& s) {
+      {"built by the nodes on another block", with([](auto& s) {
          s.made_by_nodes = true;
          s.alter_last_block = [](BlockHeader& h) { h.parent = sha256("x"); };
        }),
        Reason::PROOF_INVALID, ".rescue"},
-      {"another's root key", altered([](auto& r) { r.mutable_roots(0)->Swap(r.mutable_roots(1)); }),
+      {"the root key of another participant", altered([](auto& r) { r.mutable_roots(0)->Swap(r.mutable_roots(1)); }),
        Reason::PROOF_INVALID, ".rescue.roots"},
       {"no root key", altered([](auto& r) { r.mutable_roots()->RemoveLast(); }), Reason::PROOF_INVALID, ".rescue"},
-      {"a key that the ledger has not", altered([](auto& r) { r.mutable_roots(0)->mutable_map()->clear_siblings(); }),
+      {"a key that is not on the ledger", altered([](auto& r) { r.mutable_roots(0)->mutable_map()->clear_siblings(); }),
        Reason::PROOF_INVALID, ".rescue.roots"},
-      {"a block that nobody certified", altered([](auto& r) { r.clear_certificate(); }), Reason::PROOF_INVALID,
+      {"an uncertified block", altered([](auto& r) { r.clear_certificate(); }), Reason::PROOF_INVALID,
        ".rescue.certificate"},
       {"certified by too few", altered([](auto& r) {
          r.mutable_certificate()->mutable_validators()->RemoveLast();
          r.mutable_certificate()->mutable_signatures()->RemoveLast();
        }),
        Reason::NOT_ENOUGH_SIGNATURES, ".rescue.certificate"},
-      {"given up in place of certified",
+      {"nullified instead of certified",
        altered([](auto& r) { r.mutable_certificate()->set_kind(v1::VOTE_KIND_NULLIFY); }), Reason::PROOF_INVALID,
        ".rescue.certificate"},
       {"no record", altered([](auto& r) { r.clear_record_leaf(); }), Reason::MALFORMED, ".rescue.record_leaf"},

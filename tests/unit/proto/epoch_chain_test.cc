@@ -144,7 +144,7 @@ std::function<void(v1::EpochLink&)> record(const std::function<void(BlockHeader&
 
 TEST(EpochChain, EveryAlterationOfALinkIsRefused) {
   const std::vector<CorruptedLink> cases{
-      {"record cut", [](auto& l) { l.mutable_record_leaf()->pop_back(); }, Reason::MALFORMED, ".record_leaf"},
+      {"truncated record", [](auto& l) { l.mutable_record_leaf()->pop_back(); }, Reason::MALFORMED, ".record_leaf"},
       {"network", record([](auto& h) { h.chain_id = sha256("other"); }), Reason::WRONG_NETWORK, ".record_leaf"},
       {"epoch", record([](auto& h) { h.epoch = Epoch{3}; }), Reason::PROOF_INVALID, ".record_leaf"},
       {"voters", record([](auto& h) { h.validators = sha256("x"); }), Reason::PROOF_INVALID, ".record_leaf"},
@@ -162,15 +162,16 @@ TEST(EpochChain, EveryAlterationOfALinkIsRefused) {
        ".finalization.validators"},
       {"out of range", [](auto& l) { l.mutable_finalization()->set_validators(2, 9); }, Reason::FIELD_OUT_OF_RANGE,
        ".finalization.validators"},
-      {"a signature less", [](auto& l) { l.mutable_finalization()->mutable_signatures()->RemoveLast(); },
+      {"a missing signature", [](auto& l) { l.mutable_finalization()->mutable_signatures()->RemoveLast(); },
        Reason::MALFORMED, ".finalization.signatures"},
-      {"keys of the epoch before",
+      {"keys of the previous epoch",
        [](auto& l) {
          sign(l, 1, {0, 1, 3});
          l.mutable_finalization()->set_epoch(2);
        },
        Reason::BAD_SIGNATURE, ".finalization.signatures[0]"},
-      {"a validator less", [](auto& l) { l.mutable_validators()->RemoveLast(); }, Reason::PROOF_INVALID, ".validators"},
+      {"a missing validator", [](auto& l) { l.mutable_validators()->RemoveLast(); }, Reason::PROOF_INVALID,
+       ".validators"},
       {"a key twice", [](auto& l) { l.mutable_validators(1)->set_node_key(l.validators(0).node_key()); },
        Reason::MALFORMED, ".validators"},
       {"a short key", [](auto& l) { l.mutable_validators(1)->set_node_key("x"); }, Reason::MALFORMED, ".validators"},

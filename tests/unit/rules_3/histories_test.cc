@@ -88,15 +88,17 @@ std::vector<Right> rights() {
         {"action", "indication.raise"}, {"id", id}, {"about", "IN"}, {"source", "observer"}, {"text", "x"}};
   };
   return {
-      {"an id of one's own", root("BW"), raise("BW-1")},
-      {"an id of one's own", root("GH"), raise("GH-1")},
+      {"an id with the signer's prefix", root("BW"), raise("BW-1")},
+      {"an id with the signer's prefix", root("GH"), raise("GH-1")},
       {"a recommendation's id",
        root("ZA"),
        {{"action", "recommendation.make"}, {"id", "ZA-1"}, {"review", "x"}, {"text", "x"}, {"owner", "BW"}}},
       {"a merger", root("IN"), {{"action", "participant.merge"}, {"code", "IN"}, {"into", "BW"}}},
       {"an answer", root("GH"), {{"action", "indication.note"}, {"id", "I-1"}, {"text", "x"}}},
       {"a note", root("GH"), {{"action", "cert.note"}, {"number", kNumber}, {"text", "stolen"}}},
-      {"one's own incident", root("IN"), {{"action", "cert.close_incident"}, {"number", kForged}, {"text", "settled"}}},
+      {"the signer's own incident",
+       root("IN"),
+       {{"action", "cert.close_incident"}, {"number", kForged}, {"text", "settled"}}},
   };
 }
 

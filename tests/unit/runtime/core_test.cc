@@ -124,10 +124,10 @@ TEST(Core, EachKindOfBadInputIsCountedByItsReason) {
     bool punished;  // true if no honest node would send this input
   };
   const std::vector<Row> rows{
-      {"a word of another epoch", send_other_epoch_message, Reason::FIELD_OUT_OF_RANGE, false},
+      {"a message of another epoch", send_other_epoch_message, Reason::FIELD_OUT_OF_RANGE, false},
       {"a block time ahead of our clock", propose_a_time_ahead, Reason::WRONG_CLOCK, false},
       {"a block time long past", propose_a_time_long_past, Reason::WRONG_CLOCK, false},
-      {"a record in another's name", propose_in_anothers_name, Reason::LEAF_ALTERED, false},
+      {"a record that names another proposer", propose_in_anothers_name, Reason::LEAF_ALTERED, false},
       {"a false state root", propose_a_false_state, Reason::STATE_ROOT_DIFFERS, false},
       {"a proposal that is passed on", relay_a_proposal, Reason::WRONG_PARTY, false},
       {"a body with other envelopes", send_a_false_body, Reason::PROOF_INVALID, true},

@@ -224,7 +224,7 @@ TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
          message.mutable_log_range()->mutable_leaves(0)->append("!");
          return true;
        }},
-      {"a record that nobody finalized, higher than the true one",
+      {"an unfinalized record above the real one",
        [](v1::PeerMessage& message) {
          if (!message.has_snapshot_offer()) return false;
          auto header = decode_block_leaf(message.snapshot_offer().record_leaf());
@@ -246,7 +246,7 @@ TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
          finalization.mutable_signatures()->RemoveLast();
          return true;
        }},
-      {"bytes that are no record",
+      {"bytes that are not a record",
        [](v1::PeerMessage& message) {
          if (!message.has_snapshot_offer()) return false;
          message.mutable_snapshot_offer()->set_record_leaf("no record");
@@ -273,7 +273,7 @@ TEST_F(SnapshotSyncTest, DetectsEachCorruptionAndPenalizesItsSender) {
 // penalized.
 TEST_F(SnapshotSyncTest, CorruptManifestIsNotBlamedOnOtherPeers) {
   const std::vector<std::pair<const char*, std::function<void(v1::SnapshotOffer&)>>> corruptions = {
-      {"a signature that does not hold",
+      {"an invalid signature",
        [](v1::SnapshotOffer& offer) { offer.mutable_finalization()->mutable_signatures(0)->back() ^= 1; }},
       {"another page above the chunks", [](v1::SnapshotOffer& offer) { offer.mutable_top(0)->back() ^= 1; }},
   };
