@@ -156,7 +156,7 @@ TEST(Node, NonVotingValidatorCountsAsOffline) {
   const auto knows = [&](const std::string& code) {
     const CoreStatus status = network.node(code).status().core;
     return !status.progressing && status.offline == emptied &&
-           status.why.find("EC (does not vote) IN (does not vote)") != std::string::npos;
+           status.why.find("EC (online, but not voting), IN (online, but not voting)") != std::string::npos;
   };
   while (!std::ranges::all_of(kFour, knows) && std::chrono::steady_clock::now() < deadline)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
