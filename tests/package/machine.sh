@@ -4,9 +4,12 @@
 
 # make_machine FOLDER FILE.deb: creates the machine's root file system. To save a minute on later runs, set
 # KIMBERLITE_MACHINE_CACHE to a folder in which to keep a copy.
+#
+# The other packages that the runbooks name are downloaded to /optional, but not installed, so that they cannot hide a
+# missing dependency.
 make_machine() {
   local sources cache=${KIMBERLITE_MACHINE_CACHE:-} log="$KIMBERLITE_ROOT/build/bare-machine.log"
-  if [ -d "$cache/usr" ] && [ -n "$cache" ]; then
+  if [ -n "$cache" ] && [ -d "$cache/optional" ]; then
     cp -aT "$cache" "$1"
     cp "$2" "$1/kimberlite.deb"
     chroot "$1" dpkg --install /kimberlite.deb >"$log"
@@ -17,6 +20,9 @@ make_machine() {
   mmdebstrap --quiet --variant=minbase --include=systemd-sysv \
     --customize-hook="cp '$2' \"\$1/kimberlite.deb\"" \
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends /kimberlite.deb" \
+    --customize-hook="mkdir -p \"\$1/optional/partial\"" \
+    --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends --download-only \
+      --option Dir::Cache::archives=/optional nginx curl ca-certificates" \
     bookworm "$1" "${sources[@]}" >"$log" 2>&1 ||
     { tail -n 20 "$log" >&2 && die "the package could not be installed" "see the output of apt above"; }
   [ -z "$cache" ] || cp -aT "$1" "$cache"
@@ -39,23 +45,49 @@ print(manual.numbered_steps(sys.argv[1])[sys.argv[2], int(sys.argv[3])].directiv
 # is applied after that. The step's output is left in $folder/output. The caller defines `at` and $folder.
 # shellcheck disable=SC2154
 run_step() {
-  local code=$1 name=$2 title=$3 number=${4:-1} page="$folder/page/$2" commands directive status wanted=0 deadline=0
-  mkdir -p "$folder/page"
-  sed -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" "$RUNBOOKS/$name" >"$page"
-  commands=$(manual commands "$page" "$title" "$number")
-  directive=$(directive_of "$page" "$title" "$number")
+  local code=$1 name=$2 title=$3 number=${4:-1} commands directive status wanted=0 deadline=0
+  local scratch="$folder/step-$code"
+  local step=("$scratch/$name" "$title" "$number")
+  mkdir -p "$scratch"
+  sed -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" "$RUNBOOKS/$name" >"$scratch/$name"
+  commands=$(manual commands "${step[@]}")
+  directive=$(directive_of "${step[@]}")
   [[ $directive != exit* ]] || wanted=${directive#exit }
   [ "$directive" != retry ] || deadline=$(($(now_s) + RETRY_SECONDS_MAX))
   while true; do
     status=0
-    at "$code" <<<"umask ${step_umask:-022}; set -o pipefail; $commands" >"$folder/output" 2>&1 || status=$?
-    [ "$status" -ne "$wanted" ] || ! manual check "$page" "$title" "$number" <"$folder/output" 2>"$folder/mismatch" || break
+    at "$code" <<<"umask ${step_umask:-022}; set -o pipefail; $commands" >"$scratch/output" 2>&1 || status=$?
+    if [ "$status" -ne "$wanted" ]; then
+      printf 'the exit status is %s instead of %s. The output was:\n%s\n' "$status" "$wanted" "$(cat "$scratch/output")"
+    elif manual check "${step[@]}" <"$scratch/output" 2>&1; then
+      break
+    fi >"$scratch/mismatch"
     if [ "$(now_s)" -gt "$deadline" ]; then
-      if [ "$status" -eq "$wanted" ]; then cat "$folder/mismatch" >&2; else cat "$folder/output" >&2; fi
-      die "step $number under \"$title\" in $name failed at $code (exit status $status, expected $wanted)" "$commands"
+      cat "$scratch/mismatch" >&2
+      die "step $number under \"$title\" in $name failed on the machine of $code" "$commands"
     fi
     sleep 0.3
   done
+  cat "$scratch/output" >"$folder/output"
   printf '%s\t%s\t%s\n' "$name" "$title" "$number" >>"$folder/steps-run"
-  [ -z "${KIMBERLITE_SHOW_STEPS:-}" ] || printf -- '-- %s: %s, %s, step %s\n%s\n' "$code" "$name" "$title" "$number" "$(cat "$folder/output")"
+  [ -z "${KIMBERLITE_SHOW_STEPS:-}" ] || { say "-- $code: $name, $title, step $number" && cat "$scratch/output"; }
+}
+
+# The sections of the runbooks that bare-machine runs, because they need systemd, apt or a network on rules version 2.
+# Each line is a regular expression for PAGE, a tab and HEADING. ministries runs all other sections.
+readonly BARE_MACHINE_SECTIONS=$'^install.md\t
+^upgrade.md\t
+^keys.md\tEncrypt the node key\t
+^monitor.md\t(Check your node|Set up health checks and alerts|Read the log)\t'
+
+# require_all_steps_run bare-machine|ministries: fails if that test has not run every step that it is responsible for.
+require_all_steps_run() {
+  local page missed selection=(--extended-regexp)
+  [ "$1" = bare-machine ] || selection+=(--invert-match)
+  for page in "$RUNBOOKS"/*.md; do manual steps "$page" | sed "s/^/${page##*/}\t/"; done >"$folder/steps"
+  grep "${selection[@]}" -e "$BARE_MACHINE_SECTIONS" "$folder/steps" | sort >"$folder/steps-required"
+  missed=$(sort --unique "$folder/steps-run" | comm -23 "$folder/steps-required" -)
+  [ -z "$missed" ] || die "$1 did not run these steps of the runbooks (page, heading, number):"$'\n'"$missed" \
+    "run each with run_step, or add its section to BARE_MACHINE_SECTIONS in machine.sh and run it in bare-machine"
+  say "$1 ran all $(wc -l <"$folder/steps-required") of its runbook steps"
 }
