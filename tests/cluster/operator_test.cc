@@ -163,9 +163,9 @@ TEST(Operator, ReportsAllConfigurationErrorsAtOnce) {
         "grpc = \"127.0.0.1:1\"\n[log]\nlevel = \"loud\"\n[limits]\nverify_threads = 0\nspeed = 3\n");
   const auto printed = DaemonNetwork::run_daemon({"check", "--config", file.string()});
   EXPECT_EQ(printed.exit_code, kExitUsage) << printed.output;
-  for (const char* fault :
-       {"BAD_CONFIGURATION", "line 2: node.participant", "line 3: node.production", "line 5: listen.peer",
-        "line 8: log.level", "line 10: limits.verify_threads", "line 11: limits.speed", "listen.http: required"}) {
+  for (const char* fault : {"BAD_CONFIGURATION", "line 2: node.participant", "line 3: node.production",
+                            "line 5: listen.peer", "line 8: log.level", "line 10: limits.verify_threads",
+                            "line 11: limits.speed", "listen.http: this required setting is missing"}) {
     EXPECT_NE(printed.output.find(fault), std::string::npos) << fault << " in " << printed.output;
   }
   const auto run = DaemonNetwork::run_daemon({"run", "--config", file.string()});

@@ -97,13 +97,14 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   const auto knows_both = [&](const char* code) {
     const auto status = network.client(code).status();
     return status && std::ranges::count_if(status->validators(), [](const v1::ValidatorStatus& one) {
-                       return one.away() && one.why() == "does not vote";
+                       return one.away() && one.why() == "online, but not voting";
                      }) == 2;
   };
   for (const char* code : {"AE", "BW", "EC", "IN"})
     ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return knows_both(code); })) << code << "\n" << network.describe();
   const auto readiness = cli::HttpGet(network.address("BW").http, kHttpMs).get("/readyz");
-  EXPECT_NE(test::error_of(readiness).message.find("EC (does not vote), IN (does not vote)"), std::string::npos);
+  EXPECT_NE(test::error_of(readiness).message.find("EC (online, but not voting), IN (online, but not voting)"),
+            std::string::npos);
   const auto shown = run_cli_checked(network, {"status"}, kExitStandsStill);
   EXPECT_NE(shown.output.find("IN cannot vote, because its node is unreachable or is not voting"), std::string::npos)
       << shown.output;

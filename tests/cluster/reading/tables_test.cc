@@ -97,7 +97,7 @@ TEST_F(Tables, ServeQueriesOverHttp) {
   EXPECT_NE(unknown.output.find("XX is not a known participant or observer"), std::string::npos) << unknown.output;
   const auto late = network_.run_cli({"due"});
   EXPECT_EQ(late.exit_code, 0) << late.output;
-  EXPECT_NE(late.output.find("0 duties are overdue as of "), std::string::npos) << late.output;
+  EXPECT_NE(late.output.find("0 things are overdue as of "), std::string::npos) << late.output;
   const auto wrong = network_.run_cli({"query", "certificates", "colour=blue"});
   EXPECT_EQ(wrong.exit_code, 2);
   EXPECT_NE(wrong.output.find("certificates has no column"), std::string::npos) << wrong.output;
