@@ -71,7 +71,7 @@ TEST_F(Passphrase, IsPromptedTwiceAndNeverEchoed) {
   person.answer("The passphrases do not match. New passphrase for", "correct horse");
   person.answer("Repeat the passphrase: ", "correct horse");
   EXPECT_EQ(person.end(), kOk) << person.shown();
-  EXPECT_THAT(person.shown(), HasSubstr("made " + file_));
+  EXPECT_THAT(person.shown(), HasSubstr("Created " + file_));
   EXPECT_THAT(person.shown(), Not(HasSubstr("correct")));
   EXPECT_THAT(*read_file(file_), Not(HasSubstr(std::string(kKeyLinePrefix))));
   EXPECT_TRUE(open_with("correct horse\n"));

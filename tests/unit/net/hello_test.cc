@@ -50,8 +50,8 @@ TEST(Hello, OtherProtocolIsRefusedNamingBoth) {
   ASSERT_FALSE(hello.has_value());
   EXPECT_EQ(hello.error().reason, Reason::WRONG_NETWORK);
   EXPECT_EQ(hello.error().field, "hello.protocol");
-  EXPECT_NE(hello.error().message.find("protocol 2"), std::string::npos);
-  EXPECT_NE(hello.error().message.find("protocol 1"), std::string::npos);
+  EXPECT_NE(hello.error().message.find("the peer uses protocol version 2"), std::string::npos);
+  EXPECT_NE(hello.error().message.find("this node uses version 1"), std::string::npos);
 }
 
 TEST(Hello, ChainIdOfAnotherLengthIsRefused) {

@@ -233,11 +233,11 @@ TEST_F(PeerRefusalTest, PlainTextOnThePort) {
 // Frames.
 
 TEST_F(PeerRefusalTest, OversizedFrame) {
-  expect_punished(std::string("\x00\x40\x00\x01", 4), "announces 4194305");
+  expect_punished(std::string("\x00\x40\x00\x01", 4), "header specifies 4194305");
 }
 
 TEST_F(PeerRefusalTest, ZeroLengthFrame) {
-  expect_punished(std::string(4, '\0'), "announces 0");
+  expect_punished(std::string(4, '\0'), "header specifies 0");
 }
 
 TEST_F(PeerRefusalTest, TruncatedFrame) {
