@@ -48,7 +48,7 @@ test('the clock correction is limited to one day', async () => {
   await setClock(3 * 24 * 60);
   await browser.signIn(nodes.EC, office);
   await browser.see('differs from the node’s by 3 days');
-  await browser.see('look at this machine\'s clock');
+  await browser.see('Check the clock of the machine that signed the token');
 });
 
 test('forms take local time and show it in UTC', async () => {

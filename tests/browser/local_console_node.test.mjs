@@ -233,7 +233,7 @@ test('the printable page works: its style, its links, its file for a spreadsheet
   assert.deepEqual(await browser.loggedErrors(), []);
   const folder = mkdtempSync(join(tmpdir(), 'saved-'));
   await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
-  await browser.press('for a spreadsheet');
+  await browser.press('Download as CSV');
   const [file] = await browser.until('the file is saved', () => {
     const files = readdirSync(folder).filter((name) => name.endsWith('.csv') && statSync(join(folder, name)).size > 0);
     return files.length > 0 && files;

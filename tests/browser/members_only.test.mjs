@@ -98,7 +98,7 @@ test('with the key of an office every link works, and lists are saved in carats 
   await browser.signIn(nodes.BW, office.keyFile('BW', 'body-BW-AUTHORITY'));
   const seen = await walk('BW-0000001');
   assert.deepEqual(saying(seen, 'does not read this'), []);
-  assert.deepEqual(saying(seen, 'for members'), []);
+  assert.deepEqual(saying(seen, 'is for members'), []);
   for (const kind of ['today', 'new', 'events', 'figures', 'participant', 'table/yearbook', 'table/flows', 'record'])
     assert.ok(kind in seen, `a link leads to ${kind}`);
   assert.match(seen['table/yearbook'], /Exports by destination[^]*India\s+1\s+1,500\.00\s+88,000\.00/);
@@ -133,7 +133,7 @@ test('a trader reads only the certificates that name the trader', async () => {
 test('an observer reads everything but the dollars of a certificate', async () => {
   await browser.signIn(nodes.BW, office.keyFile('WDC', 'observer'));
   const seen = await walk('BW-0000001');
-  assert.deepEqual(saying(seen, 'for members'), []);
+  assert.deepEqual(saying(seen, 'is for members'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
   assert.match(seen.paper, /Your key does not read this/);
   for (const kind of ['table/certificates', 'certificate']) assert.doesNotMatch(seen[kind], /88,000|US dollars/, kind);

@@ -94,8 +94,8 @@ test('a register shows its errors, and its valid rows are signed', async () => {
   writeFileSync(`${home}/register.csv`, rows.join('\n'));
   await browser.press('New certificate');
   await browser.type('#register', `${home}/register.csv`);
-  await browser.see('was used before');
-  await browser.see('may mean 2007-02-01 or 2007-01-02');
+  await browser.see(`the number ${number} has already been used`);
+  await browser.see('could mean 2007-02-01 or 2007-01-02');
   await browser.press('Sign the certificates (2)');
   await browser.see('Signed and on the ledger');
 });
