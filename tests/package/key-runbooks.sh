@@ -1,0 +1,265 @@
+# shellcheck shell=bash
+# Runs the runbooks keys.md, lost-keys.md, recover.md and disaster-recovery.md on the four founders' machines. Sourced
+# by ministries, which defines $folder and the functions that act on a machine.
+# shellcheck disable=SC2154
+
+# The runbooks change some participants' nodes more than once.
+template_parameters+=("node_change_rest_hours = 0")
+
+# A sed script that supplies the passphrase that a reader would type.
+readonly WITH_PASSPHRASE='s/^ *kimberlite /&--passphrase-file passphrase /'
+
+# Prints the public key that the last step created.
+created_key() { sed -n 's/^public key //p' "$folder/output"; }
+# public_key CODE FILE
+public_key() { at "$1" <<<"kimberlite keys show $2" | grep -oE '[0-9a-f]{64}' | sed -n 1p; }
+
+# wait_for_output CODE COMMAND PATTERN: repeats the command until its output, which is left in $folder/output, matches.
+wait_for_output() {
+  local deadline=$(($(now_s) + RETRY_SECONDS_MAX))
+  until { at "$1" <<<"$2" >"$folder/output" 2>&1 || true; } && grep -qE "$3" "$folder/output"; do
+    [ "$(now_s)" -le "$deadline" ] || die "\`$2\` did not print \"$3\" at $1" "$(cat "$folder/output")"
+    sleep 0.3
+  done
+}
+
+wait_until_all_vote() {
+  local code
+  for code in "${FOUNDERS[@]}"; do
+    wait_ready "$code"
+    wait_for_output "$code" "kimberlite status | grep -c ' voting$'" '^4$'
+  done
+}
+
+crash_node() { kill -9 "$(cat "$folder/$1/run/kimberlited.pid")" && rm "$folder/$1/run/kimberlited.pid"; }
+
+# register_node_offline CODE PUBLIC_KEY: signs on ZA's machine, which has no node yet, and submits on BW's node.
+register_node_offline() {
+  local offline="$folder/ZA/root/offline"
+  mkdir -p "$offline/keys/$1"
+  cp "$folder/$1/root/genesis.json" "$offline/"
+  cp "$folder/$1/root/keys/$1/root.key" "$offline/keys/$1/"
+  run_step ZA keys.md "Sign with an offline root key" 1 \
+    "s/\\bZA\\b/$1/g; s/node register PUBLIC_KEY/--home offline node register $2/"
+  rm -r "$offline"
+  send "$1.registration" ZA BW
+  run_step BW keys.md "Sign with an offline root key" 2 "s/BW.registration/$1.registration/"
+}
+
+replace_node_key() {
+  local step
+  for step in 1 2 3; do run_step "$1" keys.md "Replace the node key" "$step"; done
+  wait_until_all_vote
+}
+
+# start_with_new_node_key CODE: runs "Replace a lost machine" for a node that is not running.
+start_with_new_node_key() {
+  local deadline
+  run_step "$1" recover.md "Replace a lost machine" 1
+  register_node_offline "$1" "$(created_key)"
+  run_step "$1" recover.md "Replace a lost machine" 2
+  # On an idle network, a new node can miss the current epoch's blocks. The runbook advises a restart.
+  deadline=$(($(now_s) + 10))
+  until at "$1" <<<"kimberlite status" >/dev/null 2>&1; do
+    if [ "$(now_s)" -gt "$deadline" ]; then
+      say "restarting the node of $1, which has not caught up"
+      at "$1" <<<"systemctl restart kimberlited"
+      break
+    fi
+    sleep 0.3
+  done
+  run_step "$1" recover.md "Replace a lost machine" 3
+}
+
+test_office_and_root_keys() {
+  local key
+  heading "Botswana protects its keys, and replaces stolen ones"
+  at BW <<<"umask 077; echo 'seven quiet rivers at dawn' >passphrase"
+  run_step BW keys.md "Register an office or a trader" 1 "$WITH_PASSPHRASE"
+  key=$(created_key)
+  run_step BW keys.md "Register an office or a trader" 2 "s/PUBLIC_KEY/$key/"
+  run_step BW keys.md "Set a passphrase" 1 "$WITH_PASSPHRASE"
+  run_step BW keys.md "Secure the recovery key" 1
+  [ "$(grep -c "$(awk '/next.key/ { print $3 }' "$folder/output")" "$folder/output")" -eq 2 ] ||
+    die "the ledger does not show the digest of the recovery key"
+  run_step BW keys.md "Secure the recovery key" 2 "$WITH_PASSPHRASE"
+
+  run_step BW lost-keys.md "Office or trader key" 1
+  run_step BW lost-keys.md "Office or trader key" 2 "$WITH_PASSPHRASE; s/PUBLIC_KEY/$key/"
+  run_step BW lost-keys.md "Office or trader key" 3 "s/PUBLIC_KEY/$key/"
+  rm "$folder/BW/root/keys/BW/body-BW-GABORONE.key"
+
+  # Registering another recovery key must not disable the current one at once. Two rounds must then revoke it.
+  key=$(public_key BW keys/BW/next.key)
+  run_step BW lost-keys.md "Recovery key" 1 "$WITH_PASSPHRASE"
+  rm "$folder/BW/root/new-recovery.key"
+  for _ in 1 2; do
+    run_step BW lost-keys.md "Root key" 1 "$WITH_PASSPHRASE"
+    run_step BW lost-keys.md "Root key" 2 "$WITH_PASSPHRASE"
+    run_step BW lost-keys.md "Root key" 3
+  done
+  wait_for_output BW "kimberlite show key/$key" '^ *revoked'
+  at BW <<<"kimberlite --passphrase-file passphrase keys unprotect keys/BW/root.key; rm keys/BW/replaced-*.key"
+}
+
+# propose_root_key DEADLINE: opens a motion that assigns a new root key to AE, and supports it.
+propose_root_key() {
+  local new old closes=$1 code
+  heading "The participants propose a new root key"
+  at AE <<<"umask 077; echo 'seven quiet rivers at dawn' >passphrase"
+  run_step AE lost-keys.md "Both keys" 1 "$WITH_PASSPHRASE"
+  new=$(created_key)
+  old=$(public_key AE keys/AE/root.key)
+  run_step EC lost-keys.md "Both keys" 2 \
+    "s/assign EC/assign AE --closes $closes/; s/OLD_PUBLIC_KEY/$old/; s/NEW_PUBLIC_KEY/$new/"
+  for code in BW EC IN; do run_step "$code" lost-keys.md "Both keys" 3 "s/--as IN/--as $code/"; done
+}
+
+test_node_keys() {
+  local step
+  heading "Node keys are replaced"
+  replace_node_key BW
+  register_trader EC 01
+
+  run_step EC keys.md "Replace the node key manually" 1
+  register_node_offline EC "$(created_key)"
+  for step in 2 3 4; do run_step EC keys.md "Replace the node key manually" "$step"; done
+  wait_until_all_vote
+}
+
+test_single_node_recovery() {
+  local step code
+  heading "Single nodes are repaired"
+  for code in AE IN; do
+    run_step_privately "$code" recover.md "Back up a node"
+    wait_ready "$code"
+  done
+
+  at EC <<<"systemctl stop kimberlited; printf damaged >/var/lib/kimberlite/store/CURRENT"
+  wait_for_output EC "timeout 10 runuser -u kimberlite -- kimberlited run --config /etc/kimberlite/kimberlited.toml" \
+    STORE_CORRUPT
+  for step in 1 2 3; do run_step_privately EC recover.md "Rebuild the store" "$step"; done
+  wait_until_all_vote
+
+  at IN <<<"systemctl stop kimberlited; rm /var/lib/kimberlite/votes-*.journal; systemctl start kimberlited"
+  run_step IN recover.md "Fix a journal error"
+  replace_node_key IN
+
+  crash_node AE
+  rm -r "$folder"/AE/var/lib/kimberlite/* "$folder"/AE/etc/kimberlite/*
+  start_with_new_node_key AE
+  run_step_privately AE recover.md "Restore the notes" 1
+  # The exit status of doctor also depends on the host's clock and disk, so check only its output.
+  run_step_privately AE recover.md "Restore the notes" 2 's/^kimberlited doctor.*/& || true/'
+  wait_until_all_vote
+  register_trader AE 01
+}
+
+readonly DISASTER=disaster-recovery.md STATEMENT="1. Make a statement on each surviving node"
+readonly REGISTER="2. Register each new node" PROPOSE="3. Propose the recovery" SIGN="4. Check and sign the proposal"
+
+remove_recovery_files() { rm -f "$folder"/??/root/{*.statement,*.registration,proposal*,node.key}; }
+
+test_drill() {
+  local dry_run='s/recovery statement --config/recovery statement --dry-run --config/'
+  heading "A drill"
+  run_step_privately EC $DISASTER "$STATEMENT" 1 "$dry_run"
+  wait_ready EC
+  run_step_privately BW $DISASTER "$STATEMENT" 1 "$dry_run; /^systemctl start/d"
+  run_step AE $DISASTER "$REGISTER"
+  send EC.statement EC BW
+  send AE.registration AE BW
+  run_step_privately BW $DISASTER "$PROPOSE"
+  at BW <<<"systemctl start kimberlited"
+  run_step BW $DISASTER "$SIGN" 2 's/proposal --as BW/& --dry-run/; s/^ *Signed for BW.*/   Dry run: .../'
+  remove_recovery_files
+  wait_until_all_vote
+}
+
+# recover_network [REGISTRATION]: BW and EC recover the network, and AE starts a new node. REGISTRATION is another
+# signed file on BW's machine to include in the proposal.
+recover_network() {
+  local code
+  for code in BW EC; do run_step_privately "$code" $DISASTER "$STATEMENT"; done
+  send EC.statement EC BW
+  run_step AE $DISASTER "$REGISTER"
+  send AE.registration AE BW
+  run_step_privately BW $DISASTER "$PROPOSE" 1 "s/EC.statement AE.registration/& ${1:-}/"
+  send proposal BW AE IN
+  for code in AE BW IN; do
+    run_step "$code" $DISASTER "$SIGN" 1
+    run_step "$code" $DISASTER "$SIGN" 2
+    cp "$folder/$code/root/proposal" "$folder/BW/root/proposal-$code"
+  done
+  run_step_privately BW $DISASTER "5. Carry out the recovery"
+  run_step AE $DISASTER "6. Start the new nodes" 1
+}
+
+lose_two_nodes() {
+  crash_node AE
+  crash_node IN
+  rm -r "$folder"/AE/var/lib/kimberlite/* "$folder/AE/etc/kimberlite/node.key"
+}
+
+test_disaster_recovery() {
+  heading "Two of four nodes are lost"
+  lose_two_nodes
+  recover_network
+  run_step BW $DISASTER "6. Start the new nodes" 2
+  at IN <<<"systemctl start kimberlited"
+  wait_until_all_vote
+  register_trader AE 02
+  register_trader IN 02
+  remove_recovery_files
+}
+
+# Breaks the runbook's second condition: BW makes its statement from a backup that lacks a final block. Only IN still
+# has that block.
+test_conflicting_recovery() {
+  local fingerprint code
+  heading "A recovery conflicts with a final block"
+  at EC <<<"systemctl stop kimberlited"
+  at BW <<<"systemctl stop kimberlited; cp -a /var/lib/kimberlite /var/lib/old; systemctl start kimberlited"
+  wait_ready IN
+  register_trader IN 03
+  lose_two_nodes
+  at BW <<<"systemctl stop kimberlited; rm -r /var/lib/kimberlite; mv /var/lib/old /var/lib/kimberlite"
+  run_step BW $DISASTER "$REGISTER" 1 's/\bAE\b/BW/g'
+  recover_network BW.registration
+  at BW <<<"systemctl stop kimberlited"
+  run_step BW $DISASTER "6. Start the new nodes" 1
+  run_step BW $DISASTER "6. Start the new nodes" 2
+
+  at IN <<<"systemctl start kimberlited"
+  wait_for_output IN "kimberlite status" "this node is halted"
+  fingerprint=$(grep -oP 'the recovery \K[0-9a-f]{64}' "$folder/output" | sed -n 1p)
+  run_step IN $DISASTER "If the participants keep the other log"
+  rm "$folder/IN/etc/kimberlite/node.key"
+  start_with_new_node_key IN
+  # IN always has the conflict. Its peers have it only if IN showed it to them.
+  for code in IN AE BW EC; do
+    compgen -G "$folder/$code/var/lib/kimberlite/recovery-conflicts/*" >/dev/null || continue
+    run_step_privately "$code" $DISASTER "If the participants keep your log" 1 "s/toml FINGERPRINT/toml $fingerprint/"
+    wait_ready "$code"
+  done
+  wait_until_all_vote
+  register_trader IN 03-AGAIN
+  remove_recovery_files
+}
+
+run_key_runbooks() {
+  local closes
+  at BW <<<"find /optional -name '*.deb' ! -name 'nginx*' -exec dpkg --install {} +" >"$folder/output" 2>&1 ||
+    die "curl could not be installed" "$(cat "$folder/output")"
+  test_office_and_root_keys
+  # The motion's deadline passes during the next tests.
+  closes=$(date --utc --date "+30 seconds" +%FT%TZ)
+  propose_root_key "$closes"
+  test_node_keys
+  test_single_node_recovery
+  until [[ $(date --utc +%FT%TZ) > $closes ]]; do sleep 0.3; done
+  run_step IN lost-keys.md "Both keys" 4
+  test_drill
+  test_disaster_recovery
+  test_conflicting_recovery
+}
