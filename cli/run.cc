@@ -15,6 +15,7 @@
 #include "cli/terminal/option_checks.h"
 #include "proto/base/release.h"
 #include "proto/signature_rules.h"
+#include "proto/text/help_format.h"
 #include "proto/text/nearest.h"
 
 namespace kimberlite::cli {
@@ -115,8 +116,7 @@ std::string describe_usage_error(const CLI::App& app, const CLI::ParseError& pro
   const CLI::App& command = command_of(app);
   const auto unknown = app.remaining(true);
   const bool no_command = !command.get_subcommands([](const CLI::App*) { return true; }).empty();
-  std::string what = problem.what();
-  std::replace(what.begin(), what.end(), '\n', ' ');
+  std::string what = describe_parse_error(problem);
   if (!unknown.empty() && (no_command || unknown.front().starts_with('-'))) {
     what = describe_unknown_word(command, unknown.front());
   } else if (const std::string missing = missing_options(command);

@@ -205,6 +205,9 @@ int main_with(int argc, char** argv) {
   CLI::App app{"Run one participant's node of a Kimberlite network", "kimberlited"};
   set_help_format(app, std::make_shared<HelpFormat>());
   app.set_version_flag("--version", version_text("kimberlited"), "Show the version");
+  app.failure_message([](const CLI::App* /*app*/, const CLI::Error& error) {
+    return describe_parse_error(error) + "\nRun with --help for more information.\n";
+  });
   app.require_subcommand(1);
   std::string file = "kimberlited.toml";
   auto* run_command = app.add_subcommand("run", "Run the node until it receives SIGTERM");

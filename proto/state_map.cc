@@ -82,7 +82,8 @@ Result<void> verify_state_map(const Digest& root, std::string_view key, std::opt
     computed = map_path_bit(path, depth) ? map_node_hash(sibling, computed) : map_node_hash(computed, sibling);
   }
   if (computed != root)
-    return invalid("the proof leads to the state root " + computed.hex() + ", but " + root.hex() + " was expected");
+    return invalid("the record does not match the ledger's state, because the proof produces the state root " +
+                   computed.hex() + " instead of " + root.hex());
   return {};
 }
 

@@ -139,12 +139,13 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
 Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& genesis) {
   const Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
   if (!header || header->chain_id == genesis.chain_id) return {};
-  return step_error("record",
-                    Error{Reason::WRONG_NETWORK, "chain_id",
-                          "the proof is for network " + header->chain_id.hex() +
-                              ", but the genesis document is for network " + genesis.chain_id.hex()},
-                    "the proof belongs to another network, or the genesis document was edited or reformatted, which "
-                    "changes the chain id");
+  return step_error(
+      "record",
+      Error{Reason::WRONG_NETWORK, "chain_id",
+            "the proof is for network " + header->chain_id.hex() + ", but the genesis document is for network " +
+                genesis.chain_id.hex()},
+      "the proof belongs to another network, or the genesis document was edited or reformatted, which changes the "
+      "chain id. Check that you have the original genesis document. If you do, do not trust this proof.");
 }
 
 Result<BlockHeader> check_record(const v1::StateProof& proof, const EpochSets& known) {

@@ -194,14 +194,14 @@ void Auditor::compare_leaves_and_tiles() {
            .place = tile.path() + " hash " + std::to_string(mismatch.index % kTileWidth),
            .expected = mismatch.by_leaf,
            .found = mismatch.by_tile,
-           .cause = "the tile was altered, because the leaves match the signed checkpoint"});
+           .cause = "the tile was altered; the leaves still match the signed checkpoint"});
     } else {
       add({.reason = Reason::LEAF_ALTERED,
            .link = "entry bundle",
            .place = leaf + " in " + bundle_at(report_.size, mismatch.index / kTileWidth).path(),
            .expected = mismatch.by_tile,
            .found = mismatch.by_leaf,
-           .cause = tiles_match_root ? "the leaf was altered, because the hash tiles match the signed checkpoint"
+           .cause = tiles_match_root ? "the leaf was altered; the hash tiles still match the signed checkpoint"
                                      : "the leaf and its hash tile differ, and neither matches the signed checkpoint"});
       break;  // An altered length prefix shifts all later leaves, so report only the first mismatch.
     }
@@ -293,7 +293,7 @@ Result<AuditReport> Auditor::run() {
          .link = "epochs",
          .place = epochs.error().field,
          .expected = "each validator change is finalized by the previous validators",
-         .found = epochs.error().to_string(),
+         .found = epochs.error().without_remedy(),
          .cause = "the proofs of validator changes (epoch links) were altered or belong to another network"});
     return std::move(report_);
   }

@@ -27,7 +27,9 @@ bool is_of_other_network(std::string_view signed_bytes, const GenesisDocument& g
 Result<VerifiedCheckpoint> verify_mirror_checkpoint(std::string_view note, const GenesisDocument& genesis,
                                                     const EpochSets& epochs, const std::string& where) {
   auto verified = check_checkpoint(note, genesis, epochs);
-  if (!verified) return fail(verified.error().reason, where, verified.error().place + ": " + verified.error().found);
+  if (!verified)
+    return fail(verified.error().reason, where,
+                verified.error().place + ": " + verified.error().found + ". Do not rely on this copy of the log.");
   return std::move(*verified);
 }
 

@@ -59,7 +59,7 @@ Result<std::optional<Finding>> Replay::validate_leaf(const OpenedLeaf& leaf, con
                  .link = "entry bundle",
                  .place = leaf_name(before.size().value),
                  .expected = "an accepted envelope or a block record",
-                 .found = leaf.well_formed.error().to_string(),
+                 .found = leaf.well_formed.error().without_remedy(),
                  .cause = "the leaf was altered, or the validators that signed the checkpoint are dishonest"};
 }
 
@@ -111,7 +111,7 @@ Result<std::optional<Finding>> Replay::process_envelope(const Result<EnvelopePtr
     const bool network = opened.error().reason == Reason::WRONG_NETWORK;
     return finding(opened.error().reason,
                    network ? "chain id " + genesis_.chain_id.hex() : "a well-formed envelope with a valid signature",
-                   opened.error().to_string(),
+                   opened.error().without_remedy(),
                    network ? "this log belongs to another network, or the genesis document was altered"
                            : "the validators that signed the checkpoint accepted an invalid envelope");
   }
@@ -132,7 +132,7 @@ Result<std::optional<Finding>> Replay::process_block(const OpenedLeaf& leaf, con
                    .link = "block record",
                    .place = leaf_name(before.size().value),
                    .expected = "a well-formed block record",
-                   .found = header.error().to_string(),
+                   .found = header.error().without_remedy(),
                    .cause = "a dishonest or faulty validator proposed a malformed block record"};
   }
   if (auto finding = check_header(*header, before)) return finding;

@@ -2,11 +2,13 @@
 // `log-policy`, which print what other transparency-log clients need to follow the log.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -85,7 +87,9 @@ Result<GenesisDocument> fingerprinted_genesis(const Context& context, const Audi
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
   auto genesis = parse_genesis(bytes);
-  if (!genesis || genesis->chain_id.hex() == absl::AsciiStrToLower(options.fingerprint)) return genesis;
+  // `network check` prints the fingerprint in groups that are separated by spaces.
+  const std::string trusted = absl::AsciiStrToLower(absl::StrReplaceAll(options.fingerprint, {{" ", ""}}));
+  if (!genesis || genesis->chain_id.hex() == trusted) return genesis;
   return fail(Reason::WRONG_NETWORK, source->name(),
               "the genesis document of this log has the fingerprint " + genesis->chain_id.hex() +
                   ", which differs from --fingerprint. Check the fingerprint and the location of the log.");
@@ -146,12 +150,26 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
               << '\n';
 }
 
+/// Returns a statement of what is wrong with the part of the log that the finding is about.
+std::string_view problem_of(const Finding& finding) {
+  static const std::map<std::string_view, std::string_view> kProblems{
+      {"block record", "a block's record is invalid, or does not match the rest of the log"},
+      {"checkpoint", "the signed checkpoint is invalid, or does not match the log"},
+      {"entry bundle", "a log entry is damaged, or differs from the log that the validators signed"},
+      {"envelope", "the log contains an invalid envelope"},
+      {"epochs", "the proofs of validator changes are invalid, or do not match the log"},
+      {"genesis", "this copy has a different genesis document"},
+      {"hash tile", "a stored hash is damaged, or differs from the log that the validators signed"},
+      {"rule", "the log contains an event that the rules do not allow"}};
+  const auto problem = kProblems.find(finding.link);
+  return problem == kProblems.end() ? "this check failed" : problem->second;
+}
+
 void print_findings(const Context& context, const AuditReport& report) {
   for (const auto& finding : report.findings) {
     // The general remedies are for the sender of an event. Only that of LOG_INCONSISTENT also helps an auditor.
-    const char* message = finding.reason == Reason::LOG_INCONSISTENT
-                              ? "this check failed"
-                              : "this check failed. Do not rely on this copy of the log.";
+    std::string message(problem_of(finding));
+    if (finding.reason != Reason::LOG_INCONSISTENT) message += ". Do not rely on this copy of the log.";
     context.report(Error{finding.reason, finding.link + ", " + finding.place, message}, ExitCode::kVerificationFailed);
     context.err << "  expected:     " << printable(finding.expected) << "\n  found:        " << printable(finding.found)
                 << "\n  likely cause: " << finding.cause << '\n';
@@ -267,7 +285,9 @@ Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& op
   TRY_ASSIGN(const auto note, source->get("checkpoint"));
   TRY_ASSIGN(const auto epochs, read_epochs(*source, genesis));
   const auto verified = check_checkpoint(note, genesis, epochs);
-  if (!verified) return fail(verified.error().reason, source->name() + "/checkpoint", verified.error().found);
+  if (!verified)
+    return fail(verified.error().reason, source->name() + "/checkpoint",
+                verified.error().found + ". Do not rely on this copy of the log.");
   return epochs.checkpoint_signers(verified->checkpoint.size);
 }
 
@@ -319,7 +339,8 @@ void add_source_options(CLI::App& command, AuditOptions& options) {
                       ->type_name("FILE");
   command
       .add_option("--fingerprint", options.fingerprint,
-                  "Fetch the genesis document with the log, and trust it only if it has this fingerprint (chain id)")
+                  "Fetch the genesis document with the log, and trust it only if it has this fingerprint (chain id). "
+                  "Put it in quotes if it contains spaces")
       ->type_name("HEX")
       ->excludes(genesis);
 }

@@ -100,6 +100,33 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
   return print_submission_result(context, submission, *verdict, arguments.dry_run);
 }
 
+/// Returns the placeholder for a value of the given form, or "" if the form has none.
+std::string_view value_name_of(v1::FieldOption::Form form) {
+  switch (form) {
+    case v1::FieldOption::PUBLIC_KEY:
+      return "KEY|FILE";
+    case v1::FieldOption::DIGEST:
+      return "DIGEST|FILE";
+    case v1::FieldOption::SIGNATURE:
+    case v1::FieldOption::EVENT:
+      return "HEX";
+    case v1::FieldOption::HOST_PORT:
+      return "HOST:PORT";
+    case v1::FieldOption::CODE:
+    case v1::FieldOption::PARTY:
+      return "CODE";
+    case v1::FieldOption::HOLDER:
+      return "NAME";
+    case v1::FieldOption::RECORD_ID:
+      return "ID";
+    case v1::FieldOption::CERTIFICATE_NUMBER:
+    case v1::FieldOption::TECHNICAL_NUMBER:
+      return "NUMBER";
+    default:
+      return "";
+  }
+}
+
 /// Returns the placeholder for an option's value in the help: the choices in braces, or a type such as DATE.
 std::string value_name_of(const FieldDescriptor& field) {
   const v1::FieldOption& option = field_option(field);
@@ -114,16 +141,40 @@ std::string value_name_of(const FieldDescriptor& field) {
       return "DATE";
     case Shape::kTime:
       return "TIME";
-    default:
-      return "TEXT";
+    case Shape::kPlain:
+      break;
   }
+  if (const std::string_view name = value_name_of(option.form()); !name.empty()) return std::string(name);
+  if (field.message_type() != nullptr) return "VALUE";
+  return field.cpp_type() == FieldDescriptor::CPPTYPE_STRING ? "TEXT" : "NUMBER";
+}
+
+/// Returns the part of a field's help that applies only to the command line, where a file can stand for a key or a
+/// digest (file_values.h).
+std::string_view input_hint(const FieldDescriptor& field) {
+  const v1::FieldOption& option = field_option(field);
+  if (option.form() == v1::FieldOption::EVENT)
+    return "; give it in hexadecimal, or run that event's own command with --propose";
+  if (option.form() == v1::FieldOption::PUBLIC_KEY || option.of_key())
+    return "; give it in hexadecimal, or name the key file";
+  // A digest of private details needs a salt, which hashing a file does not add.
+  if (option.form() == v1::FieldOption::DIGEST && field.name() != "private_digest")
+    return "; give it in hexadecimal, or name a file to hash";
+  return "";
 }
 
 /// Returns the schema's help for a field, capitalized like the other help texts.
 std::string field_help(const FieldDescriptor& field) {
   std::string help = help_of(field);
+  help.insert(field_option(field).help().size(), input_hint(field));
   if (!help.empty()) help.front() = absl::ascii_toupper(static_cast<unsigned char>(help.front()));
   return help;
+}
+
+/// Returns the help for a command's first argument. It lists any choices, because an argument has no placeholder.
+std::string argument_help(const FieldDescriptor& field) {
+  const std::string value = value_name_of(field);
+  return field_help(field) + (value.starts_with('{') ? "; one of " + value : "");
 }
 
 /// Returns whether the option names the motion that authorizes the event.
@@ -189,9 +240,10 @@ ExitCode submit_all(const Context& context, const EventVerb& verb, EventArgument
 
 /// Adds --propose, --closes and --meeting to the command of an event that a motion can authorize.
 void add_proposal(CLI::App& command, ProposalArguments& arguments) {
-  auto* propose = command.add_option("--propose", arguments.motion,
-                                     "Propose this event in a new motion with this id. After the motion is adopted, "
-                                     "submit the event with `kimberlite motion carry-out`");
+  auto* propose =
+      command.add_option("--propose", arguments.motion,
+                         "Propose this event in a new motion with this id. After the motion is adopted, submit the "
+                         "event with --motion or, from rules version 3, with `kimberlite motion carry-out`");
   propose->type_name("MOTION");
   command
       .add_option("--closes", arguments.closes,
@@ -238,7 +290,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   if (!verb.alias.empty()) command->alias(verb.alias);
   command->footer("Signed by: " + signer_description(*verb.event) + ".");
   const auto arguments = std::make_shared<EventArguments>();
-  command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, field_help(*verb.first))
+  command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, argument_help(*verb.first))
       ->required();
   const bool named = event.signed_by() == v1::EventOption::OWN_KEY || verb.about_no_certificate;
   command
@@ -271,7 +323,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   add_send_options(*command, *arguments);
   const auto others = std::make_shared<std::vector<std::string>>();
   if (accepts_several_certificates(verb))
-    command->add_option("NUMBERS", *others, "More certificate numbers to submit the same event for")
+    command->add_option("NUMBERS", *others, "Further certificate numbers; the same event is submitted for each")
         ->excludes(command->get_option("--save"));
   command->callback([&context, &verb, arguments, others] {
     require_without_offer(verb, *arguments);

@@ -55,7 +55,8 @@ ExitCode make_key(const Context& context, const std::string& file, bool with_pas
                 << '\n';
   } else {
     context.out << "Created " << file
-                << " (mode 0600). Keep a backup in a safe place, unless this is a node key.\npublic key "
+                << " (mode 0600). Keep a backup in a safe place. A node key needs no backup, because you replace it if "
+                   "it is lost.\npublic key "
                 << key.public_key().hex() << "\nkey digest " << sha256(key.public_key().view()).hex() << '\n'
                 << (passphrase ? kLostPassphraseWarning : "");
   }

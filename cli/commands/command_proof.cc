@@ -83,7 +83,7 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   const json::object all = proven_to_json(proven, genesis);
   const std::string needed = std::to_string(proven.validators.weak_quorum_size());
   Table links({"check", "passed", "details"});
-  links.add({"map", "yes",
+  links.add({"state", "yes",
              proven.key + (proven.value ? " has the value below" : " does not exist") +
                  " in the ledger state at block " + std::to_string(proven.height.value)});
   links.add({"record", "yes",
@@ -128,8 +128,13 @@ ExitCode check_proof(const Context& context, const std::string& bytes, const std
                                   {"message", error.message}}
                   << '\n';
     }
-    return context.report(Error{error.reason, file + (error.field.empty() ? "" : " " + error.field), error.message},
-                          ExitCode::kVerificationFailed);
+    // Most general remedies are for the signer of an event, and do not help the holder of a proof.
+    const bool has_fix = error.message.ends_with('.') || error.reason == Reason::PROOF_TRUNCATED ||
+                         error.reason == Reason::UNKNOWN_FIELD;
+    return context.report(
+        Error{error.reason, file + (error.field.empty() ? "" : " (field " + error.field + ")"),
+              error.message + (has_fix ? "" : ". Do not trust this proof. Get a new one from a node.")},
+        ExitCode::kVerificationFailed);
   }
   if (context.options.json)
     context.out << proven_to_json(*proven, genesis) << '\n';

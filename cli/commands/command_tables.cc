@@ -17,6 +17,7 @@
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
@@ -95,7 +96,20 @@ Result<Query> build_query(const TableOptions& options, std::string_view column) 
   return query;
 }
 
-void print(const Context& context, const QueryResult& result, std::string_view empty_message) {
+/// Prints the single row of a certificate check as a list of fields, because it is too wide for a table.
+void print_check(const Context& context, const QueryResult& result) {
+  FieldList fields;
+  for (std::size_t column = 0; column < result.columns.size(); ++column) {
+    const std::string& name = result.columns[column];
+    // These columns repeat other columns as templates for translation.
+    if (name == "text_words" || name == "order_words") continue;
+    fields.add(display_heading(tables::kCheck, tables::readable_name(name)), tables::readable_cell(result, 0, column));
+  }
+  fields.print(context.out);
+}
+
+void print(const Context& context, std::string_view name, const QueryResult& result, std::string_view empty_message) {
+  if (name == tables::kCheck && result.rows.size() == 1) return print_check(context, result);
   if (result.rows.empty() && !empty_message.empty()) {
     context.out << (result.stale_reason.empty() ? empty_message
                                                 : "No rows were found, but this node's data may be out of date.")
@@ -104,18 +118,21 @@ void print(const Context& context, const QueryResult& result, std::string_view e
   }
   std::vector<std::string> headers;
   for (std::size_t column = 0; column < result.columns.size(); ++column)
-    headers.push_back((tables::has_numbers(result, column) ? ">" : "") + tables::readable_name(result.columns[column]));
+    headers.push_back((tables::has_numbers(result, column) ? ">" : "") +
+                      display_heading(name, tables::readable_name(result.columns[column])));
   Table table(std::move(headers));
   for (std::size_t row = 0; row < result.rows.size(); ++row) {
     std::vector<std::string> cells;
     for (std::size_t column = 0; column < result.columns.size(); ++column)
-      cells.push_back(tables::readable_cell(result, row, column));
+      cells.push_back(display_cell(name, result.columns[column], tables::readable_cell(result, row, column)));
     table.add(std::move(cells));
   }
   if (!table.empty()) table.print(context.out);
   context.out << (table.empty() ? "" : "\n") << format_count(result.rows.size())
               << (result.rows.size() == 1 ? " row" : " rows")
               << (result.more ? ". To see more, use --offset or a higher --limit." : "") << '\n';
+  if (name == "anomalies" && !table.empty())
+    context.out << "To see what each indicator means, run: kimberlite query indicators\n";
 }
 
 /// Fails with NOT_A_PARTICIPANT if the certificate exists but the caller may not read it. Without this check it would
@@ -174,7 +191,7 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   else if (context.options.json)
     for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
-    print(context, tables::without_anomaly_figures(*result), options.offset ? "" : empty_message);
+    print(context, query->table, tables::without_anomaly_figures(*result), options.offset ? "" : empty_message);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && !options.csv &&
       !context.options.json)
     print_root_key_uses(context, options);

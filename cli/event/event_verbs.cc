@@ -1,7 +1,5 @@
 #include "cli/event/event_verbs.h"
 
-#include <absl/strings/str_replace.h>
-
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -103,6 +101,31 @@ std::vector<EventVerb> make_verbs() {
   return verbs;
 }
 
+std::string_view describe_signer_kind(int signer) {
+  switch (signer) {
+    case v1::EventOption::OWN_KEY:
+      return "a participant's root key";
+    case v1::EventOption::CHAIR:
+      return "the Chair";
+    case v1::EventOption::CLOCK:
+      return "the clock key";
+    case v1::EventOption::EXPORTING_BODY:
+      return "an exporting office";
+    case v1::EventOption::IMPORTING_BODY:
+      return "an importing office";
+    case v1::EventOption::TRADER:
+      return "a trader";
+    case v1::EventOption::SEALED_KEY:
+      return "the recovery key";
+    case v1::EventOption::NODE:
+      return "the node key";
+    case v1::EventOption::DELEGATE:
+      return "a delegate";
+    default:
+      return "an office";
+  }
+}
+
 }  // namespace
 
 bool is_about_certificate(const EventVerb& verb) {
@@ -111,12 +134,9 @@ bool is_about_certificate(const EventVerb& verb) {
 
 std::string signer_description(const EventKind& event) {
   if (!event.option->signers().empty()) return event.option->signers();
-  return absl::StrReplaceAll(signing_key_kind(event), {{"body", "office"},
-                                                       {"own key", "root key"},
-                                                       {"sealed key", "recovery key"},
-                                                       {"chair", "Chair"},
-                                                       {"clock", "clock key"},
-                                                       {"node", "node key"}});
+  std::string description(describe_signer_kind(event.option->signed_by()));
+  for (const int other : event.option->also_signed_by()) description.append(" or ").append(describe_signer_kind(other));
+  return description;
 }
 
 std::string signing_key_kind(const EventKind& event) {

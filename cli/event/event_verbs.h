@@ -35,7 +35,7 @@ struct EventVerb {
 
 /// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
-/// Returns a description of who may sign the event, such as "exporting office".
+/// Returns a description of who may sign the event, such as "an exporting office".
 std::string signer_description(const EventKind& event);
 /// Returns the schema's name for the kind of key that signs the event, such as "exporting body".
 std::string signing_key_kind(const EventKind& event);

@@ -54,9 +54,10 @@ Result<boost::json::object> event_of_motion(const std::string& motion, const Con
   v1::ProposalRecord proposal;
   v1::Event event;
   if (!value.found() || !proposal.ParseFromString(value.value()) || !event.ParseFromString(proposal.event()))
-    return fail(Reason::NOT_FOUND, motion,
-                "there is no motion with this id, or the motion does not propose an event. Check the id with "
-                "`kimberlite query motions`.");
+    return fail(
+        Reason::NOT_FOUND, motion,
+        "there is no motion with this id, or the motion does not contain an event. Check the id with `kimberlite query "
+        "motions`. For a motion from before rules version 3, run the event's own command with --motion.");
   return event_to_json(event);
 }
 

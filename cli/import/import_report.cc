@@ -164,10 +164,10 @@ void ImportReport::print(std::ostream& out) const {
   FieldList fields;
   const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : format_count(number); };
   fields.add("rows accepted", format_count(accepted));
+  fields.add("of these, already on the ledger", count(on_ledger));
   fields.add("rows refused", format_count(refused));
   fields.add("rows already in the genesis document", count(in_genesis));
-  fields.add("of these, sent by an earlier run", count(resumed));
-  fields.add("of these, already on the ledger", count(on_ledger));
+  fields.add("rows already sent by an earlier run", count(resumed));
   fields.add("importer acknowledgements added", count(acknowledgements));
   fields.add("clock advances", count(clock_advances));
   fields.add("submitted through another node", count(failovers));

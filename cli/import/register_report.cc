@@ -83,10 +83,10 @@ void print_totals(const ImportFile& file, std::ostream& out) {
   const EventKind& event = *event_kind_named(reading.map.event);
   out << format_count(totals.certificates) << (totals.certificates == 1 ? " certificate" : " certificates");
   for (const auto& [key, sum] : totals.sums)
-    out << ", "
-        << (shape_of(*field_named(*event.type, key)) == Shape::kHundredths ? format_hundredths_grouped(sum)
-                                                                           : std::to_string(sum))
-        << ' ' << key;
+    if (shape_of(*field_named(*event.type, key)) == Shape::kHundredths)
+      out << ", " << format_hundredths_grouped(sum) << ' ' << (key == "usd" ? "USD" : key);
+    else
+      out << ", " << sum << ' ' << (sum == 1 && key.ends_with('s') ? key.substr(0, key.size() - 1) : key);
   if (totals.days) {
     out << ", " << format_date(totals.days->first);
     if (totals.days->second != totals.days->first) out << " to " << format_date(totals.days->second);

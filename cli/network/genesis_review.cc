@@ -167,8 +167,8 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
                               : "\nThese fields differ from the defaults:\n\n");
   print_differences(differences, "default", out);
   out << "\nfingerprint  " << grouped_fingerprint(document.chain_id)
-      << "\nCompare this fingerprint with the other founders, for example by phone. It matches only if the documents "
-         "are identical.\n";
+      << "\nCompare this fingerprint with one that you get from another participant, for example by phone. The "
+         "fingerprints match only if the documents are identical.\n";
 }
 
 }  // namespace kimberlite::cli

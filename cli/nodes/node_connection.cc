@@ -1,8 +1,10 @@
 #include "cli/nodes/node_connection.h"
 
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ssl/error.hpp>
 #include <boost/asio/ssl/host_name_verification.hpp>
 #include <chrono>
+#include <utility>
 
 #include "cli/home/home.h"
 
@@ -43,9 +45,12 @@ Result<void> NodeConnection::open(const HttpAuthority& server, const std::string
   if (error) return fail(Reason::UNAVAILABLE, server.to_string(), "cannot connect: " + error.message());
   expires_after(timeout_ms);
   if (!tls.empty()) error = start_tls(server.host, tls);
-  if (error)
-    return fail(Reason::UNAVAILABLE, server.to_string(), "cannot establish a TLS connection: " + error.message());
-  return {};
+  if (!error) return {};
+  std::string message = "cannot establish a TLS connection: " + error.message();
+  // Unlike a timeout, an error in the TLS protocol persists until the user changes something.
+  if (error.category() == boost::asio::error::get_ssl_category())
+    message += ". Check that this port uses TLS, and that --tls or client.toml names the CA of the node's certificate.";
+  return fail(Reason::UNAVAILABLE, server.to_string(), std::move(message));
 }
 
 void NodeConnection::expires_after(std::int64_t timeout_ms) {

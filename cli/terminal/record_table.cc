@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/terminal/display_names.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/decimal.h"
@@ -87,7 +88,9 @@ std::vector<std::vector<std::string>> rows_of(const RecordList& list, std::strin
 FieldList record_fields(json::object record) {
   if (const auto history = record.find("history"); history != record.end() && history->value().is_array())
     record.stable_erase(history);
-  return labelled_fields(record);
+  FieldList list;
+  for (const FlatField& field : flatten_fields(record)) list.add(display_label(field.label), field.value);
+  return list;
 }
 
 }  // namespace kimberlite::cli

@@ -50,7 +50,7 @@ CertificateAssessment assess_printed_certificate(const StateReader& state, TimeM
 CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
                                     const std::vector<std::int64_t>& earlier_centicarats);
 
-/// Returns `text` with its placeholders filled in, such as "The goods came to EC-BE-ANTWERP on 2007-01-05."
+/// Returns `text` with its placeholders filled in, such as "BW-AUTHORITY sent the goods on 2007-01-05."
 std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment);
 /// Returns the schema's colour, title and instruction for a verdict.
 const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict);

@@ -20,6 +20,9 @@ struct Error {
   /// Formats the error for display, as "REASON field: message. Remedy." Omits the remedy if the message has its own
   /// fix.
   [[nodiscard]] std::string to_string() const;
+  /// Like to_string(), but never adds the general remedy. Use it for readers such as auditors, who did not send the
+  /// data.
+  [[nodiscard]] std::string without_remedy() const;
 };
 
 template <typename T>

@@ -72,7 +72,7 @@ namespace kimberlite {
   X(SIGNER_NOT_AUTHORISED,                                                                                             \
     "Have the responsible office or party sign, with a key that is authorized for this action.")                       \
   X(NOT_IMPORTING_AUTHORITY, "Only an importing office of the destination participant can do this.")                   \
-  X(WRONG_STATE, "Check the current state of the certificate or record. This step is not possible in that state.")     \
+  X(WRONG_STATE, "Check that you named the correct certificate or record, and review its history.")                    \
   X(NOT_SHIPPED, "The exporting office must record the shipment first.")                                               \
   X(NOT_THE_IMPORTER, "Only the importing trader named on the certificate can acknowledge receipt.")                   \
   X(ALREADY_ACKNOWLEDGED, "You do not need to acknowledge it again.")                                                  \
@@ -107,8 +107,7 @@ namespace kimberlite {
     "You do not need to report it. The ledger keeps only one proof of misbehaviour for each node key.")                \
   X(NOT_YET_IN_FORCE,                                                                                                  \
     "This needs a newer rules version or release. `kimberlite status` shows the network's current rules version.")     \
-  X(EXISTS_ALREADY,                                                                                                    \
-    "If it is already recorded, you do not need to send it again. A new record needs its own id or key.")              \
+  X(EXISTS_ALREADY, "You do not need to send it again. If you meant to record something new, check the id or number.") \
   X(DUPLICATE_MOTION, "Give the motion an unused id.")                                                                 \
   X(UNKNOWN_MOTION, "Check the id. `kimberlite list motions` shows all motions.")                                      \
   X(PERIOD_TOO_SHORT, "Choose a later time, so that the other participants get enough notice.")                        \

@@ -65,7 +65,8 @@ std::string representation_notice(const Country& country, const ParticipantNames
   const auto state = names.find(country.member_state);
   const auto participant = participants.find(country.code);
   if (state == names.end() || participant == participants.end()) return "";
-  return country.member_state + ": the " + participant->second + " signs for " + state->second;
+  return state->second + " is represented by the " + participant->second + ", so the code " + country.code +
+         " is used instead of " + country.member_state;
 }
 
 }  // namespace kimberlite

@@ -26,7 +26,8 @@ std::optional<Country> country_of(std::string_view text, const ParticipantNames&
 /// Returns true if countries.json lists this code.
 bool is_known_country(std::string_view code);
 
-/// Returns a note such as "BE: the European Community signs for Belgium", or "" if the country signs for itself.
+/// Returns a note such as "Belgium is represented by the European Community, ...", or "" if the country signs for
+/// itself.
 std::string representation_notice(const Country& country, const ParticipantNames& participants);
 
 /// The content of countries.json, embedded by the build.

@@ -100,6 +100,26 @@ class HelpFormat : public CLI::Formatter {
   }
 };
 
+/// Returns the parser's error message, reworded as a plain sentence where CLI11's own is hard to understand.
+inline std::string describe_parse_error(const CLI::Error& error) {
+  std::string text = error.what();
+  std::ranges::replace(text, '\n', ' ');
+  if (error.get_name() == "ArgumentMismatch") {
+    const std::string option = text.substr(0, text.find(':'));
+    if (text.ends_with(" missing")) return option + " needs a value";
+    if (text.contains(": At Most 1 ")) return option + " can be given only once";
+  }
+  const auto replace = [&text](std::string_view from, std::string_view to) {
+    if (const std::size_t at = text.rfind(from); at != std::string::npos) text.replace(at, from.size(), to);
+  };
+  if (error.get_name() == "ExcludesError") replace(" excludes ", " cannot be combined with ");
+  if (error.get_name() == "ValidationError") {
+    replace(" not in {", " is not one of {");
+    replace(" not in range ", " is not in the range ");
+  }
+  return text;
+}
+
 /// Sets the description of --help and the formatter. Call it before adding commands, which inherit both.
 inline void set_help_format(CLI::App& app, std::shared_ptr<HelpFormat> format) {
   app.set_help_flag("-h,--help", "Show this help");

@@ -390,7 +390,10 @@ AmountUnit unit_of(const FieldDescriptor& field) {
 std::string_view describe_default(const FieldDescriptor& field) {
   switch (field_option(field).default_()) {
     case v1::FieldOption::AS_DECLARED:
-      return "as declared";
+      return field_option(field).form() == v1::FieldOption::DIGEST ||
+                     field_option(field).form() == v1::FieldOption::TECHNICAL_NUMBER
+                 ? "as recorded on the ledger"
+                 : "as on the certificate";
     case v1::FieldOption::OFFICE_DAY:
       return "today";
     case v1::FieldOption::VALIDITY:

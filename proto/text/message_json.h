@@ -41,10 +41,10 @@ const google::protobuf::EnumValueDescriptor* enum_value_named(const google::prot
 /// Returns whether an amount field holds carats or dollars. REQUIRES: its shape is kHundredths.
 AmountUnit unit_of(const google::protobuf::FieldDescriptor& field);
 
-/// Describes the value that is filled in when the field is left empty, such as "as declared". Returns "" if it has no
+/// Describes the value that is filled in when the field is left empty, such as "today". Returns "" if it has no
 /// default.
 std::string_view describe_default(const google::protobuf::FieldDescriptor& field);
-/// Returns the help text of a field, including its default: "carats weighed (default: as declared)".
+/// Returns the help text of a field, including its default: "carats weighed (default: as on the certificate)".
 std::string help_of(const google::protobuf::FieldDescriptor& field);
 
 /// The description of a field in help output.

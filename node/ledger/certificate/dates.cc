@@ -35,11 +35,12 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
                 concat({"the expiry date ", format_date(expiry_day), " must be after both the issue date (",
                         format_date(issue_day), ") and the ledger's date (", format_date(today(context)), ")"}));
   const std::int64_t ago = std::max<std::int64_t>(slack, late_days);
+  const std::int64_t allowed = issue < ledger_day ? ago : slack;
   if (issue < ledger_day - ago || issue > ledger_day + slack)
     return fail(Reason::BAD_DATES, "issue_day",
                 concat({"the issue date ", format_date(issue_day), " differs from the ledger's date (",
-                        format_date(today(context)), ") by more than ",
-                        std::to_string(issue < ledger_day ? ago : slack), " days"}));
+                        format_date(today(context)), ") by more than ", std::to_string(allowed),
+                        allowed == 1 ? " day" : " days"}));
   if (expiry - issue > parameters.validity_days())
     return fail(Reason::VALIDITY_TOO_LONG, "expiry_day",
                 concat({"the expiry date must be at most ", std::to_string(parameters.validity_days()),

@@ -19,7 +19,7 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
   if (certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
       certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::NOT_SHIPPED, "number",
-                concat({"the certificate is ", state_name(certificate.state()),
+                concat({"the certificate is ", state_label(certificate.state()),
                         " and has not been shipped. The exporter must record the shipment first."}));
   return require_state(context, certificate);
 }

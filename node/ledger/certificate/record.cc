@@ -1,5 +1,7 @@
 #include "node/ledger/certificate/record.h"
 
+#include <absl/strings/ascii.h>
+
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -57,11 +59,10 @@ Result<void> require_state(const Context& context, const v1::CertificateRecord& 
   const auto& states = event_kind_named(context.event_name)->option->from();
   if (std::ranges::find(states, static_cast<int>(certificate.state())) != states.end()) return {};
   std::string message =
-      concat({"the certificate is ", state_name(certificate.state()), ", but this event requires the state"});
-  std::string_view separator = " ";
-  for (const int state : states) {
-    message += concat({separator, state_name(static_cast<v1::CertificateState>(state))});
-    separator = " or ";
+      concat({"the certificate is ", state_label(certificate.state()), ", but this event requires the state "});
+  for (int index = 0; index < states.size(); ++index) {
+    if (index > 0) message += index + 1 < states.size() ? ", " : " or ";
+    message += state_label(static_cast<v1::CertificateState>(states[index]));
   }
   return fail(Reason::WRONG_STATE, "number", std::move(message));
 }
@@ -71,6 +72,10 @@ std::string_view state_name(v1::CertificateState state) {
   constexpr std::string_view kPrefix = "CERTIFICATE_STATE_";
   if (name.starts_with(kPrefix)) name.remove_prefix(kPrefix.size());
   return name;
+}
+
+std::string state_label(v1::CertificateState state) {
+  return absl::AsciiStrToLower(std::string(state_name(state)));
 }
 
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause) {

@@ -29,6 +29,9 @@ Result<void> require_state(const Context& context, const v1::CertificateRecord& 
 /// Returns the name of a state without its enum prefix, such as "SHIPPED".
 std::string_view state_name(v1::CertificateState state);
 
+/// Returns the name of a state as users see it, such as "shipped".
+std::string state_label(v1::CertificateState state);
+
 /// Appends the current event to the certificate's history and stores the certificate.
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {});
 

@@ -43,7 +43,7 @@ Result<std::string> draw_lot(Context& context, v1::LotRecord lot, const v1::Sour
 Result<std::string> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source) {
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
-                concat({"the source ", source.number(), " is ", state_name(import.state()),
+                concat({"the source ", source.number(), " is ", state_label(import.state()),
                         ", but its receipt must be confirmed"}));
   const std::int64_t balance = import.received_centicarats() - import.drawn_centicarats();
   TRY(require_drawable(context, import.importer(), balance, source));

@@ -41,7 +41,10 @@ Result<void> check_responses_complete(const Context& context, const v1::ReviewRe
   if (all_signed && (record.commented() || cannot_comment)) return {};
   return fail(Reason::PERIOD_NOT_ENDED, "id",
               concat({"the report cannot be published yet, because ", all_signed ? record.participant() : "the team",
-                      " has until ", format_time(end), all_signed ? " to comment" : " to sign"}));
+                      " has until ", format_time(end),
+                      all_signed ? " to comment. Publish it after the comment arrives, or after that time."
+                                 : " to sign. Publish it after all members have signed and the participant has "
+                                   "commented, or after that time."}));
 }
 
 /// Fails with WRONG_STATE unless more than half of the team members have signed without dissent.

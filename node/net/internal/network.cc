@@ -373,7 +373,7 @@ void Network::fill(Connection& connection, std::string& out) {
 
 void Network::closed(const std::shared_ptr<Connection>& connection, const Error& why, Fault fault) {
   const bool accepted = forget_handshake(connection);
-  if (accepted) refuse(why.to_string());
+  if (accepted) refuse(why.without_remedy());
   for (std::size_t i = 0; i < count(); ++i) {
     Peer& peer = *peers_[i];
     if (peer.connection == connection) return connection_lost(i, why, fault);

@@ -62,7 +62,7 @@ std::string StateSnapshots::chunk(Height height, std::uint32_t chunk) const {
   if (chunk >= storage::chunk_count(snapshot->manifest().depth)) return {};
   const auto items = snapshot->chunk(chunk);
   if (!items) {
-    log_event(Level::kWarn, "snapshot_damaged", {{"why", items.error().to_string()}});
+    log_event(Level::kWarn, "snapshot_damaged", {{"why", items.error().without_remedy()}});
     return {};
   }
   v1::PeerMessage message;

@@ -26,7 +26,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
   type({"measure", "impose", "M-AE", "--target", "AE", "--kind", "monitored_export", "--imposed-by", "PLENARY",
         "--approver", "WDC", "--propose", "MO-2006-01", "--meeting", "PLENARY-2006", "--as", "BW"});
   const auto is_asked = [&] {  // True once the tables have caught up.
-    return network.run_cli({"today", "IN"}).output.find("0 of 2 supports") != std::string::npos;
+    return network.run_cli({"today", "IN"}).output.find("0 of 2 required supporters") != std::string::npos;
   };
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, is_asked));
   for (const char* code : {"BW", "IN"}) type({"motion", "support", "MO-2006-01", "--as", code});

@@ -85,7 +85,7 @@ TEST(RecordTable, ShowsHeaderForTrueFlag) {
 TEST(RecordTable, ListsRecordFieldsWithoutHistory) {
   std::ostringstream out;
   record_fields(json::object{{"issuing_body", "A"}, {"history", json::array{1}}}).print(out);
-  EXPECT_EQ(out.str(), "issuing body  A\n");
+  EXPECT_EQ(out.str(), "issuing office  A\n");
 }
 
 TEST(StateRecord, ParsesEveryRecordKind) {

@@ -232,7 +232,21 @@ TEST(Run, NumbersAreDecimalAndInRange) {
     }
   }
   EXPECT_THAT(run_with({"list", "--limit", "0"}).err, HasSubstr("of at least 1,"));
-  EXPECT_THAT(run_with({"console", "--port", "99999"}).err, HasSubstr("--port: Value 99999 not in range 0 to 65535"));
+  EXPECT_THAT(run_with({"console", "--port", "99999"}).err,
+              HasSubstr("--port: Value 99999 is not in the range 0 to 65535"));
+}
+
+TEST(Run, ParserErrorsArePlainSentences) {
+  EXPECT_THAT(run_with({"audit", "--keep"}).err, HasSubstr("--keep needs a value."));
+  EXPECT_THAT(run_with({"audit", "--keep", "a", "--keep", "b"}).err, HasSubstr("--keep can be given only once."));
+  EXPECT_THAT(run_with({"audit", "--keep", "a", "--sqlite", "b"}).err, HasSubstr(" cannot be combined with "));
+}
+
+TEST(Run, EventHelpNamesValuesAndAllSigners) {
+  EXPECT_THAT(run_with({"review", "report", "--help"}).out, HasSubstr("--digest DIGEST|FILE"));
+  EXPECT_THAT(run_with({"key", "assign", "--help"}).out, HasSubstr("--public-key KEY|FILE"));
+  EXPECT_THAT(run_with({"participant", "receipts", "--help"}).out, HasSubstr("importer_suffices"));
+  EXPECT_THAT(run_with({"motion", "object", "--help"}).out, HasSubstr("root key or a delegate."));
 }
 
 TEST(Run, AddressesAreHostAndPort) {
@@ -433,6 +447,38 @@ TEST_F(LogFilesTest, AuditOfAFolder) {
   EXPECT_EQ(json.code, ExitCode::kVerificationFailed);
   EXPECT_EQ(boost::json::parse(json.out).at("findings").at(0).at("reason").get_string(), "LEAF_ALTERED");
   EXPECT_EQ(run_with({"--home", home, "audit", "--tiles", "ftp://x"}).code, ExitCode::kUsage);
+}
+
+TEST_F(LogFilesTest, FingerprintIsAcceptedAsNetworkCheckPrintsIt) {
+  const std::string printed = run_with({"network", "check", (folder_.path() / "genesis.json").string()}).out;
+  const std::string label = "\nfingerprint  ";
+  ASSERT_THAT(printed, HasSubstr(label));
+  const std::size_t begin = printed.find(label) + label.size();
+  std::string fingerprint = printed.substr(begin, printed.find('\n', begin) - begin);
+  ASSERT_THAT(fingerprint, HasSubstr(" "));
+  const std::string tiles = (folder_.path() / "tiles").string();
+  for (const std::string command : {"audit", "log-keys", "log-policy"})
+    EXPECT_EQ(run_with({command, "--tiles", tiles, "--fingerprint", fingerprint}).code, ExitCode::kOk) << command;
+  const std::string copy = (folder_.path() / "copy").string();
+  EXPECT_EQ(run_with({"mirror", "--tiles", tiles, "--fingerprint", fingerprint, "--out", copy}).code, ExitCode::kOk);
+
+  fingerprint.front() = fingerprint.front() == '0' ? '1' : '0';
+  EXPECT_THAT(run_with({"audit", "--tiles", tiles, "--fingerprint", fingerprint}).err, HasSubstr("WRONG_NETWORK"));
+}
+
+TEST_F(LogFilesTest, OnlyTextOutputUsesDisplayNames) {
+  const std::string tables = (folder_.path() / "ledger.sqlite").string();
+  const Outcome audit = run_with(
+      {"--home", folder_.path().string(), "audit", "--tiles", (folder_.path() / "tiles").string(), "--sqlite", tables});
+  ASSERT_EQ(audit.code, ExitCode::kOk) << audit.err;
+  const std::string text = run_with({"trace", "BW-0000001", "--tables", tables}).out;
+  EXPECT_THAT(text, StartsWith("relation "));
+  EXPECT_THAT(text, HasSubstr("this certificate"));
+  const std::string csv = run_with({"trace", "BW-0000001", "--tables", tables, "--csv"}).out;
+  EXPECT_THAT(csv, HasSubstr("way,depth,"));
+  EXPECT_THAT(csv, HasSubstr("this one,"));
+  EXPECT_THAT(run_with({"query", "check", "number=BW-0000001", "--tables", tables}).out,
+              StartsWith("number   BW-0000001\ngenuine  yes\n"));
 }
 
 TEST_F(LogFilesTest, EmptyQueryResultPrintsMessage) {
