@@ -54,20 +54,16 @@ replace_node_key() {
 
 # start_with_new_node_key CODE: runs "Replace a lost machine" for a node that is not running.
 start_with_new_node_key() {
-  local deadline
+  local epoch
   run_step "$1" recover.md "Replace a lost machine" 1
   register_node_offline "$1" "$(created_key)"
+  epoch=$(at BW <<<"kimberlite status" | grep -oP 'epoch \K\d+(?=, rules)')
   run_step "$1" recover.md "Replace a lost machine" 2
-  # On an idle network, a new node can miss the current epoch's blocks. The runbook advises a restart.
-  deadline=$(($(now_s) + 10))
-  until at "$1" <<<"kimberlite status" >/dev/null 2>&1; do
-    if [ "$(now_s)" -gt "$deadline" ]; then
-      say "restarting the node of $1, which has not caught up"
-      at "$1" <<<"systemctl restart kimberlited"
-      break
-    fi
-    sleep 0.3
-  done
+  # On an idle network, a node that has reached the current epoch can miss that epoch's blocks. The runbook advises a
+  # restart.
+  wait_for_output "$1" "kimberlite status" "epoch ($epoch|$((epoch + 1))), rules"
+  sleep 1
+  at "$1" <<<"kimberlite status >/dev/null 2>&1 || systemctl restart kimberlited"
   run_step "$1" recover.md "Replace a lost machine" 3
 }
 
