@@ -117,9 +117,10 @@ test_node_keys() {
   replace_node_key BW
   register_trader EC 01
 
-  run_step EC keys.md "Replace the node key manually" 1
-  register_node_offline EC "$(created_key)"
-  for step in 2 3 4; do run_step EC keys.md "Replace the node key manually" "$step"; done
+  # EC keeps its original key throughout. Without such a peer, each new node needs ten seconds to find the current keys.
+  run_step BW keys.md "Replace the node key manually" 1
+  register_node_offline BW "$(created_key)"
+  for step in 2 3 4; do run_step BW keys.md "Replace the node key manually" "$step"; done
   wait_until_all_vote
 }
 
