@@ -2,6 +2,7 @@
 // any event given as JSON.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
@@ -174,7 +175,8 @@ std::string field_help(const FieldDescriptor& field) {
 /// Returns the help for a command's first argument. It lists any choices, because an argument has no placeholder.
 std::string argument_help(const FieldDescriptor& field) {
   const std::string value = value_name_of(field);
-  return field_help(field) + (value.starts_with('{') ? "; one of " + value : "");
+  if (!value.starts_with('{')) return field_help(field);
+  return field_help(field) + "; one of " + absl::StrReplaceAll(value, {{"{", ""}, {",", ", "}, {"}", ""}});
 }
 
 /// Returns whether the option names the motion that authorizes the event.

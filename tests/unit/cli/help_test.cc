@@ -83,7 +83,8 @@ TEST(Help, ReleasedOptionNamesAreHiddenAliases) {
                             {"purchase sign", "--body", "--trader"},
                             {"participant admit", "--first-body", "--first-office"}}) {
     // The parser reports the missing value under the option's standard name.
-    EXPECT_THAT(printed_by(command + " " + released), testing::HasSubstr("arguments: " + standard + ": ")) << command;
+    EXPECT_THAT(printed_by(command + " " + released), testing::HasSubstr("arguments: " + standard + " needs a value"))
+        << command;
     const std::string help = printed_by(command + " --help");
     EXPECT_THAT(help, testing::HasSubstr("  " + standard + " ")) << command;
     EXPECT_THAT(help, testing::Not(testing::HasSubstr(released))) << command;
