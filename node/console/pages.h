@@ -1,5 +1,5 @@
 // The web console's embedded files: the HTML shell, scripts, style sheet and translations. Both the node and the local
-// console (`kimberlite desk`) serve them. Thread-safe: all data is constant.
+// console (`kimberlite console`) serve them. Thread-safe: all data is constant.
 #pragma once
 
 #include <optional>

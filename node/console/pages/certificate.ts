@@ -105,6 +105,8 @@ async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string
 /// Shows the page of a certificate. A user who may not read the certificate sees only whether it is genuine.
 export async function showCertificate(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const draw = async(): Promise<void> => {
+    const openForm = () => page.querySelector('form,.preview');
+    const formBefore = openForm();
     const [[certificate], kinds, seals, steps, parcels, known, possible] = await Promise.all([
       ledger.query('certificates', {number}),
       ledger.query('certificates_hs', {key: number}),
@@ -121,6 +123,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const trust = h('div', {'aria-live': 'polite'});
     const buttons = await actionButtons(ledger, possible, place, () => void draw());
     const who = (code: string|number|undefined) => known.get(String(code)) ?? String(code);
+    // Keep the page as it is if the user opened a form while the data was loading.
+    if (openForm() && openForm() !== formBefore) return;
     replace(
         page, h('h1', {}, number, ' ', badge(certificate['state'])),
         h('p', {class: 'lead'}, translate(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
@@ -139,7 +143,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
         custody(parcels), notesSection(ledger, number));
     const again = async () => {
       const [next] = await ledger.query('certificates', {number});
-      if (JSON.stringify(next) !== JSON.stringify(certificate) && !page.querySelector('form,.preview')) void draw();
+      if (JSON.stringify(next) !== JSON.stringify(certificate) && !openForm()) void draw();
       return next;
     };
     void showVerification(ledger, trust, number, certificate, again);
