@@ -8,6 +8,7 @@ and limits on file and folder size. source_rules_test.py shows each rule failing
 """
 
 import graphlib
+import functools
 import os
 import re
 import sys
@@ -184,7 +185,8 @@ SQL_VERSION_COMPARISON = version_comparison(r"[<>!]=|<>|==?|[<>]|IN\s*\(|BETWEEN
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 IMPORT = re.compile(r"""(?:from|import)\s*\(?'(\.[^']+)'""")
-LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
+LINK = re.compile(r"\]\(([^)\s]+)\)")
+MANUAL_PAGE = re.compile(r"\bmanual/[\w/-]+\.md\b")
 
 
 def module_of(path):
@@ -334,20 +336,43 @@ def folder_violations(paths):
             yield f"{folder}: crowded: {len(files)} sources; split the folder, the limit is {SOURCES_MAX}"
 
 
-def link_violations(root, path, lines):
+def outside_code_blocks(lines):
+    """Yields the number and text of each Markdown line that is not in a fenced block."""
     fenced = False
     for number, line in enumerate(lines, 1):
         if line.lstrip().startswith("```"):
             fenced = not fenced
-        if fenced:
-            continue
-        for found in LINK.finditer(line):
-            target = found.group(1).split("#")[0]
-            if not target or re.match(r"[a-z]+:", target):
+        if not fenced:
+            yield number, line
+
+
+@functools.cache
+def heading_anchors(document):
+    """Returns the anchors that GitHub gives to the document's headings."""
+    with open(document, encoding="utf-8") as file:
+        headings = [line.lstrip("#").strip() for _, line in outside_code_blocks(file) if line.startswith("#")]
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def link_violations(root, path, lines):
+    for number, line in outside_code_blocks(lines):
+        for link in LINK.findall(line):
+            if re.match(r"[a-z]+:", link):
                 continue
-            place = os.path.normpath(os.path.join(root, os.path.dirname(path), target))
+            target, _, anchor = link.partition("#")
+            place = os.path.normpath(os.path.join(root, os.path.dirname(path), target or os.path.basename(path)))
             if not os.path.exists(place):
                 yield number, "dead-link", f"{target} does not exist"
+            elif anchor and place.endswith(".md") and anchor not in heading_anchors(place):
+                yield number, "dead-link", f"{link} names a heading that does not exist"
+
+
+def citation_violations(root, lines):
+    """Checks the manual's pages that messages, comments and scripts cite by path."""
+    for number, line in enumerate(lines, 1):
+        for page in MANUAL_PAGE.findall(line):
+            if not os.path.exists(os.path.join(root, "deploy", page)):
+                yield number, "dead-link", f"{page} does not exist"
 
 
 def findings(root):
@@ -376,6 +401,8 @@ def findings(root):
             found += view_violations(lines)
         if path.endswith(".md"):
             found += link_violations(root, path, lines)
+        else:
+            found += citation_violations(root, lines)
         violations += [f"{path}:{number}: {rule}: {what}" for number, rule, what in sorted(found)]
     return violations + list(ledger_layer_violations(includes))
 

@@ -51,7 +51,7 @@ class BadTrees(unittest.TestCase):
                     "node/console/parts/f.ts": "import {a} from '../keys/b';\nimport * as c from '../../../proto/text/c.json';\n",
                     "node/tables/views/g.sql": "SELECT validity_days FROM parameters_now;\n",
                     "storage/e.cc": "#include <rocksdb/db.h>\n#include <mutex>\n",
-                    "README.md": "[a](proto/a.h) [web](https://example.org) [here](#there)\n```\n[not a link](nowhere)\n```\n",
+                    "README.md": "# There\n[a](proto/a.h) [web](https://example.org) [here](#there)\n```\n[not a link](nowhere)\n```\n",
                 }
             ),
             [],
@@ -203,6 +203,8 @@ class BadTrees(unittest.TestCase):
 
     def test_dead_link(self):
         self.assert_breaks("dead-link", "README.md", "[gone](docs/gone.md)\n")
+        self.assert_breaks("dead-link", "README.md", "# Title\n[a link that\nwraps](#other-title)\n")
+        self.assert_breaks("dead-link", "node/main.cc", '"See manual/' + 'gone.md."\n')
 
 
 if __name__ == "__main__":
