@@ -17,7 +17,7 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 /// Hand-written examples: the command's path, and the example without the program name.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExamples{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 49> kExamples{{
     {"network new", "network new --nodes 4 --out ledger"},
     {"sandbox", "sandbox"},
     {"keys new", "keys new new-node.key"},
@@ -65,6 +65,9 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 46> kExample
     {"measure impose", "measure impose M-CI-2005 --as UNSC --target CI --kind embargo_origin --imposed-by UNSC"},
     {"plan progress", "plan progress AP-GH-2006 --as GH --step 1 --state done"},
     {"indication assess", "indication assess I-GH-2006 --as EC --state credible --text TEXT"},
+    {"key assign", "key assign IN --replaces lost.key --public-key new.key --motion MO-2007-04"},
+    {"node retire", "node retire 'no machine available' --as BW"},
+    {"participant withdraw", "participant withdraw 'decision of the government' --as BW"},
     {"log-keys", "log-keys"},
     {"log-policy", "log-policy"},
 }};
