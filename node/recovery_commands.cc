@@ -123,7 +123,9 @@ Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, cons
         node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});
     if (!preview) return preview;
     if (!operator_confirms(*preview))
-      return fail(Reason::BAD_REQUEST, "", "you did not confirm the recovery statement. Nothing was changed.");
+      return fail(Reason::BAD_REQUEST, "",
+                  "you did not confirm the recovery statement. Nothing was changed. To write the statement, run the "
+                  "command again and confirm.");
   }
   return runtime::make_recovery_statement(
       node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = arguments.dry_run});
@@ -222,7 +224,8 @@ void add_bound_options(CLI::App& command, LowerBoundPaths& bounds) {
   add("--checkpoint", bounds.checkpoints, "FILE",
       "Fail if the recovery would discard log entries that this signed checkpoint covers (repeatable)");
   add("--mirror", bounds.mirrors, "DIR",
-      "Fail if the recovery would discard log entries that this mirror contains (repeatable)");
+      "Fail if the recovery would discard log entries that are in this copy of the log, made by `kimberlite mirror` "
+      "(repeatable)");
 }
 
 using Command = Result<void> (*)(const runtime::Configuration&, const Arguments&);
@@ -247,35 +250,43 @@ void add_recovery_commands(CLI::App& app, std::string& configuration, std::funct
     });
     return command;
   };
-  auto* statement =
-      add("statement",
-          "Write a stopped node's recovery statement, which irreversibly stops it from voting in this epoch",
-          write_statement)
-          ->alias("testify");
+  auto* statement = add("statement",
+                        "Write a stopped node's signed statement for a disaster recovery, after which the node can "
+                        "never vote again in this epoch (until the validators change)",
+                        write_statement)
+                        ->alias("testify");
   statement->add_option("--out", arguments->out, "New file to write the recovery statement to")
       ->type_name("FILE")
       ->required();
   statement->add_flag("--new-key", arguments->new_key,
-                      "Declare that the node's key is new and has never voted on any machine");
+                      "Allow a statement from a node that has no record of its votes, by declaring that its key is new "
+                      "and has never voted on any machine");
   statement->add_flag("--dry-run", arguments->dry_run,
                       "Write a practice statement for a drill, without stopping the node from voting");
   statement->add_flag("-y,--yes", arguments->yes, "Do not ask for confirmation");
 
-  auto* proposal =
-      add("propose", "Build a recovery proposal from recovery statements and new node registrations", propose);
+  auto* proposal = add("propose",
+                       "Build a proposal to restart the network, from the surviving nodes' recovery statements and the "
+                       "registrations of new node keys",
+                       propose);
   proposal->add_option("--out", arguments->out, "New file to write the recovery proposal to")
       ->type_name("FILE")
       ->required();
-  proposal->add_option("FILES", arguments->files, "Recovery statements and signed node registrations")->required();
+  proposal
+      ->add_option("FILES", arguments->files,
+                   "Files written by `kimberlited recovery statement`, and signed registrations of new node keys")
+      ->required();
   add_bound_options(*proposal, arguments->bounds);
 
-  auto* store =
-      add("carry-out", "Apply a recovery proposal that the participants have signed with their root keys", carry_out);
+  auto* store = add("carry-out",
+                    "Apply a disaster recovery proposal that the participants have signed with their root keys (their "
+                    "main signing keys)",
+                    carry_out);
   store->add_option("FILES", arguments->files, "Signed copies of the recovery proposal")->required();
   store->add_flag("--dry-run", arguments->dry_run,
-                  "Check the signatures and execute the recovery block, but store nothing");
+                  "Check the signatures and test that the recovery can be applied, but store nothing");
 
-  add("dismiss", "Resolve a recovery conflict in favour of this node's log", dismiss)
+  add("dismiss", "Keep this node's log and clear the warning that a disaster recovery conflicts with it", dismiss)
       ->add_option("FINGERPRINT", arguments->fingerprint,
                    "Fingerprint of the conflicting recovery (64 hex digits), as shown in the node's warning")
       ->required();

@@ -28,8 +28,9 @@ Result<std::optional<std::string>> FrameDecoder::next(std::string_view& input) {
     for (const char byte : header_) payload_bytes_ = (payload_bytes_ << 8) | static_cast<unsigned char>(byte);
     if (payload_bytes_ == 0 || payload_bytes_ > payload_bytes_max_) {
       return fail(Reason::MALFORMED, "frame.length",
-                  "a frame must have 1 to " + std::to_string(payload_bytes_max_) +
-                      " bytes, but this frame's header specifies " + std::to_string(payload_bytes_));
+                  "a frame (one message between nodes) must have 1 to " + std::to_string(payload_bytes_max_) +
+                      " bytes, but this frame's header specifies " + std::to_string(payload_bytes_) +
+                      " bytes. The peer is faulty or runs an incompatible release.");
     }
   }
   const std::size_t taken = std::min(payload_bytes_ - payload_.size(), input.size());

@@ -44,11 +44,16 @@ std::string encode_hello(const Digest& chain_id, std::string_view software, Time
 Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, TimeMs now) {
   v1::PeerMessage message;
   TRY(parse_strict(frame, message));
-  if (!message.has_hello()) return fail(Reason::MALFORMED, "hello", "the peer's first message is not a Hello");
+  if (!message.has_hello())
+    return fail(Reason::MALFORMED, "hello",
+                "the peer's first message is not a Hello, which must begin every connection. Check that the peer's "
+                "address is that of a Kimberlite node.");
   const v1::Hello& hello = message.hello();
   const auto their_chain = Digest::from_bytes(hello.chain_id());
   if (!their_chain)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "hello.chain_id", "the peer's chain id is not 32 bytes long");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "hello.chain_id",
+                "the peer's chain id is not 32 bytes long, so it identifies no network. The peer is faulty or runs an "
+                "incompatible release.");
   if (*their_chain != chain_id) {
     return fail(Reason::WRONG_NETWORK, "hello.chain_id",
                 "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex());
@@ -56,11 +61,12 @@ Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, Tim
   if (hello.protocol() != kPeerProtocol) {
     return fail(Reason::WRONG_NETWORK, "hello.protocol",
                 "the peer uses protocol version " + std::to_string(hello.protocol()) + ", but this node uses version " +
-                    std::to_string(kPeerProtocol));
+                    std::to_string(kPeerProtocol) + ". Upgrade the node that uses the older version.");
   }
   if (hello.clock_ms() < 0) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "hello.clock_ms",
-                "the peer's clock shows a time before 1970 (" + std::to_string(hello.clock_ms()) + " ms)");
+                "the peer's clock shows a time before 1970 (" + std::to_string(hello.clock_ms()) +
+                    " ms). Ask the peer's operator to correct its clock.");
   }
   return PeerHello{hello.software(), hello.clock_ms() - now.value, hello.final_height(),
                    rules_version_in(hello.software())};

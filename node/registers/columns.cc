@@ -59,9 +59,10 @@ Result<Columns> event_columns(const std::vector<std::string>& names) {
     columns.keys.push_back(known ? key : std::string());
     if (known || name.empty()) continue;
     if (const std::string suggestion = nearest_name(key, known_keys()); !suggestion.empty()) {
-      return fail(Reason::BAD_REQUEST, "header",
-                  std::string("no event has a field \"").append(name).append("\". Did you mean \"").append(suggestion) +
-                      "\"? Correct the heading or, to have the column ignored, give it a clearly different name.");
+      return fail(
+          Reason::BAD_REQUEST, "header",
+          std::string("no event has a field \"").append(name).append("\". Did you mean \"").append(suggestion) +
+              "\"? Correct the heading. If you want the column to be ignored, give it a clearly different name.");
     }
     columns.unread.push_back(name);
   }

@@ -97,7 +97,9 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
                                                     std::function<bool()> cancel) {
   Result<LedgerTables> found = load(file, chain_id, {});
   if (!found) return found;
-  if (found->clock_ == TimeMs{}) return fail(Reason::NOT_FOUND, file.string(), "the tables are still empty");
+  if (found->clock_ == TimeMs{})
+    return fail(Reason::NOT_FOUND, file.string(),
+                "the tables are still empty. The node will build them from its ledger.");
   found->database_.cancel_when(std::move(cancel));
   if (!found->outdated_.empty()) return found;
   if (!found->schema_matches_) TRY(found->in_transaction([&] { return found->migrate_schema(); }));
@@ -106,7 +108,9 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
 }
 
 Result<void> LedgerTables::read_metadata() {
-  const auto none = fail(Reason::NOT_FOUND, "tables", "the file has no tables for this network and release");
+  const auto none = fail(Reason::NOT_FOUND, "tables",
+                         "the file has no tables for this network and release. Use a file that this release of "
+                         "Kimberlite wrote for this network.");
   // Read the schema first, to detect corruption. If the next statement then fails, the cause is that the metadata table
   // `tables` is missing or has other columns.
   TRY(read_schema(database_));

@@ -35,8 +35,8 @@ Result<std::int64_t> Notes::add(const Note& note) {
   TRY_ASSIGN(const auto before, about(note.about));
   if (before.size() >= kNotesPerSubjectMax)
     return fail(Reason::OVERLOADED, "about",
-                "this subject already has the maximum of " + std::to_string(kNotesPerSubjectMax) +
-                    " notes. Remove a note first.");
+                "the certificate, key or draft that this note is about already has the maximum of " +
+                    std::to_string(kNotesPerSubjectMax) + " notes. Remove a note first.");
   TRY_ASSIGN(auto insert,
              database_.prepare(
                  "INSERT INTO notes (about, at, public_key, text, picture) VALUES (?, ?, ?, ?, ?) RETURNING id"));

@@ -300,7 +300,9 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   if (is_virtual) {
     if (query.conditions.size() != 1 || query.conditions[0].column != list->argument || !query.order.empty())
       return fail(Reason::BAD_REQUEST, std::string(list->argument),
-                  "the table " + query.table + " requires exactly one condition and cannot be sorted. Set " +
+                  "the table " + query.table +
+                      " requires exactly one condition and cannot be sorted. Remove any sorting and any other "
+                      "conditions. Set " +
                       std::string(list->argument) + " to " + std::string(list->what) + ".");
     const std::string value = query.conditions[0].value;
     return rows(list->rows(database, value));

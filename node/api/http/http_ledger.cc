@@ -85,7 +85,8 @@ Result<bool> wants_422_for_refusal(const std::string& target) {
   const auto& [name, value, kind] = query.conditions.front();
   if (name == "refused" && (value == "200" || value == "422")) return value == "422";
   return fail(Reason::BAD_REQUEST, "refused",
-              "expected refused=200 or refused=422, the HTTP status to return for a rejected envelope");
+              "expected refused=200 or refused=422. This parameter selects the HTTP status that the node returns for a "
+              "rejected envelope.");
 }
 
 ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {

@@ -37,9 +37,9 @@ TimeMs now() {
 Result<void> check_about(const std::string& about) {
   const auto key = about.starts_with(kKeyPrefix) ? from_hex(about.substr(kKeyPrefix.size())) : std::nullopt;
   if (about == kDraft || is_certificate_number(about) || (key && key->size() == PublicKey::kSize)) return {};
-  return fail(
-      Reason::BAD_REQUEST, "about",
-      "expected a certificate number such as BW-0002601, \"key/\" followed by a public key in hex, or \"draft\"");
+  return fail(Reason::BAD_REQUEST, "about",
+              "expected the subject of the note, in one of three forms: a certificate number such as BW-0002601, "
+              "\"key/\" followed by a public key in hex, or the word \"draft\"");
 }
 
 Result<Note> read_note(const json::object& posted) {
@@ -54,7 +54,7 @@ Result<Note> read_note(const json::object& posted) {
     return fail(Reason::TEXT_TOO_LONG, "text",
                 "the text of a note may have at most " + std::to_string(kNoteBytesMax) + " bytes");
   if (note.text.empty() && note.picture.empty())
-    return fail(Reason::MISSING_FIELD, "text", "a note must have a text or a picture");
+    return fail(Reason::MISSING_FIELD, "text", "a note must have a text or a picture. Provide at least one of them.");
   const auto picture = from_base64(note.picture);
   if (!picture || (!picture->empty() && !picture->starts_with(kJpeg)))
     return fail(Reason::BAD_REQUEST, "picture", "expected a JPEG file in base64");

@@ -202,7 +202,7 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
   if (!query) return error_response(query.error());
   if (query->format == Format::kAtom && query->table != "today")
     return error_response({Reason::BAD_REQUEST, "format",
-                           "only the table today is available as an Atom feed. Request /v1/today?format=atom, or "
+                           "only the table \"today\" is available as an Atom feed. Request /v1/today?format=atom, or "
                            "choose another format."});
   const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
   const auto reader = backend.authorize(request.caller, check_access);

@@ -118,7 +118,9 @@ Error Connection::handshake_error(const error_code& error) const {
 void Connection::on_secured() {
   if (closed_) return;
   if (!agreed_on_protocol(stream_.native_handle()))
-    return close(Error{Reason::MALFORMED, "", "the peer does not support the protocol " + std::string(kAlpn)},
+    return close(Error{Reason::MALFORMED, "",
+                       "the peer does not support the protocol " + std::string(kAlpn) +
+                           ". Check that its address is the peer port of a Kimberlite node."},
                  Fault::kPeer);
   const auto hello = owner_.secured(*this);
   if (!hello) return close(hello.error(), Fault::kPeer);

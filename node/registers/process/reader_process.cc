@@ -164,7 +164,7 @@ Result<std::string> run_reader_process(std::string_view request, const ReaderLim
   if (end == ReadOutcome::kTimedOut || (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU))
     return limit_exceeded(std::to_string(limits.time.count()) + " seconds to read");
   if (end == ReadOutcome::kTooLong)
-    return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to display");
+    return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to display its contents");
   if (status != 0) return limit_exceeded(std::to_string(limits.memory_mb) + " MB of memory to read, or is damaged");
   return response;
 }

@@ -48,11 +48,11 @@ Result<void> check_size(const std::vector<EnvelopePtr>& envelopes) {
   if (envelopes.size() > kBlockEnvelopesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "count",
                 "the block has " + std::to_string(envelopes.size()) + " envelopes, but the limit is " +
-                    std::to_string(kBlockEnvelopesMax));
+                    std::to_string(kBlockEnvelopesMax) + ". The node that made the block is faulty.");
   if (bytes > kBlockBytesMax)
-    return fail(
-        Reason::FIELD_OUT_OF_RANGE, "envelopes",
-        "the block has " + std::to_string(bytes) + " bytes, but the limit is " + std::to_string(kBlockBytesMax));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "envelopes",
+                "the block has " + std::to_string(bytes) + " bytes, but the limit is " +
+                    std::to_string(kBlockBytesMax) + ". The node that made the block is faulty.");
   return {};
 }
 
@@ -275,7 +275,7 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
   for (const auto& envelope : envelopes) {
     if (chain_has(parent.digest, envelope->id()) || !block->ids.insert(envelope->id()).second)
       return fail(Reason::ENVELOPE_REPLAYED, envelope->id().hex(),
-                  "the block contains an envelope that is already in the log");
+                  "the block contains an envelope that is already in the log. The node that made the block is faulty.");
     const auto applied = ledger::apply_envelope(state, {header.time_ms, header.epoch, header.is_recovery}, *envelope);
     if (!applied) {
       const auto& refusal = applied.error();
@@ -284,8 +284,9 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
     work_bytes += applied->work_bytes;
     if (work_bytes > kBlockWorkBytesMax)
       return fail(Reason::TOO_COSTLY, "envelopes",
-                  "the block's events exceed the execution limit of " + std::to_string(kBlockWorkBytesMax) +
-                      " bytes of records");
+                  "the block is too large to execute, because its events involve more than " +
+                      std::to_string(kBlockWorkBytesMax) +
+                      " bytes of ledger records. The node that made the block is faulty.");
     block->state->apply(applied->changes);
     if (unstored != nullptr) unstored->add(*block->state, applied->changes);
   }

@@ -28,7 +28,8 @@ Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRe
         "the block's time is too far behind this node's clock. Check the clocks of this node and of the proposer.");
   if (header.is_recovery)
     return fail(Reason::LEAF_ALTERED, "rescue",
-                "the block is marked as a disaster recovery, which a validator may not propose");
+                "the block is marked as a disaster recovery, which a validator may not propose. The validator that "
+                "proposed the block is faulty.");
   if (header.view != request.block.view || (header.view == request.view && header.proposer != proposer))
     return fail(Reason::LEAF_ALTERED, "proposer", "the block record's view or proposer does not match the proposal");
   return {};
@@ -150,9 +151,9 @@ void Proposals::try_verify(const Key& key) {
   if (early_ms > 0 && early_ms <= parts_.delta_ms) return wait_for_time(early_ms);
   Result<void> as_proposed = check_proposed(*header, *entry.verify, proposer, early_ms);
   if (as_proposed && envelopes.size() > envelopes_max())
-    as_proposed =
-        fail(Reason::OVERLOADED, "count",
-             "too many undecided blocks are on disk, so this node accepts only blocks with at most one envelope");
+    as_proposed = fail(Reason::OVERLOADED, "count",
+                       "blocks that are not final yet use too much disk space, so this node accepts only blocks with "
+                       "at most one envelope. Run `kimberlite status` to see why blocks are not becoming final.");
   auto block = as_proposed ? parts_.execution.execute(entry.record_leaf, std::move(envelopes))
                            : std::unexpected(as_proposed.error());
   if (!block) {

@@ -21,11 +21,14 @@ const std::vector<Setting>& settings() {
       {"node.key_file", "`node.key`",
        "File that contains the node's secret key. Never use the same key on two machines."},
       {"node.data_dir", "`data`",
-       "Folder for the ledger, the query tables and the vote journal. Never copy it to another machine or restore it "
+       "Folder for the ledger, the query tables and the vote journal (the record of this node's consensus votes). "
+       "Never copy it to another machine or restore it "
        "from a backup."},
       {"node.genesis_file", "`genesis.json`",
        "File that contains the network's genesis document. It must be identical on all nodes."},
-      {"node.production", "`false`", "If `true`, the node refuses to start on a replay or development network."},
+      {"node.production", "`false`",
+       "If `true`, the node refuses to start on a test network: one with a simulated clock (a replay network) or one "
+       "that allows fewer than 4 validators (a development network)."},
       {"node.libsodium_only", "`false`",
        "If `true`, the node verifies every signature with libsodium instead of its faster built-in code. The results "
        "are the same, but peak throughput is about 30% lower."},
@@ -62,7 +65,8 @@ const std::vector<Setting>& settings() {
       {"limits.verify_threads", "`2`", "Number of threads that verify signatures, from 1 to 64."},
       {"sync.from", "`genesis`",
        "How a new node gets the ledger. With `genesis`, it executes every event in the log. With `snapshot`, it "
-       "downloads the log and a recent state that a quorum certified. Ignored once the node has a store."},
+       "downloads the log and a recent copy of the ledger's state that a quorum of validators certified. The setting "
+       "is ignored once the node has stored a ledger."},
       {"sync.snapshot_every_blocks", "`10000`",
        "Number of blocks between the state snapshots that this node takes for joining nodes. `0` disables snapshots."},
   };

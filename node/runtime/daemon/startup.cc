@@ -70,7 +70,8 @@ Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   const bool exists = std::filesystem::exists(path);
   if (!exists && out.store->journal_created(key)) {
     out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
-                                "the vote journal is missing, so this node's key must not vote again. Give the node a "
+                                "the vote journal is missing, so this node's key must not vote again. Without that "
+                                "record of its earlier votes, the node could contradict them. Give the node a "
                                 "new key with `kimberlite node replace`."}
                               .to_string();
     return {};
@@ -85,7 +86,8 @@ Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
   TRY(journal);
   if ((*journal)->is_new() && out.store->journal_created(key)) {
     out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
-                                "the vote journal contains only zeros, so this node's key must not vote again. Give "
+                                "the vote journal contains only zeros, so this node's key must not vote again. Without "
+                                "that record of its earlier votes, the node could contradict them. Give "
                                 "the node a new key with `kimberlite node replace`."}
                               .to_string();
     return {};
@@ -169,10 +171,11 @@ Result<Identity> read_identity(const Configuration& configuration) {
   TRY_ASSIGN(auto genesis, parse_genesis(document));
   const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
   if (configuration.production && (replay || genesis.genesis->development())) {
-    return fail(Reason::BAD_CONFIGURATION, "node.production",
-                std::string("this is a production node, but the genesis document is for a ") +
-                    (replay ? "replay" : "development") +
-                    " network. Check node.genesis_file, or set node.production = false.");
+    return fail(
+        Reason::BAD_CONFIGURATION, "node.production",
+        std::string("this is a production node, but the genesis document is for a ") +
+            (replay ? "replay" : "development") +
+            " network. Such a network is meant for testing. Check node.genesis_file, or set node.production = false.");
   }
   TRY_ASSIGN(auto key, read_key_file(configuration.key_file));
   return Identity{std::move(genesis), std::move(key)};

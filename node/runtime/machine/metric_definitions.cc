@@ -14,8 +14,9 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
     {.name = "kimberlite_votes",
      .type = MetricType::kGauge,
      .help = "1 if this node votes, or 0 if it only follows the log.",
-     .advice = "If it is 0 outside a key change, run `kimberlite status` for the cause. The network tolerates one "
-               "failure fewer until you register a new node key."},
+     .advice =
+         "If it is 0 and you are not replacing the node's key, run `kimberlite status` to see the cause. Until you "
+         "register a new node key, this node counts as one of the failed validators that the network can tolerate."},
     {.name = "kimberlite_warnings",
      .type = MetricType::kGauge,
      .help = "Number of problems that need the operator's attention.",
@@ -37,7 +38,7 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .type = MetricType::kGauge,
      .label = "participant",
      .help = "1 while this participant's node cannot vote, because it is unreachable, unresponsive, not voting or has "
-             "a wrong clock. A participant appears after its first outage.",
+             "a wrong clock. The metric exists for a participant only after its node's first outage.",
      .advice = "If it stays 1 for minutes, contact that participant. The network stops if it loses its quorum."},
     {.name = "kimberlite_validator_final_height",
      .type = MetricType::kGauge,
@@ -75,7 +76,7 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .sample = &MetricsSnapshot::log_size},
     {.name = "kimberlite_view",
      .type = MetricType::kGauge,
-     .help = "Current consensus view.",
+     .help = "Number of the current consensus view (a round in which one validator, the leader, proposes a block).",
      .advice = "If it rises while the final height does not, leaders are failing. Check which validators are offline.",
      .sample = &MetricsSnapshot::view},
     {.name = "kimberlite_peers_connected",
@@ -122,7 +123,7 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .type = MetricType::kGauge,
      .help = "Disk space used by blocks that are not final yet.",
      .advice = "At 256 MiB, new blocks are limited to one envelope until a block becomes final. Run `kimberlite "
-               "status` to see why none does.",
+               "status` to see why blocks are not becoming final.",
      .sample = &MetricsSnapshot::undecided_bytes},
     {.name = "kimberlite_finality_seconds",
      .type = MetricType::kHistogram,

@@ -17,14 +17,19 @@ namespace {
 
 Result<Digest> digest_field(const char* field, const std::string& bytes) {
   auto digest = Digest::from_bytes(bytes);
-  if (!digest) return fail(Reason::MALFORMED, field, "a digest must have 32 bytes");
+  if (!digest)
+    return fail(Reason::MALFORMED, field,
+                "a digest must have 32 bytes, but one in a peer's message does not. The peer is faulty or runs an "
+                "incompatible release.");
   return *digest;
 }
 
 template <typename Repeated>
 Result<std::vector<Digest>> digests(const char* field, const Repeated& repeated, int most) {
   if (repeated.size() > most)
-    return fail(Reason::FIELD_OUT_OF_RANGE, field, "the list may have at most " + std::to_string(most) + " digests");
+    return fail(Reason::FIELD_OUT_OF_RANGE, field,
+                "this list in a peer's message may have at most " + std::to_string(most) +
+                    " digests. The peer is faulty or runs an incompatible release.");
   std::vector<Digest> out;
   for (const auto& bytes : repeated) {
     TRY_ASSIGN(auto digest, digest_field(field, bytes));
@@ -39,7 +44,8 @@ Result<PeerInput> open_proposal(const v1::Proposal& message) {
   TRY_ASSIGN(auto ids, digests("envelope_ids", message.envelope_ids(), kEnvelopeIdsMax));
   if (ids.size() != header.count)
     return fail(Reason::MALFORMED, "envelope_ids",
-                "the number of envelope ids differs from the count in the block record");
+                "the number of envelope ids differs from the count in the block record that the peer sent with them. "
+                "The peer is faulty or runs an incompatible release.");
   const consensus::BlockRef block{block_digest(message.record_leaf()), header.parent, header.height, header.view,
                                   !header.next_validators.is_zero()};
   return ProposalFrame{{block, vote, View{message.parent_view()}}, message.record_leaf(), std::move(ids)};
@@ -50,7 +56,9 @@ Result<CheckpointVote> open_checkpoint(const v1::CheckpointSignature& message) {
   const auto key = PublicKey::from_bytes(message.public_key());
   const auto signature = Signature::from_bytes(message.signature());
   if (!key || !signature)
-    return fail(Reason::MALFORMED, "checkpoint", "a key must have 32 bytes, and a signature 64 bytes");
+    return fail(Reason::MALFORMED, "checkpoint",
+                "in a peer's checkpoint, a key must have 32 bytes, and a signature 64 bytes. The peer is faulty or "
+                "runs an incompatible release.");
   return CheckpointVote{LogSize{message.size()}, root, *key, *signature, {}};
 }
 
@@ -58,7 +66,10 @@ Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
   auto vote = open_checkpoint(message.checkpoint());
   if (!vote) return vote;
   const auto cosignature = Signature::from_bytes(message.cosignature());
-  if (!cosignature) return fail(Reason::MALFORMED, "cosignature", "a signature must have 64 bytes");
+  if (!cosignature)
+    return fail(Reason::MALFORMED, "cosignature",
+                "a signature must have 64 bytes, but the one on a peer's checkpoint does not. The peer is faulty or "
+                "runs an incompatible release.");
   vote->cosignature = Cosignature{message.time_s(), *cosignature};
   return vote;
 }
@@ -158,7 +169,9 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
                                                  View{message.certificate_request().from_view()},
                                                  message.certificate_request().finalization_only()};
     default:
-      return fail(Reason::MALFORMED, "kind", "this node does not support this kind of message");
+      return fail(
+          Reason::MALFORMED, "kind",
+          "this node does not support this kind of message from a peer. Check whether the peer runs a newer release.");
   }
 }
 
@@ -169,7 +182,8 @@ Result<LogRangeFrame> open_range(const v1::LogRange& message) {
   TRY_ASSIGN(auto consistency, digests("consistency", message.consistency(), 128));
   if (static_cast<std::size_t>(message.leaves_size()) > kRangeLeavesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "leaves",
-                "a log range may have at most " + std::to_string(kRangeLeavesMax) + " leaves");
+                "a peer may send at most " + std::to_string(kRangeLeavesMax) +
+                    " log entries in one message. The peer is faulty or runs an incompatible release.");
   return LogRangeFrame{LogIndex{message.first_index()},
                        LogSize{message.target_size()},
                        std::move(before),
@@ -234,7 +248,9 @@ bool PeerInbox::may_process_inline(std::size_t peer) {
 bool PeerInbox::parse(std::size_t peer, FrameJob& job) {
   auto message = std::make_shared<v1::PeerMessage>();
   if (!message->ParseFromString(job.frame->bytes())) {
-    punish_(peer, Error{Reason::MALFORMED, "frame", "the frame cannot be parsed as a PeerMessage"});
+    punish_(peer, Error{Reason::MALFORMED, "frame",
+                        "the data from a peer cannot be parsed as a PeerMessage. The peer is faulty or runs an "
+                        "incompatible release."});
     return false;
   }
   job.message = std::move(message);

@@ -27,11 +27,13 @@ Result<void> verify_range(const LogRangeFrame& range, const Digest& root) {
     return fail(Reason::MALFORMED, "log_range.before", "expected one Merkle peak for each set bit of first_index");
   if (range.leaves.empty())
     return fail(Reason::PROOF_TRUNCATED, "log_range.leaves",
-                "the response has no leaf at index " + std::to_string(range.first.value));
+                "a peer's response lacks the log entry at index " + std::to_string(range.first.value));
   CompactRange extended(LogSize{range.first.value}, range.before);
   for (const auto& leaf : range.leaves) extended.append(leaf_hash(leaf));
   if (extended.size() > range.target)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "the leaves extend beyond the target log size");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves",
+                "a peer sent log entries beyond the end of the log that this node is downloading. The peer is faulty "
+                "or runs an incompatible release.");
   return verify_consistency(extended.size(), extended.root(), range.target, root, range.consistency);
 }
 

@@ -125,7 +125,8 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
   // link, which names the current validator set.
   if (!header->next_validators.is_zero())
     return parts_.punish(peer, Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf",
-                                     "the offered snapshot is at a block that ends an epoch, which is not allowed"});
+                                     "a peer offered a state snapshot taken at a block that ends an epoch (changes the "
+                                     "validators), which is not allowed"});
   auto finalization = decode(message.finalization());
   if (!finalization) return parts_.punish(peer, finalization.error());
   if (offers_.empty()) first_offer_at_ = now();
