@@ -16,11 +16,16 @@ struct MessageChecker {
   [[nodiscard]] Result<void> subject(VoteKind kind, Epoch of_epoch, View view, const Digest& block,
                                      const std::string& field) const {
     if (kind != VoteKind::kNotarize && kind != VoteKind::kNullify && kind != VoteKind::kFinalize)
-      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".kind", "the kind must be notarize, nullify or finalize");
+      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".kind",
+                  "the vote's kind must be notarize, nullify or finalize. If this repeats, notify the sending node's "
+                  "operator.");
     if (of_epoch != epoch)
       return fail(Reason::FIELD_OUT_OF_RANGE, field + ".epoch",
                   "expected epoch " + std::to_string(epoch.value) + ", found " + std::to_string(of_epoch.value));
-    if (view.value == 0) return fail(Reason::FIELD_OUT_OF_RANGE, field + ".view", "views are numbered from 1");
+    if (view.value == 0)
+      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".view",
+                  "the vote is for view 0, but views (consensus rounds) are numbered from 1. If this repeats, notify "
+                  "the sending node's operator.");
     if (block.is_zero() != (kind == VoteKind::kNullify))
       return fail(Reason::MALFORMED, field + ".block",
                   "the block digest must be zero in a nullify vote, and set in any other vote");
@@ -30,8 +35,9 @@ struct MessageChecker {
   [[nodiscard]] Result<void> vote(const Vote& vote, const std::string& field) const {
     TRY(subject(vote.kind, vote.epoch, vote.view, vote.block, field));
     if (vote.validator >= validators)
-      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validator",
-                  "the validator index must be below " + std::to_string(validators));
+      return fail(
+          Reason::FIELD_OUT_OF_RANGE, field + ".validator",
+          "the vote is from an unknown validator: the validator index must be below " + std::to_string(validators));
     if (!verifier.verify(vote))
       return fail(Reason::BAD_SIGNATURE, field + ".signature",
                   "invalid signature of validator " + std::to_string(vote.validator));
@@ -51,7 +57,8 @@ struct MessageChecker {
     for (std::size_t i = 0; i < signers.size(); ++i) {
       if (signers[i] >= validators)
         return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validators",
-                    "validator indices must be below " + std::to_string(validators));
+                    "the list of signers includes an unknown validator: validator indices must be below " +
+                        std::to_string(validators));
       if (i > 0 && signers[i - 1] >= signers[i])
         return fail(Reason::MALFORMED, field + ".validators", "validator indices must be ascending and distinct");
     }
@@ -73,12 +80,16 @@ struct MessageChecker {
     const auto& block = proposal.block;
     if (proposal.vote.kind != VoteKind::kNotarize || proposal.vote.block != block.digest)
       return fail(Reason::WRONG_PARTY, "proposal.vote",
-                  "a proposal must contain the proposer's notarize vote for the proposed block");
+                  "the block proposal lacks the proposer's own notarize vote for that block. If this repeats, notify "
+                  "the sending node's operator.");
     if (block.height.value == 0)
-      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.height", "the height must be at least 1");
+      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.height",
+                  "the proposed block has height 0, but the height must be at least 1. If this repeats, notify the "
+                  "sending node's operator.");
     if (block.view.value == 0 || block.view > proposal.vote.view)
       return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.view",
-                  "the block's view must be from 1 to the vote's view");
+                  "the proposed block's view (consensus round) is 0, or is later than the view of the proposer's vote. "
+                  "If this repeats, notify the sending node's operator.");
     const bool is_reproposal = block.view < proposal.vote.view;
     if (proposal.parent_view >= proposal.vote.view || (is_reproposal && proposal.parent_view < block.view))
       return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.parent_view",

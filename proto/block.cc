@@ -29,7 +29,8 @@ Result<void> check_record(const v1::BlockRecord& record) {
     return fail(forms.error().reason, "block." + forms.error().field, std::move(forms.error().message));
   constexpr std::uint64_t kMax = std::numeric_limits<std::uint64_t>::max();
   if (record.count() >= kMax - record.first_index())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "block.count", "first_index + count + 1 must fit in 64 bits");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "block.count",
+                "the block's entry count is too large: first_index + count + 1 must fit in 64 bits");
   if (!record.next_validators().empty() && digest_or_zero(record.next_validators()).is_zero())
     return fail(Reason::FIELD_OUT_OF_RANGE, "block.next_validators",
                 "the digest is all zeros, but must be omitted if the validator set does not change");
@@ -118,7 +119,8 @@ Result<std::string> decode_accepted_leaf(std::string_view leaf) {
   if (const auto envelope = only_field(leaf, kAcceptedTag); envelope && !envelope->empty())
     return std::string(*envelope);
   if (const auto record = only_field(leaf, kBlockTag); record && !record->empty()) return std::string();
-  return fail(Reason::MALFORMED, "", "the log entry is neither an accepted envelope nor a block record");
+  return fail(Reason::MALFORMED, "",
+              "the log entry is neither an accepted envelope (a set of signed events) nor a block record");
 }
 
 }  // namespace kimberlite

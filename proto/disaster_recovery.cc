@@ -103,9 +103,9 @@ Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testi
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (votes.epoch() != ending.epoch.value || !holds)
-    return fail(
-        Reason::PROOF_INVALID, "testimonies",
-        "the newest block in the recovery statement of " + author.participant + " has no valid quorum certificate");
+    return fail(Reason::PROOF_INVALID, "testimonies",
+                "the newest block in the recovery statement of " + author.participant +
+                    " has no valid quorum certificate (the votes of enough validators)");
   if (votes.view() > base_view)
     return fail(Reason::PROOF_INVALID, "testimonies",
                 "the node of " + author.participant +
@@ -176,7 +176,7 @@ Result<void> check_root_signatures(const EndingEpoch& ending, const v1::RescuePr
                                    const BlockHeader& base, RecoveryPlan& plan) {
   if (static_cast<std::size_t>(proposal.rescue().roots_size()) != ending.voters.size())
     return fail(Reason::MALFORMED, "rescue.roots",
-                "the proposal must list one root key for each validator of the epoch");
+                "the recovery proposal must list one root key for each validator of the epoch that it ends");
   if (!ascends(proposal.signatures()))
     return fail(Reason::MALFORMED, "signatures",
                 "the proposal must have at most one signature from each participant, in validator order");
@@ -213,7 +213,8 @@ Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
   for (int i = 0; i < recovery_proof.roots_size(); ++i) {
     const std::uint32_t signer = certificate.validators(i);
     if (signer >= ending.voters.size())
-      return fail(Reason::FIELD_OUT_OF_RANGE, ".validators", "a signer is not a validator of the epoch");
+      return fail(Reason::FIELD_OUT_OF_RANGE, ".validators",
+                  "a signer of the disaster recovery was not a validator in the epoch that the recovery ends");
     TRY_ASSIGN(const auto key,
                check_root_key(recovery_proof.roots(i), ending.voters[signer].participant, expected.base));
     keys[signer] = key;
@@ -268,7 +269,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
   const EndingEpoch ending{genesis.chain_id, plan.voters(), epoch, plan.epochs.start_block(genesis.chain_id)};
 
   if (proposal.blocks().empty())
-    return fail(Reason::MALFORMED, "blocks", "the proposal lacks the block that ends the epoch");
+    return fail(Reason::MALFORMED, "blocks",
+                "the recovery proposal has no blocks, but needs at least the block that ends the epoch");
   const std::string& leaf = proposal.blocks().rbegin()->record_leaf();
   auto last = decode_block_leaf(leaf);
   if (!last) return fail(last.error().reason, "blocks", last.error().message);

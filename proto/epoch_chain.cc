@@ -145,8 +145,9 @@ Digest EpochSets::start_block(const Digest& chain_id) const {
 
 Result<void> extend_epoch_chain(const GenesisDocument& genesis, EpochSets& known, const v1::EpochLink& link) {
   if (known.closing_sizes.size() == kEpochLinksMax)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "epochs",
-                "at most " + std::to_string(kEpochLinksMax) + " epoch links are allowed");
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "epochs",
+        "at most " + std::to_string(kEpochLinksMax) + " epoch links (proofs of a change of validators) are allowed");
   return LinkChecker(genesis.chain_id, known, link).extend(known);
 }
 

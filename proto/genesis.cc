@@ -55,7 +55,7 @@ Result<GenesisDocument> parse_genesis(std::string_view json) {
   if (json.size() > kGenesisBytesMax) {
     return fail(Reason::MALFORMED, "",
                 "the genesis document has " + std::to_string(json.size()) + " bytes, but at most " +
-                    std::to_string(kGenesisBytesMax) + " are allowed");
+                    std::to_string(kGenesisBytesMax) + " are allowed. Check that you gave the right file.");
   }
   auto genesis = std::make_shared<v1::Genesis>();
   const auto status = google::protobuf::util::JsonStringToMessage({json.data(), json.size()}, genesis.get());

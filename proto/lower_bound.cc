@@ -86,7 +86,7 @@ Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound
   if (size.value == 0) return {};
   const BlockHeader& kept = plan.newest_kept();
   const auto loses_blocks = fail(Reason::RECOVERY_LOSES_BLOCKS, bound.source,
-                                 "this evidence shows a final log of " + std::to_string(size.value) +
+                                 "this file or mirror shows a final log of " + std::to_string(size.value) +
                                      " entries, which the recovery does not fully include. The " + "recovery keeps " +
                                      std::to_string(kept.log_size().value) + " entries, up to block " +
                                      std::to_string(kept.height.value) + " from " + format_time(kept.time_ms));

@@ -187,16 +187,16 @@ Result<void> verify_inclusion(const Digest& leaf, LogIndex index, LogSize size, 
 Result<void> verify_consistency(LogSize old_size, const Digest& old_root, LogSize new_size, const Digest& new_root,
                                 const std::vector<Digest>& proof) {
   if (old_size > new_size) {
-    return fail(
-        Reason::PROOF_INVALID, "",
-        "a log of " + std::to_string(old_size.value) + " leaves cannot shrink to " + std::to_string(new_size.value));
+    return fail(Reason::PROOF_INVALID, "",
+                "the newer log is shorter than the older one: a log of " + std::to_string(old_size.value) +
+                    " entries cannot shrink to " + std::to_string(new_size.value));
   }
   if (old_size == new_size || old_size.value == 0) {
     if (!proof.empty()) return wrong_length(proof, "too many, because these log sizes need an empty proof");
     if (old_size == new_size && old_root != new_root) {
       return fail(Reason::LOG_INCONSISTENT, "",
-                  "there are two different roots for a log of " + std::to_string(old_size.value) +
-                      " leaves: " + old_root.hex() + " and " + new_root.hex());
+                  "there are two different root hashes for a log of " + std::to_string(old_size.value) +
+                      " entries: " + old_root.hex() + " and " + new_root.hex());
     }
     if (old_size.value == 0 && old_root != empty_log_root())
       return wrong_root(Reason::PROOF_INVALID, "empty log's root", empty_log_root(), old_root);

@@ -25,7 +25,8 @@ Result<void> check_quorum(const Digest& chain_id, const v1::QuorumCertificate& c
     const auto signer = certificate.validators(i);
     if (signer >= voters.size() || (i > 0 && signer <= certificate.validators(i - 1)))
       return fail(Reason::FIELD_OUT_OF_RANGE, ".validators",
-                  "the validator indices must be ascending and below " + std::to_string(voters.size()));
+                  "the list of signing validators is invalid: the validator indices must be ascending and below " +
+                      std::to_string(voters.size()));
     const auto signature = Signature::from_bytes(certificate.signatures(i));
     if (!signature || !verify_tagged(keys[signer], tag, payload, *signature))
       return fail(Reason::BAD_SIGNATURE, ".signatures[" + std::to_string(i) + "]",

@@ -123,7 +123,9 @@ Result<void> check_fast_verification() {
     auto& signer = signers[key];
     if (!signer) signer = FrequentSigner::for_key(key);
     if (signer && !example.valid_key)
-      return fail(Reason::BAD_CONFIGURATION, kField, "it accepts an invalid key (" + std::string(example.name) + ")");
+      return fail(Reason::BAD_CONFIGURATION, kField,
+                  "this program failed its self-test, because its signature check accepts an invalid key (" +
+                      std::string(example.name) + "). Do not use this build, and report the error to the developers.");
     if ((signer && signer->accepts(example.message, signature_in(example))) != example.valid)
       return fail(Reason::BAD_CONFIGURATION, kField, wrong_verdict_on(example));
   }

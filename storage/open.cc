@@ -217,7 +217,9 @@ Result<void> check_holds_nothing(const Database& database) {
 Result<TipRecord> read_tip(const Database& database, const std::filesystem::path& directory, const Digest& chain_id) {
   TRY_ASSIGN(const std::optional<std::string> chain, database.get({}, Family::kMeta, kChainIdKey));
   const std::optional<Digest> stored = Digest::from_bytes(chain.value_or(""));
-  if (!stored) return fail(Reason::STORE_CORRUPT, "default", "the chain id is missing or damaged");
+  if (!stored)
+    return fail(Reason::STORE_CORRUPT, "default",
+                "the store's record of its network (the chain id) is missing or damaged");
   if (*stored != chain_id) {
     return fail(
         Reason::STORE_OTHER_NETWORK, directory.string(),

@@ -73,7 +73,8 @@ ChunkTop ChunkTop::from_state(const StateSource& state, unsigned depth) {
 Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std::span<const std::string> pages) {
   if (depth > kChunkDepthMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "depth",
-                "the chunk depth must be at most " + std::to_string(kChunkDepthMax));
+                "the snapshot is split into too many chunks: the depth in its manifest must be at most " +
+                    std::to_string(kChunkDepthMax));
   ChunkTop top(depth, state_root);
   if (state_root.is_zero()) return top;
   std::optional<Error> wrong;
@@ -82,7 +83,7 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
       [&](const MapPageId& id, const Digest& hash) -> std::optional<MapPage> {
         const std::string field = "pages[" + std::to_string(top.pages_.size()) + "]";
         if (pages.empty()) {
-          wrong = Error{Reason::PROOF_TRUNCATED, field, "the page is missing"};
+          wrong = Error{Reason::PROOF_TRUNCATED, field, "a page of hashes is missing from the snapshot's manifest"};
           return std::nullopt;
         }
         auto page = MapPage::decode(pages.front());
@@ -99,13 +100,17 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
         // A page with a single leaf has the same hash as the leaf itself, but a valid map has no such page below the
         // root.
         if (page && id.nibbles > 0 && page->lone_leaf(0, kPageSlots))
-          wrong = Error{Reason::PROOF_INVALID, field, "a page below the root has only one leaf"};
+          wrong = Error{Reason::PROOF_INVALID, field,
+                        "the snapshot's manifest is invalid, because a page of its hash tree has only one record, "
+                        "which only the top page may have"};
         return wrong ? std::nullopt : std::move(page);
       },
       top.pages_);
   if (!whole) return std::unexpected(*wrong);
   if (!pages.empty())
-    return fail(Reason::MALFORMED, "pages", "the manifest has more pages than the state map has above its chunks");
+    return fail(Reason::MALFORMED, "pages",
+                "the snapshot's manifest is invalid, because it lists too many pages of hashes. Get the snapshot again "
+                "from another node.");
   return top;
 }
 
@@ -145,7 +150,7 @@ ChunkTop::Expected ChunkTop::expected(std::uint32_t chunk) const {
 Result<MapPages> ChunkTop::check(std::uint32_t chunk, std::span<const StateItem> items) const {
   if (chunk >= chunk_count(depth_))
     return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
-                "the chunk index must be below " + std::to_string(chunk_count(depth_)));
+                "the snapshot has no such chunk: the chunk index must be below " + std::to_string(chunk_count(depth_)));
   std::vector<MapLeaf> leaves;
   for (const StateItem& item : items) leaves.emplace_back(map_path(item.key), map_value_digest(item.value));
   std::ranges::sort(leaves, {}, &MapLeaf::path);

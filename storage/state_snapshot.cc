@@ -240,7 +240,8 @@ std::shared_ptr<const StateSnapshot> StateSnapshot::newest(const fs::path& folde
 Result<std::vector<StateItem>> StateSnapshot::chunk(std::uint32_t chunk) const {
   if (chunk >= chunk_count(manifest_.depth))
     return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
-                "the chunk index must be below " + std::to_string(chunk_count(manifest_.depth)));
+                "the snapshot has no such chunk: the chunk index must be below " +
+                    std::to_string(chunk_count(manifest_.depth)));
   // A chunk without items has no file.
   const fs::path file = folder_ / file_name(chunk);
   auto items = decode_items(read_file(file).value_or(std::string()));

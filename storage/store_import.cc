@@ -55,7 +55,8 @@ class DatabaseImport final : public StoreImport {
     if (!manifest) return fail(Reason::STORE_CORRUPT, "import", "the saved snapshot manifest cannot be read");
     TRY(select_snapshot(*std::move(manifest)));
     if (log_size() > header_->log_size())
-      return fail(Reason::STORE_CORRUPT, "import", "the downloaded log extends beyond the snapshot's block");
+      return fail(Reason::STORE_CORRUPT, "import",
+                  "the downloaded log is longer than the log was when the downloaded snapshot was taken");
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk) {
       TRY_ASSIGN(const auto done, database_->get({}, Family::kMeta, chunk_key(chunk)));
       if (done) missing_.erase(chunk);

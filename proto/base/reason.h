@@ -14,7 +14,8 @@ namespace kimberlite {
   X(MALFORMED, "The data is damaged or in the wrong format. Correct it, or get a new copy from its source.")           \
   X(UNKNOWN_FIELD, "Correct or remove the field. If it comes from a newer release, upgrade this program or the node.") \
   X(MISSING_FIELD, "Provide the missing value.")                                                                       \
-  X(FIELD_OUT_OF_RANGE, "Use a value that is allowed for this field.")                                                 \
+  X(FIELD_OUT_OF_RANGE,                                                                                                \
+    "Use a value that is allowed for this field. If you received the data from elsewhere, get a new copy.")            \
   X(NOT_UTF8, "Encode the text as UTF-8.")                                                                             \
   X(TEXT_TOO_LONG, "Shorten the text.")                                                                                \
   X(ENVELOPE_TOO_LARGE,                                                                                                \
@@ -38,17 +39,19 @@ namespace kimberlite {
   X(KEY_EXPIRED, "Sign with another key, or ask your participant to register a new key for you.")                      \
   X(KEY_EXISTS, "Create a new key and use it instead. A key can be registered only once, even if it was revoked.")     \
   X(WRONG_PARTY, "Check the number, id or key. If it belongs to another party, that party must sign.")                 \
-  X(CLOCK_NOT_ALLOWED, "The clock can be advanced only on a replay network, and only with its clock key.")             \
+  X(CLOCK_NOT_ALLOWED,                                                                                                 \
+    "The clock can be advanced only on a test network with a simulated clock, and only with that network's clock "     \
+    "key.")                                                                                                            \
   X(CLOCK_GOES_BACK, "Choose a time later than the ledger's current time.")                                            \
   /* rules of the scheme */                                                                                            \
   X(NOT_A_PARTICIPANT,                                                                                                 \
     "This is allowed only for a current participant. Check the participant's code and the key that you are using.")    \
-  X(EXPORTER_EMBARGOED, "Wait until the measure on the exporter is lifted.")                                           \
+  X(EXPORTER_EMBARGOED, "Wait until the measure that bars the exporter from trade is lifted.")                         \
   X(PREFIX_MISMATCH, "Use a number with a prefix that is currently assigned to the issuing participant.")              \
   X(DUPLICATE_NUMBER, "Use a number that has never been used. The numbers of voided certificates cannot be reused.")   \
   X(INTRA_PARTICIPANT, "Check the importer's code. Goods that stay within one participant need no certificate.")       \
   X(IMPORTER_NOT_PARTICIPANT, "Check the importer's code. Goods can be exported only to a current participant.")       \
-  X(IMPORTER_EMBARGOED, "Wait until the measure on the importer is lifted.")                                           \
+  X(IMPORTER_EMBARGOED, "Wait until the measure that bars the importer from trade is lifted.")                         \
   X(BAD_AMOUNT, "Correct the weight, value or count.")                                                                 \
   X(HS_NOT_ROUGH, "Use only the HS codes for rough diamonds (710210, 710221 and 710231), each at most once.")          \
   X(HS_SUM_MISMATCH, "Correct the HS lines so that they add up to the certificate's total weight and total value.")    \
@@ -56,10 +59,11 @@ namespace kimberlite {
   X(VALIDITY_TOO_LONG, "Choose an earlier expiry date.")                                                               \
   X(ORIGIN_EMBARGOED, "Diamonds of this origin cannot be certified or shipped until the embargo is lifted.")           \
   X(ORIGIN_NOT_PROVEN,                                                                                                 \
-    "For production, give a territory of the exporter as the origin, and no sources. For a re-export, give the "       \
-    "origin that all sources share, or none if they differ.")                                                          \
+    "For diamonds that the exporter mined, give one of its territories as the origin, and list no sources. For a "     \
+    "re-export, give the origin that all sources share, or no origin if they differ.")                                 \
   X(SOURCE_UNKNOWN,                                                                                                    \
-    "Check the source's number. A source must be a certificate or a lot of opening stock on the ledger.")              \
+    "Check the source's number. A source must be a certificate on the ledger, or recorded opening stock (diamonds "    \
+    "that a participant held when it joined).")                                                                        \
   X(SOURCE_NOT_CONFIRMED, "Confirm the receipt of that import first, or use another source.")                          \
   X(SOURCE_NOT_HELD, "Use only the exporter's own imports or opening stock as sources.")                               \
   X(SOURCE_OVERDRAWN, "Take a weight above zero and no more than the source has left.")                                \
@@ -77,7 +81,7 @@ namespace kimberlite {
   X(NOT_THE_IMPORTER, "Only the importing trader named on the certificate can acknowledge receipt.")                   \
   X(ALREADY_ACKNOWLEDGED, "You do not need to acknowledge it again.")                                                  \
   X(ACKNOWLEDGEMENT_MISSING,                                                                                           \
-    "Ask the importing trader to acknowledge receipt first, or give a cause for confirming without the "               \
+    "Ask the importing trader to acknowledge receipt first, or give a reason (cause) for confirming without the "      \
     "acknowledgement.")                                                                                                \
   X(ALREADY_CONFIRMED,                                                                                                 \
     "You do not need to confirm it again. If other goods arrive with the same number, report a duplicate "             \
@@ -102,7 +106,7 @@ namespace kimberlite {
   X(NO_SUCH_MEASURE, "Give the id of a measure that is in force.")                                                     \
   X(DUPLICATE_MEASURE, "Check whether this measure was already imposed. A new measure needs an unused id.")            \
   X(RECORD_FULL, "The ledger cannot store more in this record. Handle the matter outside the ledger.")                 \
-  X(TOO_COSTLY, "Send fewer events at a time, or use fewer sources.")                                                  \
+  X(TOO_COSTLY, "Send fewer events at a time, or list fewer sources on the certificate.")                              \
   X(KNOWN_EVIDENCE,                                                                                                    \
     "You do not need to report it. The ledger keeps only one proof of misbehaviour for each node key.")                \
   X(NOT_YET_IN_FORCE,                                                                                                  \
@@ -114,14 +118,17 @@ namespace kimberlite {
   X(MOTION_STILL_OPEN, "Wait until the objection period has ended.")                                                   \
   X(MOTION_CLOSED, "It is too late to act on this motion. Open a new motion if the matter still needs a decision.")    \
   X(NO_OBJECTION, "There is no objection to withdraw. Check the motion's id.")                                         \
-  X(WRONG_RESULT, "Announce the result that follows from the recorded supports and objections.")                       \
-  X(NOT_ELIGIBLE, "Another party must take this role.")                                                                \
+  X(WRONG_RESULT, "Close the motion with the result that matches its recorded supporters and objections.")             \
+  X(NOT_ELIGIBLE, "A different participant or observer must do this.")                                                 \
   X(NOT_VICE_CHAIR,                                                                                                    \
-    "Hand over to the Vice-Chair. To choose another participant, have a motion with the subject chair:CODE adopted.")  \
-  X(TERM_NOT_ENDED, "Wait until the Chair's term has ended, or have a motion with the subject chair:CODE adopted.")    \
+    "Hand over to the Vice-Chair. To choose a different Chair, the participants must adopt a motion with the subject " \
+    "chair:CODE, where CODE is the new Chair's code.")                                                                 \
+  X(TERM_NOT_ENDED,                                                                                                    \
+    "Wait until the Chair's term has ended. To replace the Chair earlier, the participants must adopt a motion with "  \
+    "the subject chair:CODE, where CODE is the new Chair's code.")                                                     \
   X(PERIOD_NOT_ENDED, "Wait until the period has ended.")                                                              \
   X(ALREADY_REPORTED,                                                                                                  \
-    "To replace an earlier report for the same period or meeting, give a cause for the replacement.")                  \
+    "To replace an earlier report for the same period or meeting, give a reason (cause) for the replacement.")         \
   X(ALREADY_ON_ROLL, "A current participant does not need to apply again. Check the code.")                            \
   X(CANDIDATE_EMBARGOED, "Wait until the measure on the applicant is lifted.")                                         \
   X(PREFIX_TAKEN, "Choose a prefix that is not assigned to another participant.")                                      \
@@ -131,7 +138,8 @@ namespace kimberlite {
     "Give the mining zone of the goods. Production can be exported only from a zone that is open and permitted.")      \
   X(TOO_LATE, "The deadline has passed. Handle the matter outside the ledger.")                                        \
   X(BALANCE_SPENT,                                                                                                     \
-    "Wait until your write quota has refilled, or open a motion to raise the network parameter daily_kilobytes.")      \
+    "Wait until your write quota (the bytes that you may add to the log each day) has refilled, or open a motion to "  \
+    "raise the network parameter daily_kilobytes.")                                                                    \
   /* service */                                                                                                        \
   X(OVERLOADED, "The node is busy. Try again in a moment.")                                                            \
   X(UNAVAILABLE, "Try again later, or use another node.")                                                              \
@@ -157,7 +165,8 @@ namespace kimberlite {
     "The node may have lost votes that it cast, so its key must not vote again. Replace the node key; see "            \
     "manual/operations/recover.md.")                                                                                   \
   X(JOURNAL_ROLLED_BACK, "This node key must not vote again. Replace the node key; see manual/operations/recover.md.") \
-  X(JOURNAL_OTHER_KEY, "Start the node with the key that wrote this vote journal.")                                    \
+  X(JOURNAL_OTHER_KEY,                                                                                                 \
+    "Start the node with the key that wrote this vote journal (the file that records the node's votes).")              \
   /* verification */                                                                                                   \
   X(PROOF_TRUNCATED, "The data is incomplete or damaged. Fetch it again.")                                             \
   X(PROOF_INVALID, "Do not trust this data. Get a new copy from its signer or from another node.")                     \

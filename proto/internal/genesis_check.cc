@@ -263,8 +263,9 @@ class Checker {
     for (const auto& participant : genesis_.participants()) nodes += participant.node_key().empty() ? 0 : 1;
     const std::size_t least = genesis_.development() ? 1 : kValidatorsMin;
     require(nodes >= least, "participants",
-            std::to_string(nodes) + " participants have a node key, but at least " + std::to_string(least) +
-                " must have one" + (genesis_.development() ? "" : " unless development is true"));
+            std::to_string(nodes) + (nodes == 1 ? " participant has" : " participants have") +
+                " a node key, but at least " + std::to_string(least) + " must have one" +
+                (genesis_.development() ? "" : " unless development is true"));
   }
 
   const v1::Genesis& genesis_;

@@ -59,7 +59,9 @@ Result<MapPagePtr> DatabaseSnapshot::read_page(const MapPageId& id) const {
   TRY_ASSIGN(std::optional<std::string> bytes, read(Family::kMap, id.key()));
   if (!bytes) return MapPagePtr();
   std::optional<MapPage> page = MapPage::decode(*bytes);
-  if (!page) return fail(Reason::STORE_CORRUPT, "map", "the page at " + id.prefix.hex() + " cannot be decoded");
+  if (!page)
+    return fail(Reason::STORE_CORRUPT, "map",
+                "the page at " + id.prefix.hex() + " in the stored hash tree of ledger records cannot be decoded");
   return std::make_shared<const MapPage>(std::move(*page));
 }
 
@@ -168,7 +170,8 @@ Result<Digest> DatabaseSnapshot::log_node(unsigned level, std::uint64_t index) c
 
 Result<std::string> DatabaseSnapshot::tile(unsigned level, std::uint64_t index, unsigned width) const {
   if (width == 0 || width > kTileWidth)
-    return fail(Reason::NOT_FOUND, "tile", "a tile must have 1 to 256 hashes, not " + std::to_string(width));
+    return fail(Reason::NOT_FOUND, "tile",
+                "a tile (a file of log hashes) must have 1 to 256 hashes, not " + std::to_string(width));
   const std::uint64_t nodes = level >= 64 / kTileHeight ? 0 : record_.tip.log_size.value >> (kTileHeight * level);
   if (index > nodes >> kTileHeight || index * kTileWidth + width > nodes)
     return beyond_log("tile", record_.tip.log_size);
@@ -177,8 +180,9 @@ Result<std::string> DatabaseSnapshot::tile(unsigned level, std::uint64_t index, 
 
 Result<std::string> DatabaseSnapshot::entry_bundle(std::uint64_t index, unsigned width) const {
   if (width == 0 || width > kTileWidth)
-    return fail(Reason::NOT_FOUND, "entries",
-                "an entry bundle must have 1 to 256 entries, not " + std::to_string(width));
+    return fail(
+        Reason::NOT_FOUND, "entries",
+        "an entry bundle (a file of consecutive log entries) must have 1 to 256 entries, not " + std::to_string(width));
   const std::uint64_t size = record_.tip.log_size.value;
   if (index > size >> kTileHeight || index * kTileWidth + width > size)
     return beyond_log("entries", record_.tip.log_size);
