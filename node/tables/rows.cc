@@ -218,9 +218,9 @@ Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   const boost::json::value after = boost::json::parse(builder.query.after, error);
   if (error || !after.is_array() || after.as_array().size() != builder.cursor_columns.size() ||
       builder.cursor_columns.empty())
-    return fail(
-        Reason::BAD_REQUEST, "after",
-        "the paging cursor is not valid for this query. Use the link `next` from the previous response unchanged.");
+    return fail(Reason::BAD_REQUEST, "after",
+                "the paging cursor is not valid for this query. Use the link `next` from the previous response, "
+                "without changing it, to get the next page.");
   const std::string sign = builder.query.order.starts_with('-') ? " < " : " > ";
   std::string text;
   for (std::size_t at = builder.cursor_columns.size(); at-- > 0;) {

@@ -31,7 +31,9 @@ Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRe
                 "the block is marked as a disaster recovery, which a validator may not propose. The validator that "
                 "proposed the block is faulty.");
   if (header.view != request.block.view || (header.view == request.view && header.proposer != proposer))
-    return fail(Reason::LEAF_ALTERED, "proposer", "the block record's view or proposer does not match the proposal");
+    return fail(Reason::LEAF_ALTERED, "proposer",
+                "the proposed block names a different consensus view or proposer than the proposal that contains it. "
+                "The validator that proposed the block is faulty.");
   return {};
 }
 

@@ -54,8 +54,8 @@ const std::vector<Setting>& settings() {
       {"peers.<participant>", "from the log",
        "Address (host:port) of that participant's node, to use instead of its registered address."},
       {"peer_keys.<participant>", "from the log",
-       "Current public key (64 hex digits) of that participant's node. Needed only if this node's log is too old to "
-       "contain the key, and the node cannot get it from its peers."},
+       "Current public key (64 hex digits) of that participant's node. Set it only if that key was registered after "
+       "the end of this node's copy of the log, and this node cannot get the key from its peers."},
       {"log.level", "`info`", "Minimum severity of the messages to log: `debug`, `info`, `warn` or `error`."},
       {"log.format", "`text`", "Format of log messages: `text`, or `json` for one JSON object per line."},
       {"limits.pool_envelopes_max", "`20000`",

@@ -30,7 +30,8 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .sample = &MetricsSnapshot::evidence},
     {.name = "kimberlite_recovery_conflicts",
      .type = MetricType::kGauge,
-     .help = "Number of disaster recoveries that conflict with a final block and have not been dismissed.",
+     .help = "Number of disaster recoveries that conflict with a final block, excluding conflicts cleared with "
+             "`kimberlited recovery dismiss`.",
      .advice = "If it is above 0, the log may have forked. Follow \"A recovery conflicts with a final block\" in the "
                "disaster recovery runbook.",
      .sample = &MetricsSnapshot::recovery_conflicts},
@@ -63,7 +64,7 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .sample = &MetricsSnapshot::disk_free_bytes},
     {.name = "kimberlite_store_bytes",
      .type = MetricType::kGauge,
-     .help = "Size of the store on disk. The log only grows.",
+     .help = "Size of the ledger's database on disk. Expect it to grow, because log entries are never deleted.",
      .sample = &MetricsSnapshot::store_bytes},
     {.name = "kimberlite_final_height",
      .type = MetricType::kGauge,
@@ -77,7 +78,8 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
     {.name = "kimberlite_view",
      .type = MetricType::kGauge,
      .help = "Number of the current consensus view (a round in which one validator, the leader, proposes a block).",
-     .advice = "If it rises while the final height does not, leaders are failing. Check which validators are offline.",
+     .advice = "If it rises while `kimberlite_final_height` does not, the leaders are failing to get their blocks "
+               "finalized. Check which validators are offline.",
      .sample = &MetricsSnapshot::view},
     {.name = "kimberlite_peers_connected",
      .type = MetricType::kGauge,
@@ -109,10 +111,11 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .sample = &MetricsSnapshot::submissions_waiting},
     {.name = "kimberlite_skipped_leaders",
      .type = MetricType::kGauge,
-     .help = "Number of validators whose next turn as leader is skipped, because they were silent or proposed nothing "
-             "while events were waiting.",
-     .advice = "It returns to 0 a few blocks after an outage. If it stays above 0 although the validator is online, "
-               "that node is overloaded, partly disconnected or dishonest. `kimberlite status` names it.",
+     .help = "Number of validators that will lose their next turn to propose a block, because they did not respond or "
+             "proposed nothing while events were waiting.",
+     .advice =
+         "The value returns to 0 a few blocks after an outage ends. If a validator is online but is still skipped, it "
+         "is overloaded, partly disconnected or dishonest. `kimberlite status` shows which validator is skipped.",
      .sample = &MetricsSnapshot::skipped_leaders},
     {.name = "kimberlite_undecided_blocks",
      .type = MetricType::kGauge,
@@ -186,7 +189,8 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .help = "Number of signatures verified in messages from peers."},
     {.name = "kimberlite_synced_writes_total",
      .type = MetricType::kCounter,
-     .help = "Number of writes to the vote journal and the store that were flushed to disk.",
+     .help = "Number of writes that were flushed to disk, both to the ledger's database and to the journal of this "
+             "node's votes.",
      .sample = &MetricsSnapshot::synced_writes},
 });
 

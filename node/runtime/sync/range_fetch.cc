@@ -24,7 +24,9 @@ std::size_t bytes_of(const std::vector<std::string>& leaves) {
 
 Result<void> verify_range(const LogRangeFrame& range, const Digest& root) {
   if (range.before.size() != static_cast<std::size_t>(std::popcount(range.first.value)))
-    return fail(Reason::MALFORMED, "log_range.before", "expected one Merkle peak for each set bit of first_index");
+    return fail(Reason::MALFORMED, "log_range.before",
+                "a peer sent log entries with the wrong number of hashes for the earlier part of the log (one is "
+                "required for each set bit of first_index). The peer is faulty or runs an incompatible release.");
   if (range.leaves.empty())
     return fail(Reason::PROOF_TRUNCATED, "log_range.leaves",
                 "a peer's response lacks the log entry at index " + std::to_string(range.first.value));
@@ -134,7 +136,9 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
   if (segment == segments_.end()) return;
   Result<void> verified = verify_range(range, root_);
   if (verified && range.leaves.size() > segment->count - segment->leaves.size())
-    verified = fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "the response has more leaves than were requested");
+    verified = fail(
+        Reason::FIELD_OUT_OF_RANGE, "log_range.leaves",
+        "a peer sent more log entries than this node requested. The peer is faulty or runs an incompatible release.");
   if (!verified) {
     if (segment->requested_from == peer) release_request(*segment);
     byzantine_peers_.insert(peer);

@@ -306,7 +306,8 @@ Result<void> SnapshotSync::verify_target() const {
   if (target_->header.validators != voters.digest() || votes.kind != consensus::VoteKind::kFinalize ||
       votes.block != target_->block)
     return fail(Reason::PROOF_INVALID, "snapshot_offer.finalization",
-                "the certificate is not a finalization of the snapshot's block by the validators of its epoch");
+                "the validators' signatures that a peer sent with its state snapshot do not prove that the snapshot's "
+                "block is final");
   return consensus::verify_message(votes, target_->header.epoch, voters.size(),
                                    consensus::Ed25519VoteVerifier(genesis_.chain_id, voters));
 }
