@@ -28,7 +28,8 @@ struct MessageChecker {
                   "the sending node's operator.");
     if (block.is_zero() != (kind == VoteKind::kNullify))
       return fail(Reason::MALFORMED, field + ".block",
-                  "the block digest must be zero in a nullify vote, and set in any other vote");
+                  "a vote to skip a consensus round (nullify) must not name a block, and any other vote must name one. "
+                  "If this repeats, notify the sending node's operator.");
     return {};
   }
 
@@ -92,8 +93,11 @@ struct MessageChecker {
                   "If this repeats, notify the sending node's operator.");
     const bool is_reproposal = block.view < proposal.vote.view;
     if (proposal.parent_view >= proposal.vote.view || (is_reproposal && proposal.parent_view < block.view))
-      return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.parent_view",
-                  "the parent view must be below the vote's view and, in a re-proposal, not below the block's view");
+      return fail(
+          Reason::FIELD_OUT_OF_RANGE, "proposal.parent_view",
+          "the block proposal has an invalid parent view (the consensus round that it builds on). The parent view must "
+          "be earlier than the view of the proposer's vote. If the block is being proposed again, the parent view must "
+          "also be at least the block's own view. If this repeats, notify the sending node's operator.");
     return vote(proposal.vote, "proposal.vote");
   }
 

@@ -33,7 +33,8 @@ Result<void> check_record(const v1::BlockRecord& record) {
                 "the block's entry count is too large: first_index + count + 1 must fit in 64 bits");
   if (!record.next_validators().empty() && digest_or_zero(record.next_validators()).is_zero())
     return fail(Reason::FIELD_OUT_OF_RANGE, "block.next_validators",
-                "the digest is all zeros, but must be omitted if the validator set does not change");
+                "the block's hash of the next validators is all zeros, which is invalid (a block that does not change "
+                "the validators must omit this field)");
   if (record.rescue() && record.next_validators().empty())
     return fail(Reason::MISSING_FIELD, "block.next_validators",
                 "a disaster recovery block must name the validators of the next epoch");

@@ -45,14 +45,16 @@ Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::
   if (!first && (header->chain_id != ending.chain_id || header->epoch != ending.epoch ||
                  header->validators != ending.voters.digest() || !header->next_validators.is_zero()))
     return fail(Reason::PROOF_INVALID, ".rescue.record_leaf",
-                "the recovery's base block does not belong to the epoch that the recovery ends");
+                "the disaster recovery builds on a block from outside the epoch (period with the same validators) that "
+                "it ends");
   ExpectedLastBlock expected{digest, made_by_nodes, *std::move(header)};
   if (first && !made_by_nodes) return expected;
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
   if ((!notarized && votes.kind() != v1::VOTE_KIND_FINALIZE) || votes.epoch() != ending.epoch.value ||
       (votes.block() != digest.view() && !made_by_nodes))
     return fail(Reason::PROOF_INVALID, ".rescue.certificate",
-                "the quorum certificate is not for the recovery's base block and epoch");
+                "the validators' votes in the disaster recovery are not for the block that it builds on, or are from "
+                "another epoch");
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (!holds) return fail(holds.error().reason, ".rescue.certificate" + holds.error().field, holds.error().message);
@@ -73,7 +75,8 @@ Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::strin
   for (const std::string& sibling : root.map().siblings()) {
     const auto digest = Digest::from_bytes(sibling);
     if (!digest)
-      return fail(Reason::MALFORMED, ".rescue.roots", "each sibling hash in a root key's proof must have 32 bytes");
+      return fail(Reason::MALFORMED, ".rescue.roots",
+                  "the proof that a root key is on the ledger contains a hash that is not 32 bytes long");
     proof.siblings.push_back(*digest);
   }
   const Result<void> holds = verify_state_map(base.state_root, key_of_record(*key), root.record(), proof);
@@ -153,7 +156,7 @@ Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPla
       recent.first_index() != end - count || recent.peaks_size() != std::popcount(recent.first_index()) ||
       std::cmp_not_equal(peaks.size(), recent.peaks_size()))
     return fail(Reason::MALFORMED, "recent",
-                "the proposal's hashes do not cover the log entries before the last block's record");
+                "the recovery proposal has an incomplete or invalid list of hashes for the most recent log entries");
   plan.before_recent = CompactRange(LogSize{recent.first_index()}, std::move(peaks));
   CompactRange range = plan.before_recent;
   for (std::uint64_t i = 0; i < count; ++i) {
@@ -163,11 +166,14 @@ Result<void> check_recent_hashes(const v1::RescueProposal& proposal, RecoveryPla
   }
   if (range.root() != plan.last.events_root)
     return fail(Reason::PROOF_INVALID, "recent",
-                "the proposal's hashes do not match the log root in the last block's record");
+                "the hashes of recent log entries in the recovery proposal do not match the log root (the hash of the "
+                "whole log) in the proposal's last block");
   const auto hash_of = [](const std::string& envelope) { return leaf_hash(encode_accepted_leaf(envelope)); };
   if (!std::ranges::equal(proposal.blocks().rbegin()->envelopes(), std::span(plan.recent_leaves).last(plan.last.count),
                           {}, hash_of))
-    return fail(Reason::PROOF_INVALID, "blocks", "the last block's envelopes do not match its block record");
+    return fail(
+        Reason::PROOF_INVALID, "blocks",
+        "the recovery proposal's last block is invalid: its envelopes do not match its block record in the log");
   plan.recent_leaves.push_back(plan.block);
   return {};
 }
@@ -207,8 +213,8 @@ Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
   if (certificate.kind() != v1::VOTE_KIND_FINALIZE || certificate.epoch() != ending.epoch.value ||
       recovery_proof.roots_size() != certificate.validators_size())
     return fail(Reason::PROOF_INVALID, ".rescue",
-                "the recovery's quorum certificate must finalize the epoch's last block and have one root key for each "
-                "signature");
+                "the signatures that approve the disaster recovery are invalid: they must be votes to finalize the "
+                "epoch's last block, and each must come with its signer's root key");
   std::vector<PublicKey> keys(ending.voters.size());
   for (int i = 0; i < recovery_proof.roots_size(); ++i) {
     const std::uint32_t signer = certificate.validators(i);
@@ -284,7 +290,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
   if (plan.last.chain_id != genesis.chain_id || plan.last.epoch != epoch || !expected.matches(plan.last) ||
       plan.last.validators != ending.voters.digest() || plan.last.next_validators != plan.next.digest())
     return fail(Reason::PROOF_INVALID, "blocks",
-                "the proposal's last block does not match its network, epoch, base block or validator sets");
+                "the last block of the recovery proposal names the wrong network, epoch or validators, or does not "
+                "follow from the block that the recovery builds on");
 
   plan.base = expected.base;
   TRY(check_recent_hashes(proposal, plan));

@@ -86,7 +86,8 @@ class LinkChecker {
                verify_recovery_certificate({chain_id_, voters_, epoch_, start_block_}, link_.finalization()));
     if (end.matches(header)) return {};
     return fail(Reason::PROOF_INVALID, ".rescue",
-                "the root keys signed a block that is not a valid last block for this recovery");
+                "the block that the participants signed with their root keys is not the block that this disaster "
+                "recovery must end with");
   }
 
   [[nodiscard]] Result<ValidatorSet> check_set(const Digest& named) const {

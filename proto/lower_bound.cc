@@ -92,14 +92,15 @@ Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound
                                      std::to_string(kept.height.value) + " from " + format_time(kept.time_ms));
   if (size > plan.last.log_size()) return loses_blocks;
   if (plan.recent_leaves.empty())
-    return fail(
-        Reason::BAD_REQUEST, bound.source,
-        "the proposal has no log hashes to compare this evidence with. Make the proposal again with this release.");
+    return fail(Reason::BAD_REQUEST, bound.source,
+                "the recovery proposal has no log hashes, so it cannot be checked against this file or mirror. Make "
+                "the proposal again with this release.");
   const auto root = prefix_root(plan, size, logs);
   if (!root)
     return fail(Reason::UNAVAILABLE, bound.source,
-                "this evidence is older than the log hashes in the proposal, and no node or mirror supplied the hashes "
-                "in between. Connect to a surviving node, or give a recent mirror of its log with --mirror.");
+                "the recovery proposal cannot be checked against this file or mirror, which is older than the log "
+                "hashes in the proposal. No node or mirror supplied the hashes in between. Connect to a surviving "
+                "node, or give a recent mirror of its log with --mirror.");
   if (*root != bound.checkpoint.root) return loses_blocks;
   return {};
 }

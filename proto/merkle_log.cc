@@ -158,9 +158,9 @@ Result<std::vector<Digest>> consistency_proof(LogSize old_size, LogSize new_size
 Result<void> verify_inclusion(const Digest& leaf, LogIndex index, LogSize size, const std::vector<Digest>& proof,
                               const Digest& root) {
   if (index.value >= size.value) {
-    return fail(
-        Reason::PROOF_INVALID, "",
-        "leaf " + std::to_string(index.value) + " is not in a log of " + std::to_string(size.value) + " leaves");
+    return fail(Reason::PROOF_INVALID, "",
+                "the proof is for entry " + std::to_string(index.value) + ", which is beyond the end of a log of " +
+                    std::to_string(size.value) + " entries");
   }
   std::uint64_t node = index.value;
   std::uint64_t last = size.value - 1;

@@ -184,9 +184,11 @@ Result<void> check_map(const v1::StateProof& proof, const Digest& state_root) {
     const std::optional<Digest> path = Digest::from_bytes(other_path);
     const std::optional<Digest> value = Digest::from_bytes(other_value);
     if (!path || !value) {
-      return fail(Reason::PROOF_TRUNCATED, "map.other_leaf_path",
-                  "the path and the value digest of the other leaf have " + std::to_string(other_path.size()) +
-                      " and " + std::to_string(other_value.size()) + " bytes instead of 32 each");
+      return fail(
+          Reason::PROOF_TRUNCATED, "map.other_leaf_path",
+          "the proof that the record does not exist is damaged: the two hashes of the neighbouring record have " +
+              std::to_string(other_path.size()) + " and " + std::to_string(other_value.size()) +
+              " bytes instead of 32 each");
     }
     map.other_leaf = StateMapProof::OtherLeaf{*path, *value};
   }

@@ -88,15 +88,19 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
         }
         auto page = MapPage::decode(pages.front());
         pages = pages.subspan(1);
-        if (!page) wrong = Error{Reason::MALFORMED, field, "the bytes are not a page of the state map"};
+        if (!page)
+          wrong = Error{Reason::MALFORMED, field, "a page of hashes in the snapshot's manifest cannot be decoded"};
         if (page && page->hash() != hash)
-          wrong = Error{Reason::PROOF_INVALID, field, "the page does not match its hash"};
+          wrong =
+              Error{Reason::PROOF_INVALID, field, "a page of the snapshot's manifest does not match its expected hash"};
         // Check that each leaf is in the slot that its path selects. The page's hash does not prove this, because a
         // leaf without neighbours gives the same hash in nearby slots. A moved leaf would make its real chunk appear
         // empty.
         for (unsigned slot = 0; page && slot < kPageSlots; ++slot)
           if (page->is_leaf(slot) && !is_below(page->leaf(slot).path, id.child(slot)))
-            wrong = Error{Reason::PROOF_INVALID, field, "a leaf is in the wrong slot for its path"};
+            wrong =
+                Error{Reason::PROOF_INVALID, field,
+                      "the snapshot's manifest is invalid, because a record is at the wrong position in its hash tree"};
         // A page with a single leaf has the same hash as the leaf itself, but a valid map has no such page below the
         // root.
         if (page && id.nibbles > 0 && page->lone_leaf(0, kPageSlots))
@@ -172,7 +176,7 @@ Result<MapPages> ChunkTop::check(std::uint32_t chunk, std::span<const StateItem>
   }
   if (!right)
     return fail(Reason::PROOF_INVALID, "chunk",
-                "the items of chunk " + std::to_string(chunk) + " do not match its hash");
+                "the records in chunk " + std::to_string(chunk) + " of the snapshot do not match that chunk's hash");
   return pages;
 }
 

@@ -66,7 +66,7 @@ namespace kimberlite {
     "that a participant held when it joined).")                                                                        \
   X(SOURCE_NOT_CONFIRMED, "Confirm the receipt of that import first, or use another source.")                          \
   X(SOURCE_NOT_HELD, "Use only the exporter's own imports or opening stock as sources.")                               \
-  X(SOURCE_OVERDRAWN, "Take a weight above zero and no more than the source has left.")                                \
+  X(SOURCE_OVERDRAWN, "Use a weight that is above zero and does not exceed the carats that remain in the source.")     \
   X(SOURCES_NOT_EQUAL, "Correct the sources so that their carats add up to the certificate's weight.")                 \
   X(UNKNOWN_CERTIFICATE,                                                                                               \
     "Check the number. If it appears on a printed certificate, report that certificate as an incident.")               \

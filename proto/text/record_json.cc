@@ -19,7 +19,7 @@ Result<std::unique_ptr<Message>> parse_state_value(std::string_view key, std::st
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
   if (!message->ParseFromArray(value.data(), static_cast<int>(value.size())))
     return fail(Reason::MALFORMED, std::string(key),
-                "the value is not a valid record of the kind that its state key names");
+                "the data stored under this key is not a valid ledger record of the expected kind");
   return message;
 }
 

@@ -258,8 +258,9 @@ Result<std::vector<std::string>> parse_typed_list(std::string_view text) {
   const Digits digits = digits_of(normalize_characters(text));
   if (digits.separators.starts_with(',') && are_thousands(digits))
     return fail(Reason::BAD_REQUEST, "",
-                quoted_excerpt(text) + " could be one number or a list of " + std::to_string(digits.groups.size()) +
-                    ". Write one number without commas, or separate several numbers with semicolons.");
+                quoted_excerpt(text) + " is ambiguous: it could be one number or " +
+                    std::to_string(digits.groups.size()) +
+                    " separate numbers. Write one number without commas, or separate several numbers with semicolons.");
   std::string typed(text);
   std::ranges::replace_if(typed, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ';');
   typed = normalize_characters(typed);
