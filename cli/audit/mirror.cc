@@ -49,8 +49,9 @@ Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocume
   if (stored.checkpoint.size > presented.checkpoint.size) {
     return fail(Reason::UNAVAILABLE, presented.log->name(),
                 "the source has only " + std::to_string(presented.checkpoint.size.value) +
-                    " leaves, but the mirror already has " + std::to_string(stored.checkpoint.size.value) +
-                    " leaves of the same log");
+                    " log entries, but the mirror already has " + std::to_string(stored.checkpoint.size.value) +
+                    " entries of the same log. Try again when the source has caught up, or choose another source with "
+                    "--tiles.");
   }
   return stored.checkpoint.size;
 }

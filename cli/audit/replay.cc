@@ -250,7 +250,8 @@ Result<void> Replay::load(std::string last_leaf, ResumeFileReader& resume_file) 
   const auto header = decode_block_leaf(last_leaf);
   if (!header || header->state_root != state_.root())
     return fail(Reason::STATE_ROOT_DIFFERS, "state_root",
-                "the saved records do not match the state root of the last block");
+                "the records that an earlier audit saved in the --keep file do not match the state root (the hash of "
+                "all records) of the last audited block. Audit the whole log again with a new --keep file.");
   last_leaf_ = std::move(last_leaf);
   last_digest_ = leaf_hash(last_leaf_);
   last_ = *header;

@@ -76,8 +76,9 @@ Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const G
   const LogSize size = saved->checkpoint.size;
   if (size > presented.checkpoint.size)
     return fail(Reason::PROOF_TRUNCATED, file.string(),
-                "the file covers " + std::to_string(size.value) + " leaves, but the log being audited has only " +
-                    std::to_string(presented.checkpoint.size.value));
+                "the file covers " + std::to_string(size.value) +
+                    " log entries from an earlier audit, but the log being audited has only " +
+                    std::to_string(presented.checkpoint.size.value) + ". Audit a more recent copy of the log.");
   TRY(check_same_log({.note = note, .checkpoint = saved->checkpoint}, presented, file.parent_path()));
   std::vector<Digest> peaks = digests(resume_file);
   if (peaks.size() != static_cast<std::size_t>(std::popcount(size.value)) ||

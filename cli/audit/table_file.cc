@@ -46,7 +46,9 @@ Result<Queue> TableFile::dequeue(Queue& queue, Phase phase) {
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [&] { return !queue.empty() || phase_ != phase; });
   if (phase_ == Phase::kAborted)
-    return fail(Reason::LOG_INCONSISTENT, file_.string(), "the log failed the audit, so the tables were not written");
+    return fail(Reason::LOG_INCONSISTENT, file_.string(),
+                "the log failed the audit, so the tables were not written to this file. See the audit's findings for "
+                "the cause.");
   bytes_ = 0;
   changed_.notify_all();
   return std::exchange(queue, {});

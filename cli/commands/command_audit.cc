@@ -387,7 +387,7 @@ void add_audit_commands(CLI::App& app, Context& context) {
     });
   };
   add_signers_command(
-      "log-keys", "Print the log's current verifier keys for other transparency log clients (C2SP signed-note format)",
+      "log-keys", "Print the public keys that third-party log tools need to verify the log (C2SP signed-note format)",
       print_log_keys);
   add_signers_command(
       "log-policy",

@@ -61,9 +61,9 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
                     " has no validator in the epoch that is being recovered, so its signature would not count. Sign as "
                     "a participant that has one.");
   if (plan.is_drill() && !options.dry_run)
-    return fail(
-        Reason::BAD_REQUEST, "--as",
-        "this proposal is from a drill and cannot be signed. Add --dry-run to check your root key without signing.");
+    return fail(Reason::BAD_REQUEST, "--as",
+                "this recovery proposal is from a drill and cannot be signed. Add --dry-run to check your root key "
+                "without signing.");
   const auto index = static_cast<std::uint32_t>(voter - voters.begin());
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   TRY_ASSIGN(const auto root, wallet.root(party));
@@ -159,8 +159,8 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
   command->add_flag("-y,--yes", options->yes, "Do not prompt for confirmation");
   command->footer(
       "The proposal is also checked against the proofs, checkpoints and mirrors in the home folder, and is refused if "
-      "it would discard a log entry that they cover. From one home folder, you can sign only one proposal per epoch "
-      "unless you use --supersede.");
+      "it would discard a log entry that they cover. From one home folder, you can sign only one proposal per epoch (a "
+      "period with the same validators), unless you use --supersede.");
   command->callback([&context, options] {
     context.action = [&context, options] { return review_and_sign_recovery(context, *options); };
   });

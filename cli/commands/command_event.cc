@@ -252,7 +252,9 @@ void add_proposal(CLI::App& command, ProposalArguments& arguments) {
                   "Deadline for objections to the motion (default: the earliest time allowed)")
       ->type_name("TIME")
       ->needs(propose);
-  command.add_option("--meeting", arguments.meeting, "Id of the meeting in session that decides the motion")
+  command
+      .add_option("--meeting", arguments.meeting,
+                  "Id of the meeting that decides the motion; the meeting must be in session")
       ->type_name("ID")
       ->needs(propose);
 }
@@ -304,11 +306,11 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const bool by_trader = event.signed_by() == v1::EventOption::TRADER;
   if (verb.group.empty() || by_trader) {
     command
-        ->add_option(by_trader ? "--trader,--body" : "--office,--body", arguments->holder,
-                     !by_trader ? "Office that signs (default: the party's first office with the required role)"
-                     : is_about_certificate(verb)
-                         ? "Trader that signs (default: the trader named on the certificate)"
-                         : "Trader that signs (default: the trader whose key is in the home folder)")
+        ->add_option(
+            by_trader ? "--trader,--body" : "--office,--body", arguments->holder,
+            !by_trader ? "Office that signs (default: the signing party's first office that may sign this event)"
+            : is_about_certificate(verb) ? "Trader that signs (default: the trader named on the certificate)"
+                                         : "Trader that signs (default: the trader whose key is in the home folder)")
         ->type_name("NAME");
   }
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
@@ -325,7 +327,9 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   add_send_options(*command, *arguments);
   const auto others = std::make_shared<std::vector<std::string>>();
   if (accepts_several_certificates(verb))
-    command->add_option("NUMBERS", *others, "Further certificate numbers; the same event is submitted for each")
+    command
+        ->add_option("NUMBERS", *others,
+                     "More certificate numbers; the command submits the same event for each certificate")
         ->excludes(command->get_option("--save"));
   command->callback([&context, &verb, arguments, others] {
     require_without_offer(verb, *arguments);

@@ -299,11 +299,15 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
 }
 
 void add_genesis_check(CLI::App& network, Context& context) {
-  auto* check = network.add_subcommand(
-      "check", "Print every field of a genesis document, and compare it with your offer and the agreed template");
+  auto* check = network.add_subcommand("check",
+                                       "Print every field of a genesis document, and compare it with your signed offer "
+                                       "and the settings that the founders agreed on");
   const auto arguments = std::make_shared<GenesisCheckArguments>();
   check->add_option("FILE", arguments->file, "Genesis document to check")->required();
-  check->add_option("--offer", arguments->offers, "Offer that the document must contain, usually your own (repeatable)")
+  check
+      ->add_option(
+          "--offer", arguments->offers,
+          "File from `kimberlite offer` whose details the genesis document must contain, usually your own (repeatable)")
       ->expected(1)
       ->allow_extra_args(false)
       ->take_all()
@@ -338,20 +342,27 @@ void add_offer(CLI::App& app, Context& context) {
       ->type_name("KEY");
   command
       ->add_option("--office,--body", arguments->offices,
-                   "Office that handles exports and imports, optionally with its public key (repeatable; default: "
-                   "CODE-AUTHORITY)")
+                   "Office that handles exports and imports, optionally with its public key (repeatable; default: your "
+                   "participant code followed by -AUTHORITY, such as BW-AUTHORITY)")
       ->type_name("NAME[:KEY]");
   command->add_option("--trader", arguments->traders, "Trader to register, optionally with its public key (repeatable)")
       ->type_name("NAME[:KEY]");
-  command->add_option("--lot", arguments->lots, "Lot of rough diamonds in the participant's opening stock (repeatable)")
+  command
+      ->add_option("--lot", arguments->lots,
+                   "Lot of rough diamonds that the participant already has when it joins, such as OPEN-BW:BW:1000.00 "
+                   "(repeatable)")
       ->type_name("LOT:ORIGIN:CARATS");
   command
       ->add_option("--prefix", arguments->prefix,
                    "Prefix of the participant's certificate numbers (default: the participant code)")
       ->type_name("LETTERS");
-  command->add_option("--out", arguments->out, "Offer file to write (default: CODE.offer)")->type_name("FILE");
+  command
+      ->add_option("--out", arguments->out,
+                   "Offer file to write (default: named after the participant code, such as BW.offer)")
+      ->type_name("FILE");
   command->footer(
-      "The command generates any missing keys in keys/CODE in the home folder. It needs no network connection.");
+      "The command generates any missing keys in your participant's part of the home folder, such as keys/BW. It needs "
+      "no network connection.");
   command->callback(
       [&context, arguments] { context.action = [&context, arguments] { return make_offer(context, *arguments); }; });
 }

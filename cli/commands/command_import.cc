@@ -382,13 +382,15 @@ void add_import_command(CLI::App& app, Context& context) {
       ->type_name("N");
   command->footer(
       "Run `kimberlite help import` for a description of the columns. A sheet without an \"event\" column is read as a "
-      "register, with one row per certificate. The first import of a register proposes how to interpret its columns, "
-      "and saves that layout in imports/ in the home folder.\nLines that fail are listed, and the exit code is 6. You "
+      "register (an office's own spreadsheet, with one row per certificate). The first time that you import a "
+      "register, the command proposes a meaning for each column, and saves that layout in imports/ in the home "
+      "folder.\nLines that fail are listed, and the exit code is 6. You "
       "can safely run the import again, even after correcting or renaming the file: it retries the failed lines and "
       "skips events that are already on the ledger. The signed events and their results are recorded in imports/.\nIf "
       "a participant requires the importer's acknowledgement before it confirms a receipt, the acknowledgement is "
-      "submitted first. On a replay network, the clock is advanced to each line's time (column t) before the line is "
-      "submitted.\nFor testing, a line can state its expected result in the columns expect (accepted or refused) and "
+      "submitted first. On a test network with a simulated clock, the command advances the clock to each line's time "
+      "(column t) before it submits the line.\nFor testing, a line can state its expected result in the columns expect "
+      "(accepted or refused) and "
       "reason. Such a line fails if its result differs. It is skipped if its event is unknown or its signing key is "
       "not in the home folder, so that several parties can share one file.");
   command->callback(

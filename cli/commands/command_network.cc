@@ -44,7 +44,8 @@ Result<NetworkTemplate> wanted_network(const NewOptions& options) {
     if (!day) return fail(day.error().reason, "--begin", day.error().message);
     if (options.clock != "replay")
       return fail(Reason::BAD_REQUEST, "--begin",
-                  "only a replay network can have a start date. Add --clock replay, or remove --begin.");
+                  "only a replay network (a test network with a simulated clock) can have a start date. Add --clock "
+                  "replay, or remove --begin.");
     return simple_network(options.nodes, options.clock, TimeMs{*day * kDayMs});
   }
   TRY_ASSIGN(auto text, read_file(options.template_file));
@@ -120,16 +121,17 @@ void add_network_commands(CLI::App& app, Context& context) {
       ->check(CLI::Range(std::size_t{1}, kSimpleNodesMax))
       ->capture_default_str()
       ->excludes(from_template);
-  make->add_option(
-          "--clock", options->clock,
-          "Source of the ledger's time: wall (real time) or replay (simulated time, advanced with the clock key)")
+  make->add_option("--clock", options->clock,
+                   "Source of the ledger's time: wall (real time) or replay (simulated time, which you advance with "
+                   "`kimberlite clock advance`)")
       ->check(CLI::IsMember({"wall", "replay"}))
       ->capture_default_str()
       ->excludes(from_template);
-  make->add_option("--begin", options->begin, "Start date of a replay network's clock, such as 2007-01-01")
+  make->add_option("--begin", options->begin,
+                   "Date on which the simulated clock starts, such as 2007-01-01 (only with --clock replay)")
       ->type_name("DATE")
       ->excludes(from_template);
-  make->add_option("--name", options->name, "Name of the network, which also identifies the log in its checkpoints");
+  make->add_option("--name", options->name, "Name of the network; auditors also see it as the name of the log");
   make->add_option("--out", options->out, "Folder for the network's files; it must be new or empty")
       ->required()
       ->type_name("DIR");

@@ -194,7 +194,9 @@ void add_proof_commands(CLI::App& app, Context& context) {
       ->add_option("NUMBER", prove_options->key,
                    "Certificate number, or the key of another record, such as participant/BW")
       ->required();
-  prove_command->add_option("--out", prove_options->out, "Proof file to write (default: NUMBER.kimberlite-proof)")
+  prove_command
+      ->add_option("--out", prove_options->out,
+                   "Proof file to write (default: named after the record, such as BW-0002601.kimberlite-proof)")
       ->type_name("FILE");
   prove_command->callback([&context, prove_options] {
     context.action = [&context, prove_options] { return prove(context, *prove_options); };

@@ -215,10 +215,15 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (!save_.empty()) {
     TRY(replace_file(save_, envelope.bytes));
     saved_ = true;
-    return fail(Reason::BAD_REQUEST, "", "the event was not sent.");
+    return fail(Reason::BAD_REQUEST, "",
+                "the event was not sent, because --save writes it to a file instead. To send it, run the command "
+                "without --save.");
   }
   declined_ = prompts_user_ && !confirm_sending(context_);
-  if (declined_) return fail(Reason::BAD_REQUEST, "", "the event was not sent.");
+  if (declined_)
+    return fail(
+        Reason::BAD_REQUEST, "",
+        "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
   const std::string trader_message = unknown_trader_message(party, event);
   auto verdict = submit_deduplicated(envelope, party);
   if (verdict && !verdict->refusal) completion_.note_accepted(event);

@@ -143,7 +143,8 @@ class Passphrases {
       auto read = read_key_text(source_, kSourceBytesMax);
       if (!read)
         return fail(Reason::BAD_REQUEST, "--passphrase-file",
-                    source_ + " cannot be read, or has more than two lines of " + std::to_string(kPassphraseBytesMax) +
+                    source_ + " cannot be read, or is too large. It may have two lines of up to " +
+                        std::to_string(kPassphraseBytesMax) +
                         " bytes each. Check the file's path, permissions and contents.");
       if (read->world_readable)
         std::cerr << "warning: every user of this machine can read the passphrase in " << source_

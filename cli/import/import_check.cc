@@ -90,8 +90,9 @@ ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& opt
     std::optional<Error> fault =
         is_event ? shape_fault(line, options.default_actor)
                  : Error{Reason::BAD_REQUEST, "action",
-                         line.action.empty() ? "the row does not name an event"
-                                             : "this event is unknown. Run `kimberlite help events` for a list."};
+                         line.action.empty()
+                             ? "the row does not name an event. Enter one, such as cert.ship, in the event column."
+                             : "this event is unknown. Run `kimberlite help events` for a list."};
     const bool is_sound = !fault;
     if (is_sound && choice != nullptr) fault = key_fault(*choice, line, options.default_actor);
     if (!fault)

@@ -49,9 +49,9 @@ std::vector<std::filesystem::path> sorted_entries(const std::filesystem::path& f
 /// Returns a summary of the envelope's events for the log, such as "receipt.confirm BW-0002601".
 Result<std::string> describe_envelope(std::string_view payload, const std::optional<Digest>& chain_id) {
   const auto unknown = [] {
-    return fail(
-        Reason::BAD_REQUEST, "envelope",
-        "the envelope is malformed or contains an event that this release does not support, so it was not signed");
+    return fail(Reason::BAD_REQUEST, "envelope",
+                "the envelope is malformed or contains an event that this release does not support, so it was not "
+                "signed. Reload the page and try again. If the error remains, upgrade kimberlite.");
   };
   v1::Envelope envelope;
   if (!envelope.ParseFromArray(payload.data(), static_cast<int>(payload.size())) || envelope.events().empty())

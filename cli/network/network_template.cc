@@ -99,7 +99,7 @@ class ParticipantReader {
     if (offices == nullptr) return {};
     if (!offices->is_array())
       return fail(Reason::BAD_CONFIGURATION, path_ + ".bodies",
-                  "must be a list of {code, exporting, importing} tables");
+                  "must be a list of offices, each a TOML table with the keys code, exporting and importing");
     for (auto& office : offices->get_array()) {
       if (auto* entry = office.if_object()) {
         if (auto name = extract_key(*entry, "code")) (*entry)["holder"] = std::move(*name);
@@ -252,7 +252,8 @@ Result<NetworkTemplate> read_network(const json::object& document) {
   } else if (result.genesis->rules() > ledger::newest_supported_rules_version()) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "the newest rules version that this release supports is " +
-                    std::to_string(ledger::newest_supported_rules_version()));
+                    std::to_string(ledger::newest_supported_rules_version()) +
+                    ". Set a lower version in the template, or upgrade kimberlite.");
   } else if (result.genesis->rules() == kFirstRulesVersion) {
     result.genesis->clear_rules();  // Leave version 1 unset, to match releases that had no rules versions.
   }
@@ -277,7 +278,9 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
   for (std::size_t index = 0; index < participants->get_array().size(); ++index) {
     const std::string path = "participants[" + std::to_string(index) + "]";
     const auto* table = participants->get_array()[index].if_object();
-    if (table == nullptr) return fail(Reason::BAD_CONFIGURATION, path, "must be a table");
+    if (table == nullptr)
+      return fail(Reason::BAD_CONFIGURATION, path,
+                  "must be a table. Write each participant as a [[participants]] section of the template.");
     TRY(ParticipantReader(*table, path).read(*result->genesis, result->validators, own_prefixes));
   }
   return result;

@@ -153,7 +153,9 @@ void NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms
   }
   v1::SubmitRequest request;
   if (!request.mutable_envelope()->ParseFromString(signed_bytes))
-    return completion(fail(Reason::MALFORMED, "envelope", "the data is not a signed envelope"));
+    return completion(fail(Reason::MALFORMED, "envelope",
+                           "the data to submit is not a signed envelope (a group of events with a signature). Create "
+                           "and sign the events again."));
   const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
     stubs_->ledger->async()->Submit(context, sent_request, response, std::move(done));
   };

@@ -35,10 +35,13 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
 Result<void> verify_sides(const v1::RecoveryConflict& conflict, const GenesisDocument& genesis,
                           const v1::EpochChain& epochs) {
   if (conflict.recovery().rescue().empty())
-    return fail(Reason::PROOF_INVALID, "recovery", "the recovery is not signed by root keys");
+    return fail(Reason::PROOF_INVALID, "recovery",
+                "the node reports a conflicting disaster recovery, but that recovery is not signed by root keys. Do "
+                "not rely on this report. Check another node with --node.");
   if (!conflict.has_finalization())
     return fail(Reason::PROOF_TRUNCATED, "finalization",
-                "the node has no finalization certificate for its final block");
+                "the node reports that a disaster recovery conflicts with one of its blocks, but has no finalization "
+                "certificate to prove that the block is final. Check another node with --node.");
   if (conflict.finalization().block() == conflict.recovery().block())
     return fail(Reason::PROOF_INVALID, "finalization", "the recovery and the final block are the same block");
   TRY(verify_finalization(conflict.recovery(), genesis, epochs));

@@ -45,7 +45,8 @@ Result<std::string> state_key_of(std::string_view typed) {
                 "the ledger has no records of the kind \"" + std::string(kind) +
                     "\". Start the key with a known kind, such as certificate/, participant/ or measure/.");
   return fail(Reason::MALFORMED_NUMBER, std::string(typed),
-              "this is not a certificate number or a state key. Give a number such as BW-0002601 or IN-T000017, or a "
+              "this is not a certificate number or the key of a ledger record. Give a number such as BW-0002601 or "
+              "IN-T000017, or a "
               "key such as participant/BW or review/RV-BW-2007.");
 }
 
