@@ -69,8 +69,9 @@ Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, L
   TRY_ASSIGN(const auto bundle, fetch_tile(source, first));
   const auto leaves = split_bundle(bundle, first.width, true).leaves;
   if (leaves.empty())
-    return fail(Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(),
-                "the first entry bundle contains no leaves. Try again, or choose another source with --tiles.");
+    return fail(
+        Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(),
+        "the first entry bundle (a file of log entries) is empty. Try again, or choose another source with --tiles.");
   const auto header = decode_block_leaf(leaves.front());
   const auto envelope = decode_accepted_leaf(leaves.front());
   const bool others =

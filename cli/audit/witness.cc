@@ -49,8 +49,8 @@ Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedChec
   TRY_ASSIGN(const auto end, log_root(longer.checkpoint.size, nodes));
   if (end != longer.checkpoint.root) {
     return fail(Reason::PROOF_INVALID, longer.log->name(),
-                "the hash tiles produce the root " + end.hex() + ", but the checkpoint has the root " +
-                    longer.checkpoint.root.hex());
+                "the hash tiles (the files with the log's hashes) produce the root hash " + end.hex() +
+                    ", but the signed checkpoint has the root hash " + longer.checkpoint.root.hex());
   }
   TRY_ASSIGN(const auto begin, log_root(shorter.checkpoint.size, nodes));
   // The two roots came from separate tile reads, so prove that they belong to one tree. Otherwise a server could frame
@@ -59,7 +59,8 @@ Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedChec
   if (auto one =
           verify_consistency(shorter.checkpoint.size, begin, longer.checkpoint.size, longer.checkpoint.root, proof);
       !one) {
-    return fail(Reason::PROOF_INVALID, longer.log->name(), "the hash tiles are inconsistent with each other");
+    return fail(Reason::PROOF_INVALID, longer.log->name(),
+                "the hash tiles (the files with the log's hashes) are inconsistent with each other");
   }
   return begin == shorter.checkpoint.root ? Result<void>{} : report_split_view(stored, presented, folder);
 }

@@ -364,8 +364,9 @@ void add_audit_commands(CLI::App& app, Context& context) {
   audit_command->footer(
       "The audit verifies the signatures on the checkpoint, the hashes of all log entries and tiles, and the signature "
       "of every envelope. It replays every event to check the rules and each block's state root. For each failed "
-      "check, it prints the expected value, the value found and the likely cause.\nWith --keep, the log must extend "
-      "the log that was audited before. The --keep file contains all records of the ledger. If the file is damaged, "
+      "check, it prints the expected value, the value found and the likely cause.\nWith --keep, the audit also checks "
+      "that the entries that it verified before are unchanged. The --keep file contains all records of the ledger. If "
+      "the file is damaged, "
       "the whole log is audited again.");
   audit_command->callback([&context, audit_options] {
     context.action = [&context, audit_options] { return audit(context, *audit_options); };

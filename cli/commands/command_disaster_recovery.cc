@@ -158,8 +158,8 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
       ->needs(party);
   command->add_flag("-y,--yes", options->yes, "Do not prompt for confirmation");
   command->footer(
-      "The proposal is also checked against the proofs, checkpoints and mirrors in the home folder, and is refused if "
-      "it would discard a log entry that they cover. From one home folder, you can sign only one proposal per epoch (a "
+      "The command refuses the proposal if it would discard a log entry that a proof file, signed checkpoint or mirror "
+      "in the home folder shows to be final. From one home folder, you can sign only one proposal per epoch (a "
       "period with the same validators), unless you use --supersede.");
   command->callback([&context, options] {
     context.action = [&context, options] { return review_and_sign_recovery(context, *options); };

@@ -244,8 +244,9 @@ ExitCode submit_all(const Context& context, const EventVerb& verb, EventArgument
 void add_proposal(CLI::App& command, ProposalArguments& arguments) {
   auto* propose =
       command.add_option("--propose", arguments.motion,
-                         "Propose this event in a new motion with this id. After the motion is adopted, submit the "
-                         "event with --motion or, from rules version 3, with `kimberlite motion carry-out`");
+                         "Open a motion with this id that proposes the event, instead of submitting the event. After "
+                         "the motion is adopted, repeat the command with --motion in place of --propose. From rules "
+                         "version 3, you can run `kimberlite motion carry-out` instead");
   propose->type_name("MOTION");
   command
       .add_option("--closes", arguments.closes,

@@ -211,7 +211,7 @@ void add_options(CLI::App& command, TableOptions& options) {
   command.add_flag("--csv", options.csv, "Print the result as CSV");
   command
       .add_option("--tables", options.file,
-                  "Query this file, written by `kimberlite audit --sqlite`, instead of a node")
+                  "Read from a database written by `kimberlite audit --sqlite` instead of querying a node")
       ->check(CLI::ExistingFile);
 }
 

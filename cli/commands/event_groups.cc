@@ -25,7 +25,7 @@ constexpr auto kEventGroups = std::to_array<EventGroup>({
     {"export", "Link an export to the records of where its diamonds were mined and bought"},
     {"footprint", "Publish and compare size profiles of a territory's diamonds"},
     {"group", "Appoint a working group"},
-    {"indication", "Report and assess a sign that a participant does not comply"},
+    {"indication", "Raise and assess a concern that a participant is breaking the scheme's rules"},
     {"key", "Register, revoke or replace signing keys on the ledger"},
     {"licence", "Grant or revoke a licence to mine or trade, or record an inspection of its holder"},
     {"measure", "Impose, change or lift an embargo, a suspension or monitoring"},

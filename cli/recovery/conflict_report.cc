@@ -21,7 +21,8 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
   const auto& links = epochs.links();
   if (certificate.epoch() == 0 || std::cmp_greater(certificate.epoch() - 1, links.size()))
     return fail(Reason::PROOF_INVALID, "epoch",
-                "the node's proofs of validator changes do not reach the epoch of the finalization certificate");
+                "the signatures in the node's evidence cannot be verified, because the node did not prove which nodes "
+                "were validators at that time. Check another node with --node.");
   TRY_ASSIGN(const auto known,
              verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1)));
   const ValidatorSet& voters = known.sets.back();
@@ -43,7 +44,9 @@ Result<void> verify_sides(const v1::RecoveryConflict& conflict, const GenesisDoc
                 "the node reports that a disaster recovery conflicts with one of its blocks, but has no finalization "
                 "certificate to prove that the block is final. Check another node with --node.");
   if (conflict.finalization().block() == conflict.recovery().block())
-    return fail(Reason::PROOF_INVALID, "finalization", "the recovery and the final block are the same block");
+    return fail(Reason::PROOF_INVALID, "finalization",
+                "the node reports a conflict between a disaster recovery and a final block, but both are the same "
+                "block. Do not rely on this report. Check another node with --node.");
   TRY(verify_finalization(conflict.recovery(), genesis, epochs));
   return verify_finalization(conflict.finalization(), genesis, epochs);
 }

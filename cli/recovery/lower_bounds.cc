@@ -127,7 +127,9 @@ class HashSources {
     readers_.emplace_back([size, tiles = tile_nodes(**source, size)](unsigned level, std::uint64_t index) {
       const bool within = index < (size.value >> level);
       return within ? tiles(level, index)
-                    : fail(Reason::NOT_FOUND, "", "this copy of the log is too short to contain the hash");
+                    : fail(Reason::NOT_FOUND, "",
+                           "this copy of the log ends before the entries that must be checked. Use a more recent copy "
+                           "of the log.");
     });
     sources_.push_back(*std::move(source));
   }
