@@ -32,11 +32,12 @@ std::unexpected<Refusal> refuse(Error error) {
 Result<void> check_not_after(const v1::Envelope& envelope, TimeMs now) {
   if (envelope.not_after_ms() < now.value)
     return fail(Reason::ENVELOPE_EXPIRED, "not_after_ms",
-                concat({"the envelope expired at ", format_time(TimeMs{envelope.not_after_ms()}),
+                concat({"the signed transaction expired at ", format_time(TimeMs{envelope.not_after_ms()}),
                         ", and the ledger's time is ", format_time(now)}));
   if (envelope.not_after_ms() > now.value + kNotAfterAheadMaxMs)
-    return fail(Reason::NOT_AFTER_TOO_FAR, "not_after_ms",
-                concat({"the envelope expires more than 7 days after the ledger's time, ", format_time(now)}));
+    return fail(
+        Reason::NOT_AFTER_TOO_FAR, "not_after_ms",
+        concat({"the signed transaction expires more than 7 days after the ledger's time, ", format_time(now)}));
   return {};
 }
 
@@ -82,7 +83,7 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
     return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_certificate_number(event)));
   if (needed > version)
     return fail(Reason::NOT_YET_IN_FORCE, "",
-                concat({event.kind->name, " with these fields requires rules version ", std::to_string(needed),
+                concat({event.kind->name, ", as you filled it in, requires rules version ", std::to_string(needed),
                         ", but the network uses version ", std::to_string(version)}));
   if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
   return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)

@@ -44,7 +44,9 @@ Result<void> check_offer(const Context& context, const v1::NeedRecord& need, con
   if (!signed_by_root_or_observer(context))
     return refuse_signer(context.signer, "a participant's root key or an observer");
   if (need.participant() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id", "a participant cannot offer assistance for its own need");
+    return fail(Reason::NOT_ELIGIBLE, "id",
+                "a participant cannot offer assistance for its own need. Give the id of another participant's request "
+                "for assistance.");
   TRY(check_state(need, v1::NEED_STATE_OPEN,
                   "is no longer open, because an offer was accepted or the need was closed"));
   if (event.value_cents() < 0)
@@ -87,7 +89,7 @@ Result<void> apply(Context& context, const v1::AssistanceOffer& event) {
   if (offer == offers.end()) {
     if (offers.size() >= kOffersMax)
       return fail(Reason::RECORD_FULL, "id",
-                  concat({"the need already has the maximum of ", std::to_string(kOffersMax), " offers"}));
+                  concat({"the assistance need already has the maximum of ", std::to_string(kOffersMax), " offers"}));
     need.add_offers();
     offer = std::prev(offers.end());
   }
@@ -106,8 +108,9 @@ Result<void> apply(Context& context, const v1::AssistanceAccept& event) {
                   "is no longer open, because an offer was accepted or the need was closed"));
   const auto offer = std::ranges::find(need.offers(), event.donor(), &v1::OfferLine::donor);
   if (offer == need.offers().end())
-    return fail(Reason::NOT_FOUND, "donor",
-                concat({event.donor(), " has made no offer for this need. Name a donor that has made an offer."}));
+    return fail(
+        Reason::NOT_FOUND, "donor",
+        concat({event.donor(), " has made no offer for this assistance need. Name a donor that has made an offer."}));
   if (offer->until_day() < day_of(context.now))
     return fail(Reason::TOO_LATE, "donor",
                 concat({"the offer was valid until ", format_date(offer->until_day()),
@@ -131,7 +134,8 @@ Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
     drop_oldest_entries(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
   if (need.milestones_size() >= kMilestonesMax)
     return fail(Reason::RECORD_FULL, "id",
-                concat({"the need already has the maximum of ", std::to_string(kMilestonesMax), " progress reports"}));
+                concat({"the assistance need already has the maximum of ", std::to_string(kMilestonesMax),
+                        " progress reports"}));
   v1::AssistanceLine& line = *need.add_milestones();
   line.set_by(party);
   line.set_text(event.text());
@@ -150,9 +154,10 @@ Result<void> apply(Context& context, const v1::AssistanceClose& event) {
   if (!need.recommendation().empty()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(need.recommendation());
     if (!recommendation || recommendation->state() != v1::RECOMMENDATION_STATE_VERIFIED)
-      return fail(Reason::WRONG_STATE, "id",
-                  concat({"the need is linked to the recommendation ", need.recommendation(),
-                          ", which is not verified yet. Close the need after the recommendation is verified."}));
+      return fail(
+          Reason::WRONG_STATE, "id",
+          concat({"the assistance need is linked to the recommendation ", need.recommendation(),
+                  ", whose completion is not verified yet. Close the assistance need after that verification."}));
   }
   need.set_state(v1::NEED_STATE_CLOSED);
   need.set_evaluation(event.text());

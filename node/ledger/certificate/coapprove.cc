@@ -27,9 +27,9 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
   const bool named = std::ranges::find(approvers, context.signer.party()) != approvers.end();
   if (named && is_expert_key(context.signer)) return certificate;
   if (approvers.empty())
-    return fail(
-        Reason::SIGNER_NOT_AUTHORISED, "",
-        "no expert can co-approve this certificate any more. The exporter must void it and issue a new certificate.");
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "",
+                "no expert can co-approve this certificate any more, because its list of approving experts is empty. "
+                "The exporter must void it and issue a new certificate.");
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
               concat({"this event must be signed by an expert named in the measure that applied when the certificate "
                       "was issued, not by ",

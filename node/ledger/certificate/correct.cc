@@ -30,7 +30,8 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
   TRY(require_state(context, certificate));
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
-                "the certificate is a re-export, and only certificates for production can be corrected");
+                "the certificate is a re-export, and only certificates for production (diamonds mined in the "
+                "exporter's territory) can be corrected");
   const std::int32_t percent = context.network.parameters().correction_percent();
   const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))

@@ -67,17 +67,18 @@ Result<void> check_amounts(const v1::CertificateIssue& event) {
 
 Result<void> prove_production(const Context& context, const v1::CertificateIssue& event) {
   if (event.sources_size() != 0)
-    return fail(
-        Reason::ORIGIN_NOT_PROVEN, "sources",
-        "a certificate for production must not list sources. Remove the sources, or set the basis to reexport.");
+    return fail(Reason::ORIGIN_NOT_PROVEN, "sources",
+                "a certificate for production (diamonds mined in your own territory) must not list sources. Remove the "
+                "sources, or set the basis to reexport.");
   if (event.origin().empty())
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
                 concat({"a certificate for production needs an origin. Give the territory of ", context.signer.party(),
                         " where the diamonds were mined."}));
   if (territory_holder(context, event.origin()) != context.signer.party())
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"the origin of production must be a territory of ", context.signer.party(), ", but is \"",
-                        event.origin(), "\". Correct the origin, or set the basis to reexport."}));
+                concat({"for diamonds that you export as your own production, the origin must be a territory of ",
+                        context.signer.party(), ", but is \"", event.origin(),
+                        "\". Correct the origin, or set the basis to reexport."}));
   return {};
 }
 

@@ -28,11 +28,11 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
   if (receipt_policy(context.transaction, certificate.importer(), context.now) !=
       v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY)
     return {};
-  return fail(
-      Reason::ACKNOWLEDGEMENT_MISSING, "number",
-      concat({certificate.importer(), " requires the importing trader to acknowledge receipt first, and ",
-              certificate.importer_trader(),
-              " has not done so. Wait for the acknowledgement, or give a reason (cause) to confirm without it."}));
+  return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
+              concat({certificate.importer(), " requires the importing trader to acknowledge receipt first, and ",
+                      certificate.importer_trader(),
+                      " has not done so. Wait for the acknowledgement, or give a reason in the field cause to confirm "
+                      "without it."}));
 }
 
 /// Checks a receipt that only the trader has confirmed against the weight that the office measured. If the two weights
@@ -53,9 +53,9 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
   if (!can_hold_unchecked(certificate))
     return fail(Reason::WRONG_STATE, "weight_centicarats",
                 concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
-                        " ct, which cannot be undone because re-exports already draw ",
+                        " ct. You cannot replace the trader's receipt, because re-exports already draw ",
                         format_hundredths(certificate.drawn_centicarats()),
-                        " ct from it. Check the weight, or void those re-exports first."}));
+                        " ct from this shipment. Check the weight, or void those re-exports first."}));
   hold_unchecked(certificate);
   return {};
 }

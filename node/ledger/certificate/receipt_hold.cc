@@ -16,8 +16,8 @@ Result<void> apply(Context& context, const v1::ReceiptHold& event) {
       return fail(Reason::WRONG_STATE, "number",
                   concat({"the receipt was already confirmed by ",
                           certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
-                          ". Goods can be held only if no re-export draws on them, and after the confirming office has "
-                          "withdrawn its receipt (event receipt.withdraw)."}));
+                          ". To hold the goods, the confirming office must first withdraw its receipt (event "
+                          "receipt.withdraw). Goods that a re-export already uses cannot be held."}));
     TRY(require_state(context, certificate));
     certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   }

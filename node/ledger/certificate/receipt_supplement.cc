@@ -16,7 +16,9 @@ namespace kimberlite::ledger {
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   if (context.has(RulesFeature::kSupplementNeedsId) && event.id().empty())
-    return fail(Reason::MISSING_FIELD, "id", "a supplement needs an id, so that it cannot be counted twice");
+    return fail(Reason::MISSING_FIELD, "id",
+                "a supplement (goods that arrive later to complete a short delivery) needs an id, so that it cannot be "
+                "counted twice");
   auto& supplements = *certificate.mutable_supplements();
   if (std::ranges::find(supplements, event.id()) != supplements.end())
     return fail(Reason::EXISTS_ALREADY, "id",

@@ -59,7 +59,8 @@ Result<std::string> draw_any(Context& context, const v1::Source& source) {
     return draw_import(context, *std::move(import), source);
   return fail(Reason::SOURCE_UNKNOWN, "number",
               concat({"the source ", source.number(),
-                      " is not on the ledger, either as a certificate or as a lot of opening stock"}));
+                      " is not on the ledger, either as a certificate or as a lot of opening stock (diamonds that a "
+                      "participant had when it joined). Check the source's number."}));
 }
 
 /// Deducts carats from one source of a re-export, and returns the source's origin. Rejects an embargoed source, because

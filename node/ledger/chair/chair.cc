@@ -56,11 +56,18 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
       TRY(require_chair(context));
     if (year <= record.term())
       return fail(Reason::TERM_NOT_ENDED, "",
-                  concat({record.chair(), " is the Chair until the end of ", std::to_string(record.term())}));
+                  concat({record.chair(), " is the Chair until the end of ", std::to_string(record.term()),
+                          ". Wait until then. To replace the Chair earlier, the participants must adopt a motion with "
+                          "the subject chair:CODE, where CODE is the new Chair's code."}));
     if (event.code() != record.vice_chair())
-      return fail(Reason::NOT_VICE_CHAIR, "code",
-                  record.vice_chair().empty() ? std::string("there is no Vice-Chair")
-                                              : concat({"the Vice-Chair is ", record.vice_chair()}));
+      return fail(
+          Reason::NOT_VICE_CHAIR, "code",
+          record.vice_chair().empty()
+              ? std::string("there is no Vice-Chair to hand over to. To choose the next Chair, the participants must "
+                            "adopt a motion with the subject chair:CODE, where CODE is the new Chair's code.")
+              : concat({"the Vice-Chair is ", record.vice_chair(),
+                        ". Hand over to the Vice-Chair. To choose another Chair, the participants must adopt a motion "
+                        "with the subject chair:CODE, where CODE is the new Chair's code."}));
     TRY(check_eligible(context, event.code()));
   } else {
     TRY(require_representative(context));

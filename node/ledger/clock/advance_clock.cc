@@ -12,10 +12,13 @@ namespace kimberlite::ledger {
 
 Result<void> apply(Context& context, const v1::AdvanceClock& event) {
   if (context.network.clock() != v1::CLOCK_REPLAY)
-    return fail(Reason::CLOCK_NOT_ALLOWED, "", "this network uses real time, so its clock cannot be advanced");
+    return fail(Reason::CLOCK_NOT_ALLOWED, "",
+                "this network uses real time, so its clock cannot be advanced. Only a test network that re-enacts past "
+                "trade has a clock that you can set.");
   if (context.signer.kind() != v1::KEY_KIND_CLOCK)
     return fail(Reason::CLOCK_NOT_ALLOWED, "",
-                concat({"this event must be signed by the clock key, not by a key of ", context.signer.party()}));
+                concat({"this event must be signed by the clock key, not by a key of ", context.signer.party(),
+                        ". Sign with the clock key, which controls the time on this test network."}));
   if (event.to_ms() < context.now.value)
     return fail(Reason::CLOCK_GOES_BACK, "to_ms",
                 concat({"the ledger's time is already ", format_time(context.now), " and cannot go back"}));

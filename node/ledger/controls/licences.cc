@@ -35,7 +35,8 @@ Result<v1::LicenceRecord> load_own_licence(const Context& context, const std::st
     return fail(Reason::NOT_FOUND, std::string(field), concat({"the licence ", id, " is not on the ledger"}));
   if (licence->participant() != context.signer.party())
     return fail(Reason::WRONG_PARTY, std::string(field),
-                concat({"the licence ", id, " was granted by another participant, ", licence->participant()}));
+                concat({"the licence ", id, " was granted by another participant, ", licence->participant(),
+                        ". Check the licence's id, or ask that participant to submit this event."}));
   return *std::move(licence);
 }
 

@@ -48,7 +48,8 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
     if (!note) return fail(Reason::NOT_FOUND, "sources", concat({"the note ", source.note(), " is not on the ledger"}));
     if (note->participant() != context.signer.party())
       return fail(Reason::WRONG_PARTY, "sources",
-                  concat({"the note ", source.note(), " belongs to another participant, ", note->participant()}));
+                  concat({"the note ", source.note(), " belongs to another participant, ", note->participant(),
+                          ". Use only your own participant's production or purchase notes as sources."}));
     TRY(require_signed(context, *note));
     const std::int64_t left = note->weight_centicarats() - note->drawn_centicarats();
     if (source.weight_centicarats() > left)
@@ -164,11 +165,14 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                             certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
   if (!is_unshipped || !is_production(certificate))
     return fail(Reason::WRONG_STATE, "number",
-                "an export note can be added only to a certificate for production that is waiting to be shipped. Check "
+                "an export note (the list of the goods' production or purchase notes) can be added only to a "
+                "certificate for production that is waiting to be shipped. Check "
                 "the number.");
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({"the certificate ", event.number(), " already has an export note"}));
+                concat({"the certificate ", event.number(),
+                        " already has an export note, which lists the production or purchase notes of its goods. A "
+                        "certificate can have only one export note."}));
   TRY_ASSIGN(const auto carats, draw(context, event.sources()));
   if (carats != certificate.weight_centicarats())
     return fail(
@@ -190,13 +194,15 @@ Result<void> apply(Context& context, const v1::ExportRelease& event) {
   if (!exported)
     return fail(Reason::NOT_FOUND, "number",
                 concat({"the certificate ", event.number(),
-                        " has no export note, so there are no carats to release. Check the number."}));
+                        " has no export note that links it to production or purchase notes, so there are no carats to "
+                        "release back to those notes. Check the number."}));
   const bool at_home = certificate.state() == v1::CERTIFICATE_STATE_VOIDED ||
                        certificate.state() == v1::CERTIFICATE_STATE_EXPIRED ||
                        certificate.state() == v1::CERTIFICATE_STATE_RETURNED;
   if (!at_home || exported->released_ms() != 0)
     return fail(Reason::WRONG_STATE, "number",
-                "carats can be released only once, and only from a voided, expired or returned certificate");
+                "a certificate's carats can be released back to its production or purchase notes only once, and only "
+                "if the certificate is voided, expired or returned");
   for (const v1::NoteDraw& source : exported->sources()) {
     auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
     note->set_drawn_centicarats(note->drawn_centicarats() - source.weight_centicarats());
@@ -224,7 +230,8 @@ Result<void> require_notes(const Context& context, const v1::CertificateRecord& 
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(certificate.number()))) return {};
   return fail(Reason::NOT_FOUND, "number",
               concat({certificate.exporter(),
-                      " requires an export note before production is shipped. List the production or purchase notes "
+                      " requires an export note before diamonds mined in its territory are shipped. List the "
+                      "production or purchase notes "
                       "that the goods come from (event export.note)."}));
 }
 

@@ -30,8 +30,10 @@ Result<void> admit_without_motion(Context& context, const v1::ParticipantAdmit& 
   TRY(require_chair(context));
   std::string key = key_of<v1::ParticipantRecord>(event.code());
   if (context.transaction.contains(key) || context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
-    return fail(Reason::PARTICIPANT_EXISTS, "code",
-                concat({event.code(), " is already the code of a participant or an observer"}));
+    return fail(
+        Reason::PARTICIPANT_EXISTS, "code",
+        concat({event.code(),
+                " is already the code of a participant or an observer. Check the code, or choose an unused one."}));
   TRY(check_new_keys(context, event));
 
   context.transaction.store(std::move(key), admitted_participant(context, event));

@@ -20,11 +20,12 @@ Result<void> require_area_open(const Context& context, std::string_view particip
     if (!is_still_closed(closure) || (!zone.empty() && closure.zone() != zone)) continue;
     if (zone.empty())
       return fail(Reason::ZONE_NOT_ALLOWED, "zone",
-                  concat({"the area ", closure.zone(), " is closed, so every certificate for production of ",
+                  concat({"the area ", closure.zone(), " is closed, so every certificate for diamonds mined in ",
                           participant, " must name its zone of mining"}));
     return fail(Reason::ZONE_NOT_ALLOWED, "zone",
                 concat({"the area ", zone, " has been closed since ", format_date(day_of(TimeMs{closure.from_ms()})),
-                        " (reason: ", closure.cause(), ")"}));
+                        " (reason: ", closure.cause(),
+                        "). Diamonds mined there cannot be exported until the area is reopened."}));
   }
   return {};
 }

@@ -21,7 +21,8 @@ Result<void> apply(Context& context, const v1::BanImpose& event) {
   const std::string key = ban_key(context, event.origin());
   if (const auto existing = context.transaction.load<v1::BanRecord>(key); existing && existing->to_ms() == 0)
     return fail(Reason::EXISTS_ALREADY, "origin",
-                concat({context.signer.party(), " already bans imports of diamonds from ", event.origin()}));
+                concat({context.signer.party(), " already bans imports of diamonds from ", event.origin(),
+                        ". No action is needed. To ban another origin, give its code."}));
   v1::BanRecord record;
   record.set_importer(context.signer.party());
   record.set_origin(event.origin());
@@ -37,7 +38,8 @@ Result<void> apply(Context& context, const v1::BanLift& event) {
   auto existing = context.transaction.load<v1::BanRecord>(key);
   if (!existing || existing->to_ms() != 0)
     return fail(Reason::NOT_FOUND, "origin",
-                concat({context.signer.party(), " has no import ban on diamonds from ", event.origin()}));
+                concat({context.signer.party(), " has no import ban on diamonds from ", event.origin(),
+                        ". Check the code of the origin whose ban you want to lift."}));
   existing->set_to_ms(context.now.value);
   context.transaction.store(key, *existing);
   return {};

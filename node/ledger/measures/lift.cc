@@ -17,10 +17,11 @@ Result<void> apply(Context& context, const v1::MeasureLift& event) {
   TRY(require_imposing_authority(context, measure));
   if (context.has(RulesFeature::kRemovalEndsMembership) && measure.kind() == v1::MEASURE_KIND_REMOVAL &&
       !is_member(context, measure.target()))
-    return fail(Reason::WRONG_STATE, "id",
-                concat({measure.target(),
-                        " was removed from the scheme by this measure, so it cannot be lifted. Admit the participant "
-                        "again (event participant.admit), which also ends the measure."}));
+    return fail(
+        Reason::WRONG_STATE, "id",
+        concat({measure.target(),
+                " was removed from the scheme by this measure, and a removal cannot be lifted. Admit the participant "
+                "again (event participant.admit), which also ends the measure."}));
   if (measure.imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));
   measure.set_to_ms(context.now.value);
   measure.set_decision(event.decision());

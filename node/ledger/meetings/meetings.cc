@@ -17,7 +17,9 @@ Result<void> check_attendance(const Context& context, const v1::MeetingReport& e
   for (const std::string& party : event.attendance())
     if (!context.transaction.contains(key_of<v1::ParticipantRecord>(party)) &&
         !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
-      return fail(Reason::NOT_FOUND, "attendance", concat({party, " is neither a participant nor an observer"}));
+      return fail(
+          Reason::NOT_FOUND, "attendance",
+          concat({party, " is neither a participant nor an observer. Check the codes in the attendance list."}));
   return {};
 }
 
@@ -42,7 +44,7 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   if (before && before->recorded_ms() != 0 && event.cause().empty())
     return fail(Reason::ALREADY_REPORTED, "cause",
                 concat({"the minutes of the meeting ", event.id(),
-                        " are already recorded. To replace them, give the reason (cause)."}));
+                        " are already recorded. To replace them, give the reason in the field cause."}));
   if (event.to_day() < event.from_day())
     return fail(Reason::BAD_DATES, "to_day", "the last day of the meeting must not be before its first day");
   if (event.to_day() > day_of(context.now))

@@ -95,7 +95,8 @@ Result<void> apply(Context& context, const v1::MeetingSignIn& event) {
   if (!meeting) return fail(meeting.error().reason, "id", meeting.error().message);
   const std::string& party = context.signer.party();
   if (signed_in(*meeting, party))
-    return fail(Reason::EXISTS_ALREADY, "id", concat({party, " has already signed in to this meeting"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({party, " has already signed in to this meeting. No action is needed."}));
   meeting->add_signed_in(party);
   std::ranges::sort(*meeting->mutable_signed_in());
   context.transaction.store(key_of<v1::MeetingRecord>(event.id()), *meeting);

@@ -23,7 +23,7 @@ Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   if (own) return {};
   if (known || context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
     return fail(Reason::KEY_EXISTS, "root_key",
-                concat({"this key is already registered, or ", event.code(),
+                concat({"either this key is already registered, or ", event.code(),
                         " is a former participant with another root key. A new applicant needs a new key, and a former "
                         "participant must use its existing root key."}));
   end_application_key(context, event.code(), event.root_key());
@@ -63,7 +63,8 @@ Result<void> apply(Context& context, const v1::RollAssess& event) {
   TRY(require_group_chair(context, kParticipationCommittee));
   auto record = context.transaction.find<v1::ApplicationRecord>(event.code());
   if (!record || record->admitted_ms() != 0)
-    return fail(Reason::NOT_FOUND, "code", concat({event.code(), " has no pending application"}));
+    return fail(Reason::NOT_FOUND, "code",
+                concat({event.code(), " has no pending application for membership. Check the applicant's code."}));
   record->set_recommendation(event.recommendation());
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());

@@ -28,9 +28,9 @@ Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister&
                 "this kind of key cannot be registered with this event. Set the kind to body (an office), trader or, "
                 "from rules version 3, delegate.");
   if (any_role)
-    return fail(
-        Reason::FIELD_OUT_OF_RANGE, event.exporting() ? "exporting" : "importing",
-        "only an office key can have the role exporting or importing. Remove the role, or set the kind to body.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, event.exporting() ? "exporting" : "importing",
+                "only an office key can have the role exporting or importing. Remove the role, or set the kind to body "
+                "(an office).");
   if (is_delegate && event.to_ms() == 0)
     return fail(Reason::MISSING_FIELD, "to_ms", "a delegate's key needs an end date");
   return {};
@@ -44,7 +44,8 @@ Result<void> check_proof(const Context& context, const v1::KeyRegister& event) {
   if (key && proof && verify_tagged(*key, kKeyClaimTag, claim, *proof)) return {};
   return fail(
       Reason::PROOF_INVALID, "proof",
-      concat({"the proof of ownership is not the new key's signature for ", context.signer.party(), " ", event.holder(),
+      concat({"the proof of ownership is invalid, because it is not the new key's signature for ",
+              context.signer.party(), " ", event.holder(),
               ". Have the key's holder create the proof again, for this network, participant and holder name."}));
 }
 

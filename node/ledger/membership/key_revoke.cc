@@ -26,8 +26,8 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
         concat({"the key belongs to ", record->party(), ", and only that participant's root key can revoke it"}));
   if (!is_registered_by_event(*record))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
-                "a root key can revoke only the keys of offices, traders and delegates. To cancel a key that was "
-                "assigned by motion, sign with the recovery key.");
+                "a root key can revoke only the keys of offices, traders and delegates. To cancel a replacement key "
+                "that a motion assigned to you, sign with the recovery key.");
   if (record->revoked_ms() != 0)
     return fail(Reason::KEY_REVOKED, "public_key", "the key is already revoked. No action is needed.");
 

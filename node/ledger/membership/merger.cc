@@ -61,10 +61,12 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   if (!record->into().empty() && record->into() != event.into())
     return fail(Reason::WRONG_STATE, "into",
                 concat({"a merger of ", event.code(), " into ", record->into(),
-                        " is already proposed. Under this rules version, no other merger can be proposed for it."}));
+                        " is already proposed. The network's current rules do not allow a second merger proposal for "
+                        "the same participant."}));
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
-    return fail(Reason::EXISTS_ALREADY, "", concat({signer, " has already agreed to this merger"}));
+    return fail(Reason::EXISTS_ALREADY, "",
+                concat({signer, " has already agreed to this merger. No action is needed."}));
   record->set_code(event.code());
   record->set_into(event.into());
   record->add_agreed(signer);

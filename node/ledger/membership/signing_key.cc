@@ -32,7 +32,8 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
                         format_time(now)}));
   if (record->party() != party)
     return fail(Reason::WRONG_PARTY, "participant",
-                concat({"the key belongs to ", record->party(), ", but was used to sign as ", party}));
+                concat({"the key belongs to ", record->party(), ", but was used to sign as ", party,
+                        ". Sign with a key of that party, or correct the participant's code."}));
   return *std::move(record);
 }
 

@@ -35,9 +35,10 @@ Result<void> charge_quota(Transaction& transaction, const v1::NetworkRecord& net
   const std::int64_t left = remaining_quota(transaction, network, party, now) - static_cast<std::int64_t>(bytes);
   if (left < 0)
     return fail(Reason::BALANCE_SPENT, "participant",
-                concat({"the envelope has ", std::to_string(bytes), " bytes, but the write quota of ", party,
-                        " has only ", std::to_string(left + static_cast<std::int64_t>(bytes)),
-                        " bytes left and grows by ", std::to_string(daily_quota_bytes(network)), " bytes a day"}));
+                concat({"this submission has ", std::to_string(bytes), " bytes, but the write quota of ", party,
+                        " (the amount of data that it may add to the ledger) has only ",
+                        std::to_string(left + static_cast<std::int64_t>(bytes)), " bytes left and grows by ",
+                        std::to_string(daily_quota_bytes(network)), " bytes a day"}));
   v1::BalanceRecord record;
   record.set_bytes(left);
   record.set_at_ms(now.value);

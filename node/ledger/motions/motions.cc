@@ -120,8 +120,8 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
     if (event.subject().find(':') == std::string::npos || event.subject().find(' ') != std::string::npos) return {};
     return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
                 concat({"a motion with only the subject ", event.subject(),
-                        " would authorize nothing. Include the event to authorize, by running that event's command "
-                        "with `--propose`."}));
+                        " would authorize nothing. Run the command for the action that you want to propose, and add "
+                        "`--propose`."}));
   }
   TRY_ASSIGN(const std::string subject, put_proposal(context, event));
   if (!event.subject().empty() && event.subject() != subject)

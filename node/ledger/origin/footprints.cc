@@ -86,11 +86,15 @@ Result<void> apply(Context& context, const v1::FootprintApprove& event) {
   auto record = context.transaction.find<v1::FootprintRecord>(event.id());
   if (!record) return fail(Reason::NOT_FOUND, "id", concat({"the footprint ", event.id(), " is not on the ledger"}));
   if (record->published_by() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id",
-                concat({record->published_by(),
-                        " published this footprint and so cannot approve it. Another expert must approve it."}));
+    return fail(
+        Reason::NOT_ELIGIBLE, "id",
+        concat(
+            {record->published_by(),
+             " published this footprint of a mining area and so cannot approve it. Another expert must approve it."}));
   if (!record->approved_by().empty())
-    return fail(Reason::EXISTS_ALREADY, "id", concat({record->approved_by(), " has already approved this footprint"}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({record->approved_by(),
+                        " has already approved this footprint of the mining area. No further approval is needed."}));
   record->set_approved_by(context.signer.party());
   context.transaction.store(key_of<v1::FootprintRecord>(event.id()), *record);
   return {};
@@ -104,22 +108,27 @@ Result<void> apply(Context& context, const v1::FootprintCompare& event) {
   if (!footprint)
     return fail(Reason::NOT_FOUND, "footprint", concat({"the footprint ", event.footprint(), " is not on the ledger"}));
   if (footprint->approved_by().empty())
-    return fail(Reason::WRONG_STATE, "footprint",
-                concat({"the footprint is not approved yet. An expert other than ", footprint->published_by(),
-                        " must approve it first (event footprint.approve)."}));
+    return fail(
+        Reason::WRONG_STATE, "footprint",
+        concat({"the footprint (the mining area's typical mix of stones) is not approved yet. An expert other than ",
+                footprint->published_by(), " must approve it first (event footprint.approve)."}));
   if (footprint->sieve_set() != event.sieve_set())
     return fail(Reason::FIELD_OUT_OF_RANGE, "sieve_set",
-                concat({"the parcel's sieve set differs from the footprint's. Measure the parcel with the sieve set ",
+                concat({"the parcel was sorted with a different sieve set from the footprint (the mining area's "
+                        "typical mix of stones). Measure the parcel with the sieve set ",
                         footprint->sieve_set(), "."}));
   if (footprint->treatment() != event.treatment())
     return fail(Reason::FIELD_OUT_OF_RANGE, "treatment",
-                concat({"the parcel's treatment differs from the footprint's, which is ", footprint->treatment(),
-                        ". Use a footprint with the same treatment."}));
+                concat({"the parcel's cleaning treatment differs from that of the footprint (the mining area's typical "
+                        "mix of stones), which is ",
+                        footprint->treatment(), ". Use a footprint with the same treatment."}));
   TRY_ASSIGN(const auto parcel, size_distribution_of(event.classes()));
   const std::string key = key_of<v1::ComparisonRecord>(comparison_id(event.number(), event.footprint()));
   if (context.transaction.contains(key))
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({event.number(), " has already been compared with the footprint ", event.footprint()}));
+                concat({event.number(), " has already been compared with the footprint ", event.footprint(),
+                        " (a mining area's typical mix of stones). To record another comparison, name another "
+                        "certificate or footprint."}));
   const Distance apart = distance(parcel, *size_distribution_of(footprint->classes()));
   v1::ComparisonRecord record;
   record.set_number(event.number());
@@ -141,14 +150,17 @@ Result<void> apply(Context& context, const v1::FootprintConfirm& event) {
   auto record = context.transaction.find<v1::ComparisonRecord>(own);
   if (!record)
     return fail(Reason::NOT_FOUND, "number",
-                concat({event.number(), " has not been compared with the footprint ", event.footprint()}));
+                concat({event.number(), " has not been compared with the footprint ", event.footprint(),
+                        " (a mining area's typical mix of stones). Check both values, or have an expert record the "
+                        "comparison first (event footprint.compare)."}));
   if (record->expert() == context.signer.party())
     return fail(
         Reason::NOT_ELIGIBLE, "",
         concat({record->expert(), " made this comparison and so cannot confirm it. Another expert must confirm it."}));
   if (!record->second_expert().empty())
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({record->second_expert(), " has already confirmed this comparison"}));
+                concat({record->second_expert(),
+                        " has already confirmed this comparison. No further confirmation is needed."}));
   record->set_second_expert(context.signer.party());
   context.transaction.store(key_of<v1::ComparisonRecord>(own), *record);
   return {};

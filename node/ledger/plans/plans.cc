@@ -39,7 +39,10 @@ Result<void> check_monitors(const Context& context, const v1::PlanPropose& event
       return fail(Reason::NOT_ELIGIBLE, "monitors",
                   "a participant cannot monitor its own plan. Name other participants or observers as monitors.");
     if (!is_member(context, party) && !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
-      return fail(Reason::NOT_FOUND, "monitors", concat({party, " is neither a current participant nor an observer"}));
+      return fail(
+          Reason::NOT_FOUND, "monitors",
+          concat(
+              {party, " is neither a current participant nor an observer. Check the codes of the plan's monitors."}));
   }
   return {};
 }
@@ -50,7 +53,8 @@ Result<void> check_content(const Context& context, const v1::PlanPropose& event)
     const auto measure = context.transaction.find<v1::MeasureRecord>(event.measure());
     if (!measure || measure->target() != context.signer.party())
       return fail(Reason::NO_SUCH_MEASURE, "measure",
-                  concat({event.measure(), " is not a measure imposed on ", context.signer.party()}));
+                  concat({event.measure(), " is not a measure imposed on ", context.signer.party(),
+                          ". Give the id of a measure against your own participant, such as its suspension."}));
   }
   const std::int32_t today = day_of(context.now);
   for (const v1::PlannedStep& step : event.steps())
@@ -133,7 +137,7 @@ Result<void> apply(Context& context, const v1::PlanProgress& event) {
   if (event.step() > static_cast<std::uint32_t>(plan.steps_size()))
     return fail(
         Reason::NOT_FOUND, "step",
-        concat({"the plan has no such step, because its last step is number ", std::to_string(plan.steps_size())}));
+        concat({"the plan has no such step. Give a step number from 1 to ", std::to_string(plan.steps_size()), "."}));
   v1::StepLine& step = *plan.mutable_steps(static_cast<int>(event.step()) - 1);
   TRY(check_step(context, plan, step.state(), event.state()));
   step.set_state(event.state());
@@ -160,7 +164,9 @@ Result<void> apply(Context& context, const v1::PlanInspect& event) {
                         ", whose plan this is. Check the certificate number and the plan's id."}));
   if (certificate->state() != v1::CERTIFICATE_STATE_PENDING_COAPPROVAL &&
       certificate->state() != v1::CERTIFICATE_STATE_ISSUED)
-    return fail(Reason::WRONG_STATE, "number", "goods can be inspected only while they are waiting to be shipped");
+    return fail(Reason::WRONG_STATE, "number",
+                "goods can be inspected only while they are waiting to be shipped. Check the certificate's number and "
+                "its current state.");
   if (context.transaction.contains(key_of<v1::InspectionRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({"the goods of ", event.number(), " have already been inspected"}));

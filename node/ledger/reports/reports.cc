@@ -77,7 +77,7 @@ Result<void> check_version(std::uint32_t version, const std::string& cause, std:
   if (version == 0 || !cause.empty()) return {};
   return fail(Reason::ALREADY_REPORTED, std::string(field),
               concat({"this report was already filed on ", format_date(day_of(TimeMs{at_ms})),
-                      ". To replace it, give the reason (cause)."}));
+                      ". To replace it, give the reason in the field cause."}));
 }
 
 /// Returns the signer's statistics record for the event's period, with its version incremented, for the caller to fill
@@ -115,8 +115,8 @@ Result<void> check_past_year(const Context& context, const std::string& year) {
   const TimeMs first = joined_ledger_at(context, context.signer.party());
   if (end_of_period(year + "H2") > first)
     return fail(Reason::BAD_DATES, "period",
-                concat({"only years that ended by ", format_date(day_of(first)),
-                        ", when the participant joined the ledger, can be reported as a whole. Report each half-year "
+                concat({"a whole year can be reported only if it ended by ", format_date(day_of(first)),
+                        ", when the participant joined the ledger. Report each half-year "
                         "instead, such as 2007H1."}));
   for (const std::string_view half : {"H1", "H2"})
     if (is_reported(context, year + std::string(half)))
@@ -130,15 +130,15 @@ Result<void> check_past_year(const Context& context, const std::string& year) {
 
 Result<void> check_half_year(const Context& context, const v1::StatsProduction& event) {
   if (!event.source().empty())
-    return fail(
-        Reason::FIELD_OUT_OF_RANGE, "source",
-        "a source is allowed only for a whole year from before the participant joined the ledger. Remove the source.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "source",
+                "a half-year report must not name a source for its figures. Remove the source, which is only for "
+                "reports on whole years before the participant joined the ledger.");
   const std::string year = event.period().substr(0, kYearDigits);
   if (!context.has(RulesFeature::kWholeYearProduction) || !is_reported(context, year)) return {};
   return fail(Reason::ALREADY_REPORTED, "period",
               concat({"the whole year ", year,
                       " has already been reported. To correct it, replace the report for the whole year and give the "
-                      "reason (cause)."}));
+                      "reason in the field cause."}));
 }
 
 Result<void> check_amounts(const Context& context, std::string_view field, std::int64_t weight_centicarats,
@@ -229,7 +229,8 @@ Result<void> apply(Context& context, const v1::ReportComment& event) {
   auto record = context.transaction.find<v1::AnnualReportRecord>(own);
   if (!record)
     return fail(Reason::NOT_FOUND, "year",
-                concat({event.participant(), " has not filed an annual report for ", std::to_string(event.year())}));
+                concat({event.participant(), " has not filed an annual report for ", std::to_string(event.year()),
+                        ". Check the participant and the year, or wait until the report is filed."}));
   auto& comments = *record->mutable_comments();
   const auto earlier = std::ranges::find(comments, party, &v1::ReportRemark::by);
   if (earlier == comments.end()) {

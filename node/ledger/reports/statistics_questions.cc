@@ -33,7 +33,7 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
   if (!is_member(context, event.addressee()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
     return fail(Reason::NOT_FOUND, "addressee",
-                concat({event.addressee(), " is neither a current participant nor a working group"}));
+                concat({event.addressee(), " is neither a current participant nor a working group. Check the code."}));
   if (signed_by_addressee(context, event.addressee()))
     return fail(Reason::NOT_ELIGIBLE, "addressee",
                 concat({context.signer.party(),

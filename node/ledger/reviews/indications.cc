@@ -50,7 +50,8 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
                 concat({event.about(), " is not currently a participant. Name a current participant."}));
   if (event.about() == context.signer.party())
     return fail(Reason::NOT_ELIGIBLE, "about",
-                "a participant cannot raise an indication about itself. Name another participant.");
+                "a participant cannot raise an indication (a concern that controls are failing) about itself. Name "
+                "another participant.");
   v1::IndicationRecord record;
   record.set_id(event.id());
   record.set_about(event.about());
@@ -67,10 +68,15 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
 Result<void> apply(Context& context, const v1::IndicationWeigh& event) {
   TRY_ASSIGN(auto record, find_indication(context, event.id()));
   if (record.about() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id", concat({record.about(), " cannot assess an indication about itself"}));
+    return fail(
+        Reason::NOT_ELIGIBLE, "id",
+        concat({record.about(),
+                " cannot assess an indication about itself. Another participant must assess this concern: the Chair, "
+                "the chair of the monitoring group, or the Vice-Chair if the concern is about the Chair."}));
   if (!signed_by_group_chair(context, kMonitoringGroup)) TRY(require_chair_on(context, record.about()));
   if (event.state() == v1::INDICATION_STATE_RAISED)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "state", "the state must be dismissed, asked, credible or settled");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "state",
+                "the state must be dismissed, asked, credible or settled. Choose one of these four assessments.");
   TRY(check_open(record, event.state()));
   record.set_state(event.state());
   record.set_cause(event.text());

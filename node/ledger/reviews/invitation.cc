@@ -114,8 +114,8 @@ Result<void> apply(Context& context, const v1::ReviewHistory& event) {
   const bool is_visit = event.kind() == v1::REVIEW_KIND_UNSPECIFIED || event.kind() == v1::REVIEW_KIND_VISIT;
   if (is_visit != (event.round() > 0))
     return fail(Reason::MISSING_FIELD, "round",
-                "the round does not fit the kind of review. Give a round for a review visit, and leave it out for "
-                "other kinds.");
+                "a review visit needs the number of its round of visits, and other kinds of review must not have one. "
+                "Add or remove the round, or change the kind.");
   v1::ReviewRecord record;
   record.set_id(event.id());
   record.set_participant(participant);

@@ -43,8 +43,8 @@ Result<void> check_responses_complete(const Context& context, const v1::ReviewRe
               concat({"the report cannot be published yet, because ", all_signed ? record.participant() : "the team",
                       " has until ", format_time(end),
                       all_signed ? " to comment. Publish it after the comment arrives, or after that time."
-                                 : " to sign. Publish it after all members have signed and the participant has "
-                                   "commented, or after that time."}));
+                                 : " to sign. Wait until that time, or until all team members have signed and the "
+                                   "participant has commented."}));
 }
 
 /// Fails with WRONG_STATE unless more than half of the team members have signed without dissent.
@@ -92,7 +92,7 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
     return refuse_signer(context.signer, "a member of the review team other than its leader");
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest",
-                "the digest is not that of the report that the team leader filed last. Read the current report, and "
+                "the digest does not match the team leader's latest report. Read the current report, and "
                 "sign with its digest.");
   // Without this check, the leader could change the findings while a member's signature is in flight.
   if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())

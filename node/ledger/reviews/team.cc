@@ -54,7 +54,8 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
   for (const std::string& code : event.observers()) {
     const auto observer = context.transaction.find<v1::ObserverRecord>(code);
     if (!observer || observer->left_ms() != 0)
-      return fail(Reason::NOT_FOUND, "observers", concat({code, " is not currently an observer"}));
+      return fail(Reason::NOT_FOUND, "observers",
+                  concat({code, " is not currently an observer. Name a current observer."}));
     TRY(check_impartial(record, team, code, "observers"));
     kinds.insert(observer->kind());
   }

@@ -57,7 +57,8 @@ Result<void> apply(Context& context, const v1::RulesBegin& event) {
   const std::uint32_t newest = version_or_first(network.rules().number());
   if (event.number() <= newest)
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({"the network already has rules version ", std::to_string(newest)}));
+                concat({"the network already has rules version ", std::to_string(newest),
+                        ". To upgrade the rules, give a higher version number."}));
   v1::RulesRecord& rules = *network.mutable_rules();
   rules.set_number(event.number());
   rules.set_before(context.rules_version);

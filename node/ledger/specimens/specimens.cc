@@ -24,8 +24,10 @@ constexpr int kSpecimensMax = 100;
 Result<void> check_follows(const Context& context, const v1::Specimen& last, const v1::SpecimenPublish& event) {
   const std::int32_t today = day_of(context.now);
   if (event.digest() == last.digest())
-    return fail(Reason::EXISTS_ALREADY, "digest",
-                concat({"this specimen is already published, for use from ", format_date(last.from_day())}));
+    return fail(
+        Reason::EXISTS_ALREADY, "digest",
+        concat({"this specimen is already published, for use from ", format_date(last.from_day()),
+                ". No action is needed. To publish a new certificate design, give the digest of its specimen."}));
   if (event.from_day() < today)
     return fail(Reason::BAD_DATES, "from_day",
                 concat({"the first day of a new specimen must not be before today, ", format_date(today)}));
