@@ -14,6 +14,15 @@
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {
+
+/// A metric that is copied from MetricsSnapshot. Each such counter "<name>_total" is also exported as a gauge "<name>",
+/// for dashboards built for release 0.1.0.
+struct SampledMetric {
+  std::uint64_t MetricsSnapshot::* value{};
+  prometheus::Gauge* gauge{};
+  prometheus::Counter* counter{};  ///< null for a gauge
+};
+
 namespace {
 
 /// Registers the family of a metric from metric_definitions(). `builder` selects its type.
@@ -24,14 +33,6 @@ auto& register_family(Builder builder, std::string_view name, prometheus::Regist
   KIMBERLITE_ASSERT(found != definitions.end(), "every metric has a definition");
   return builder.Name(found->name).Help(found->help).Register(registry);
 }
-
-/// A metric that is copied from MetricsSnapshot. Each such counter "<name>_total" is also exported as a gauge "<name>",
-/// for dashboards built for release 0.1.0.
-struct SampledMetric {
-  std::uint64_t MetricsSnapshot::* value{};
-  prometheus::Gauge* gauge{};
-  prometheus::Counter* counter{};  ///< null for a gauge
-};
 
 SampledMetric register_sampled(const MetricDefinition& metric, prometheus::Registry& registry) {
   const std::string name = metric.name;

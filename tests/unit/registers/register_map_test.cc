@@ -7,8 +7,6 @@
 #include <sstream>
 #include <string>
 
-#include "tests/world/must.h"
-
 namespace kimberlite::registers {
 namespace {
 
@@ -17,9 +15,9 @@ namespace {
 TEST(RegisterMap, DigestInputIsTheFileThatEarlierReleasesWrote) {
   std::ostringstream released;
   released << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/data/vectors/column-mapping.toml").rdbuf();
-  const RegisterMap map = test::must(parse_register_map(released.str(), "column-mapping.toml"));
+  const RegisterMap map = parse_register_map(released.str(), "column-mapping.toml").value();
   EXPECT_EQ(register_map_digest_input(map), released.str());
-  const RegisterMap rewritten = test::must(parse_register_map(format_register_map(map), "rewritten.toml"));
+  const RegisterMap rewritten = parse_register_map(format_register_map(map), "rewritten.toml").value();
   EXPECT_EQ(register_map_digest_input(rewritten), released.str());
 }
 
