@@ -55,12 +55,13 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder) {
   return std::move(made.client);
 }
 
-/// Waits until all nodes are ready. Returns false if a stop signal arrives first.
+/// Waits until all nodes are ready and can answer table queries. Returns false if a stop signal arrives first.
 Result<bool> wait_ready(const ClientConfig& config, NodeProcesses& processes, const sigset_t& signals) {
   const auto until = std::chrono::steady_clock::now() + kReadyMax;
   for (const NodeAddress& node : config.nodes) {
     for (HttpGet http(node.http, kReadyCheckTimeoutMs);;) {
-      const auto ready = http.get("/readyz");
+      auto ready = http.get("/readyz");
+      if (ready) ready = http.get("/v1/participants?limit=1");
       if (ready) break;
       TRY(processes.check());
       if (std::chrono::steady_clock::now() > until) return std::unexpected(ready.error());

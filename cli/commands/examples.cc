@@ -17,7 +17,7 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 /// Hand-written examples: the command's path, and the example without the program name.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 49> kExamples{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 50> kExamples{{
     {"network new", "network new --nodes 4 --out ledger"},
     {"sandbox", "sandbox"},
     {"keys new", "keys new new-node.key"},
@@ -68,6 +68,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 49> kExample
     {"key assign", "key assign IN --replaces lost.key --public-key new.key --motion MO-2007-04"},
     {"node retire", "node retire 'no machine available' --as BW"},
     {"participant withdraw", "participant withdraw 'decision of the government' --as BW"},
+    {"acknowledge", "acknowledge BW-0002601 --carats 8.00 --seals-intact"},
     {"log-keys", "log-keys"},
     {"log-policy", "log-policy"},
 }};
