@@ -11,6 +11,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 TRIES_MAX = 10
+if len(sys.argv) != 5:
+    sys.exit(__doc__)
 nodes, party, key_file, number = sys.argv[1].split(","), *sys.argv[2:]
 seed = next(line.split()[1] for line in open(key_file) if line.startswith("kimberlite-key-v1 "))
 key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(seed))
