@@ -21,7 +21,9 @@ struct MessageChecker {
                   "operator.");
     if (of_epoch != epoch)
       return fail(Reason::FIELD_OUT_OF_RANGE, field + ".epoch",
-                  "expected epoch " + std::to_string(epoch.value) + ", found " + std::to_string(of_epoch.value));
+                  "the vote is for the wrong epoch (period with the same validators): expected epoch " +
+                      std::to_string(epoch.value) + ", found " + std::to_string(of_epoch.value) +
+                      ". If this repeats, notify the sending node's operator.");
     if (view.value == 0)
       return fail(Reason::FIELD_OUT_OF_RANGE, field + ".view",
                   "the vote is for view 0, but views (consensus rounds) are numbered from 1. If this repeats, notify "
@@ -36,12 +38,13 @@ struct MessageChecker {
   [[nodiscard]] Result<void> vote(const Vote& vote, const std::string& field) const {
     TRY(subject(vote.kind, vote.epoch, vote.view, vote.block, field));
     if (vote.validator >= validators)
-      return fail(
-          Reason::FIELD_OUT_OF_RANGE, field + ".validator",
-          "the vote is from an unknown validator: the validator index must be below " + std::to_string(validators));
+      return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validator",
+                  "the vote is from an unknown validator: the validator index must be below " +
+                      std::to_string(validators) + ". If this repeats, notify the sending node's operator.");
     if (!verifier.verify(vote))
       return fail(Reason::BAD_SIGNATURE, field + ".signature",
-                  "invalid signature of validator " + std::to_string(vote.validator));
+                  "the vote has an invalid signature of validator " + std::to_string(vote.validator) +
+                      ". If this repeats, notify the sending node's operator.");
     return {};
   }
 
@@ -54,25 +57,31 @@ struct MessageChecker {
       return checked;
     const auto& signers = certificate.validators;
     if (signers.size() != certificate.signatures.size())
-      return fail(Reason::MALFORMED, field + ".signatures", "there must be one signature for each listed validator");
+      return fail(Reason::MALFORMED, field + ".signatures",
+                  "in a quorum certificate (a set of validators' votes), there must be one signature for each listed "
+                  "validator. If this repeats, notify the sending node's operator.");
     for (std::size_t i = 0; i < signers.size(); ++i) {
       if (signers[i] >= validators)
         return fail(Reason::FIELD_OUT_OF_RANGE, field + ".validators",
                     "the list of signers includes an unknown validator: validator indices must be below " +
-                        std::to_string(validators));
+                        std::to_string(validators) + ". If this repeats, notify the sending node's operator.");
       if (i > 0 && signers[i - 1] >= signers[i])
-        return fail(Reason::MALFORMED, field + ".validators", "validator indices must be ascending and distinct");
+        return fail(Reason::MALFORMED, field + ".validators",
+                    "in a quorum certificate (a set of validators' votes), the validator indices must be ascending and "
+                    "distinct. If this repeats, notify the sending node's operator.");
     }
     if (signers.size() < quorum(validators))
       return fail(Reason::MALFORMED, field + ".validators",
-                  "expected at least " + std::to_string(quorum(validators)) + " votes, found " +
-                      std::to_string(signers.size()));
+                  "too few validators signed the quorum certificate: expected at least " +
+                      std::to_string(quorum(validators)) + " votes, found " + std::to_string(signers.size()) +
+                      ". If this repeats, notify the sending node's operator.");
     for (std::size_t i = 0; i < signers.size(); ++i) {
       const Vote one{certificate.kind,  certificate.epoch, certificate.view,
                      certificate.block, signers[i],        certificate.signatures[i]};
       if (!verifier.verify(one))
         return fail(Reason::BAD_SIGNATURE, field + ".signatures[" + std::to_string(i) + "]",
-                    "invalid signature of validator " + std::to_string(signers[i]));
+                    "the quorum certificate (a set of validators' votes) has an invalid signature of validator " +
+                        std::to_string(signers[i]) + ". If this repeats, notify the sending node's operator.");
     }
     return {};
   }
@@ -81,7 +90,8 @@ struct MessageChecker {
     const auto& block = proposal.block;
     if (proposal.vote.kind != VoteKind::kNotarize || proposal.vote.block != block.digest)
       return fail(Reason::WRONG_PARTY, "proposal.vote",
-                  "the block proposal lacks the proposer's own notarize vote for that block. If this repeats, notify "
+                  "the block proposal lacks the proposer's own signed vote to accept (notarize) that block. If this "
+                  "repeats, notify "
                   "the sending node's operator.");
     if (block.height.value == 0)
       return fail(Reason::FIELD_OUT_OF_RANGE, "proposal.block.height",
@@ -104,7 +114,9 @@ struct MessageChecker {
   Result<void> operator()(const QuorumCertificateRequest& request) const {
     if (request.epoch != epoch)
       return fail(Reason::FIELD_OUT_OF_RANGE, "request.epoch",
-                  "expected epoch " + std::to_string(epoch.value) + ", found " + std::to_string(request.epoch.value));
+                  "the request is for the wrong epoch (period with the same validators): expected epoch " +
+                      std::to_string(epoch.value) + ", found " + std::to_string(request.epoch.value) +
+                      ". If this repeats, notify the sending node's operator.");
     return {};
   }
 };

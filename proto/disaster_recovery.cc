@@ -45,8 +45,8 @@ Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::
   if (!first && (header->chain_id != ending.chain_id || header->epoch != ending.epoch ||
                  header->validators != ending.voters.digest() || !header->next_validators.is_zero()))
     return fail(Reason::PROOF_INVALID, ".rescue.record_leaf",
-                "the disaster recovery builds on a block from outside the epoch (period with the same validators) that "
-                "it ends");
+                "the disaster recovery continues from a block of the wrong epoch (period with the same validators). "
+                "The block must belong to the epoch just before the recovery");
   ExpectedLastBlock expected{digest, made_by_nodes, *std::move(header)};
   if (first && !made_by_nodes) return expected;
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
@@ -89,17 +89,23 @@ Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::strin
 Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testimony& statement,
                                       std::uint64_t base_view) {
   if (statement.chain_id() != ending.chain_id.view())
-    return fail(Reason::WRONG_NETWORK, "testimonies", "a recovery statement belongs to another network");
+    return fail(Reason::WRONG_NETWORK, "testimonies",
+                "a recovery statement belongs to another network. Make the recovery proposal again, with statements "
+                "from this network's nodes only.");
   if (statement.epoch() != ending.epoch.value || statement.validator() >= ending.voters.size())
     return fail(Reason::PROOF_INVALID, "testimonies",
                 "a recovery statement for epoch " + std::to_string(statement.epoch()) +
-                    " is not from a validator of epoch " + std::to_string(ending.epoch.value));
+                    " is not from a validator of epoch " + std::to_string(ending.epoch.value) +
+                    ", which is the epoch (period with the same validators) being recovered. Make the recovery "
+                    "proposal again without that statement.");
   const Validator& author = ending.voters[statement.validator()];
   const auto signature = Signature::from_bytes(statement.signature());
   if (!signature ||
       !verify_tagged(author.key, kRecoveryStatementTag, recovery_statement_payload(statement), *signature))
-    return fail(Reason::BAD_SIGNATURE, "testimonies",
-                "the recovery statement of " + author.participant + " does not have a valid signature by its node");
+    return fail(
+        Reason::BAD_SIGNATURE, "testimonies",
+        "the recovery statement of " + author.participant +
+            " does not have a valid signature by its node. Ask that node's operator to send the statement again.");
   if (!statement.has_certificate()) return {};
   const v1::QuorumCertificate& votes = statement.certificate();
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
@@ -127,7 +133,8 @@ Result<void> check_recovery_statements(const EndingEpoch& ending, const v1::Resc
                                        RecoveryPlan& plan) {
   if (!ascends(proposal.testimonies()))
     return fail(Reason::MALFORMED, "testimonies",
-                "the proposal must have at most one recovery statement from each node, in validator order");
+                "the proposal must have at most one recovery statement from each node, in the order of the validator "
+                "list. Get a new copy of the recovery proposal from its author.");
   for (const v1::Testimony& statement : proposal.testimonies()) {
     TRY(check_recovery_statement(ending, statement, proposal.rescue().certificate().view()));
     plan.statements.push_back(summarize_statement(statement, ending.voters[statement.validator()].participant));
@@ -182,15 +189,18 @@ Result<void> check_root_signatures(const EndingEpoch& ending, const v1::RescuePr
                                    const BlockHeader& base, RecoveryPlan& plan) {
   if (static_cast<std::size_t>(proposal.rescue().roots_size()) != ending.voters.size())
     return fail(Reason::MALFORMED, "rescue.roots",
-                "the recovery proposal must list one root key for each validator of the epoch that it ends");
+                "the recovery proposal must list one root key for each participant that was a validator just before "
+                "the recovery. Get a new copy of the proposal from its author.");
   if (!ascends(proposal.signatures()))
     return fail(Reason::MALFORMED, "signatures",
-                "the proposal must have at most one signature from each participant, in validator order");
+                "the proposal must have at most one signature from each participant, in the order of the validator "
+                "list. Get a new copy of the recovery proposal from its author.");
   const std::string payload = vote_payload(ending.chain_id, ending.epoch, plan.last.view, plan.block);
   for (const v1::RootSignature& each : proposal.signatures()) {
     if (each.validator() >= ending.voters.size())
       return fail(Reason::MALFORMED, "signatures",
-                  "a signature is from a participant that is not a validator of the epoch");
+                  "the recovery proposal is signed by a participant that was not a validator just before the recovery. "
+                  "Get a new copy of the proposal from its author.");
     const std::string& participant = ending.voters[each.validator()].participant;
     TRY_ASSIGN(const auto key,
                check_root_key(proposal.rescue().roots(static_cast<int>(each.validator())), participant, base));
@@ -220,7 +230,8 @@ Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
     const std::uint32_t signer = certificate.validators(i);
     if (signer >= ending.voters.size())
       return fail(Reason::FIELD_OUT_OF_RANGE, ".validators",
-                  "a signer of the disaster recovery was not a validator in the epoch that the recovery ends");
+                  "the disaster recovery is signed by a participant that was not a validator just before the recovery. "
+                  "Do not trust this data. Get a new copy from its source or from another node.");
     TRY_ASSIGN(const auto key,
                check_root_key(recovery_proof.roots(i), ending.voters[signer].participant, expected.base));
     keys[signer] = key;
@@ -276,7 +287,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
 
   if (proposal.blocks().empty())
     return fail(Reason::MALFORMED, "blocks",
-                "the recovery proposal has no blocks, but needs at least the block that ends the epoch");
+                "the recovery proposal has no blocks, but needs at least the block that completes the recovery. Get a "
+                "new copy of the proposal from its author.");
   const std::string& leaf = proposal.blocks().rbegin()->record_leaf();
   auto last = decode_block_leaf(leaf);
   if (!last) return fail(last.error().reason, "blocks", last.error().message);

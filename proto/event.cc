@@ -98,7 +98,8 @@ Result<EventContent> open_event(const v1::Event& event) {
   if (event.has_other()) return unpack(event.other());
   const FieldDescriptor* field = field_of(event);
   if (field == nullptr)
-    return fail(Reason::MISSING_FIELD, "kind", "the event is empty: it does not contain an action, such as cert.ship");
+    return fail(Reason::MISSING_FIELD, "kind",
+                "the event is empty: it does not contain an action, such as cert.ship. Set the event's action.");
   return EventContent{event_kind_of(*field->message_type()), &event.GetReflection()->GetMessage(event, field), nullptr};
 }
 

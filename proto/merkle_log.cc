@@ -166,7 +166,7 @@ Result<void> verify_inclusion(const Digest& leaf, LogIndex index, LogSize size, 
   std::uint64_t last = size.value - 1;
   Digest computed = leaf;
   for (const Digest& sibling : proof) {
-    if (last == 0) return wrong_length(proof, "too many for this leaf and log size");
+    if (last == 0) return wrong_length(proof, "too many for this log entry and log size");
     if ((node & 1) == 1 || node == last) {
       computed = node_hash(sibling, computed);
       while ((node & 1) == 0 && node != 0) {
@@ -179,7 +179,7 @@ Result<void> verify_inclusion(const Digest& leaf, LogIndex index, LogSize size, 
     node >>= 1;
     last >>= 1;
   }
-  if (last != 0) return wrong_length(proof, "too few for this leaf and log size");
+  if (last != 0) return wrong_length(proof, "too few for this log entry and log size");
   if (computed != root) return wrong_root(Reason::PROOF_INVALID, "root", computed, root);
   return {};
 }

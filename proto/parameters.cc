@@ -63,7 +63,8 @@ Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, st
   }
   if (value < range->minimum || value > range->maximum)
     return fail(Reason::FIELD_OUT_OF_RANGE, "value",
-                "the value must be from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum));
+                "the value must be from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum) +
+                    ". Choose a value in that range.");
   const FieldDescriptor& field = field_of(name);
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL)
     parameters.GetReflection()->SetBool(&parameters, &field, value != 0);

@@ -241,7 +241,8 @@ Result<std::vector<StateItem>> StateSnapshot::chunk(std::uint32_t chunk) const {
   if (chunk >= chunk_count(manifest_.depth))
     return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
                 "the snapshot has no such chunk: the chunk index must be below " +
-                    std::to_string(chunk_count(manifest_.depth)));
+                    std::to_string(chunk_count(manifest_.depth)) +
+                    ". The node that requested this part of the snapshot used a wrong index.");
   // A chunk without items has no file.
   const fs::path file = folder_ / file_name(chunk);
   auto items = decode_items(read_file(file).value_or(std::string()));

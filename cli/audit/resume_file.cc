@@ -73,7 +73,8 @@ Result<void> ResumeFileWriter::finish() {
 
 Result<ResumeFileReader> ResumeFileReader::open(const std::filesystem::path& file) {
   std::error_code status;
-  if (!std::filesystem::exists(file, status)) return fail(Reason::NOT_FOUND, file.string(), "the file does not exist");
+  if (!std::filesystem::exists(file, status))
+    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist. Check the path.");
   ResumeFileReader reader(file);
   std::string line(kFirstLine.size(), '\0');
   reader.stream_.read(line.data(), static_cast<std::streamsize>(line.size()));

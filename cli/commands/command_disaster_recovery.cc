@@ -58,8 +58,8 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
   if (voter == voters.end())
     return fail(Reason::BAD_REQUEST, "--as",
                 party +
-                    " has no validator in the epoch that is being recovered, so its signature would not count. Sign as "
-                    "a participant that has one.");
+                    " has no validator in the epoch that is being recovered, so its signature would not count. Use "
+                    "--as to sign as a participant whose node was a validator just before this recovery.");
   if (plan.is_drill() && !options.dry_run)
     return fail(Reason::BAD_REQUEST, "--as",
                 "this recovery proposal is from a drill and cannot be signed. Add --dry-run to check your root key "

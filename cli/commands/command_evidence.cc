@@ -237,8 +237,9 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
 }  // namespace
 
 void add_evidence_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand(
-      "evidence", "List and verify evidence that conflicting votes, checkpoints or disaster recoveries were signed");
+  auto* command = app.add_subcommand("evidence",
+                                     "List and verify evidence of misconduct: cases in which one key signed two "
+                                     "conflicting votes, checkpoints or disaster recoveries");
   command->footer(
       "For each pair of conflicting messages, the command verifies both signatures and the owner of the key, trusting "
       "only the genesis document.\nThe exit code is 4 if any evidence fails verification, 5 if only some nodes "

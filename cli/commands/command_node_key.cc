@@ -96,7 +96,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
   context.err << "warning: " << *warning << '\n';
   if (yes || context.options.json || !on_terminal() || confirm_sending(context)) return {};
   return fail(Reason::BAD_REQUEST, "node replace",
-              "you did not confirm, so nothing was sent. Run the command again when more validators are online.");
+              "you did not confirm, so nothing was sent. To replace the node key, run the command again when more "
+              "validators are online.");
 }
 
 /// Submits the event named `action` for the key in `file`. `already_sent` is the refusal reason which shows that an

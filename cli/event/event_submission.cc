@@ -93,7 +93,8 @@ Result<std::string> EventSubmission::chair() {
   v1::ChairRecord record;
   TRY(value);
   if (!value->found() || !record.ParseFromString(value->value()))
-    return fail(Reason::BAD_REQUEST, "--as", "the ledger has no Chair. Name the signing party with --as.");
+    return fail(Reason::BAD_REQUEST, "--as",
+                "the ledger has no Chair, so this command has no default signer. Name the signing party with --as.");
   return record.chair();
 }
 

@@ -143,7 +143,7 @@ class Passphrases {
       auto read = read_key_text(source_, kSourceBytesMax);
       if (!read)
         return fail(Reason::BAD_REQUEST, "--passphrase-file",
-                    source_ + " cannot be read, or is too large. It may have two lines of up to " +
+                    source_ + " cannot be read, or is too large. The limit is two lines of " +
                         std::to_string(kPassphraseBytesMax) +
                         " bytes each. Check the file's path, permissions and contents.");
       if (read->world_readable)

@@ -142,7 +142,9 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
         << '\n'
         << std::flush;
   } else if (tag != kAccessTokenTag) {
-    return fail(Reason::BAD_REQUEST, "message", "the local console signs only envelopes and access tokens");
+    return fail(Reason::BAD_REQUEST, "message",
+                "the local console signs only envelopes (groups of events) and access tokens, and this request is for "
+                "neither. Nothing was signed. Reload the page and try again.");
   }
   return entry.key.sign(message);
 }

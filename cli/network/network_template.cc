@@ -113,7 +113,8 @@ class ParticipantReader {
     json::array list;
     if (traders && traders->is_int64()) {
       if (traders->get_int64() < 0 || traders->get_int64() > kTradersMax)
-        return fail(Reason::FIELD_OUT_OF_RANGE, path_ + ".traders", "the number of traders must be from 0 to 99");
+        return fail(Reason::FIELD_OUT_OF_RANGE, path_ + ".traders",
+                    "the number of traders must be from 0 to 99. Correct the number in the template.");
       for (std::size_t number = 1; number <= static_cast<std::size_t>(traders->get_int64()); ++number)
         list.push_back(holder(trader_name(code_, number)));
     } else if (traders && traders->is_array()) {

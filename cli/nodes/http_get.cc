@@ -141,7 +141,8 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
   if (response.result() == http::status::ok) return std::move(response.body());
   if (auto refusal = parse_error_body(response.body())) return std::unexpected(*std::move(refusal));
   if (response.result() == http::status::not_found || response.result() == http::status::gone)
-    return fail(Reason::NOT_FOUND, url, "the server has no resource at this URL");
+    return fail(Reason::NOT_FOUND, url,
+                "the server has no resource at this URL. Check the URL, or use another node or mirror.");
   // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   constexpr std::size_t kExcerptBytesMax = 200;
   std::string message = "the server responded with HTTP status " + std::to_string(response.result_int());

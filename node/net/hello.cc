@@ -56,7 +56,8 @@ Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, Tim
                 "incompatible release.");
   if (*their_chain != chain_id) {
     return fail(Reason::WRONG_NETWORK, "hello.chain_id",
-                "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex());
+                "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex() +
+                    ". Check the peer's address, and that both nodes use the same genesis document.");
   }
   if (hello.protocol() != kPeerProtocol) {
     return fail(Reason::WRONG_NETWORK, "hello.protocol",

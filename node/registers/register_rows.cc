@@ -188,7 +188,8 @@ class RegisterReader {
     for (const auto& [key, value] : map_.defaults)
       if (!line.fields.contains(key)) line.fields[key] = value;
     if (!line.fault && !line.fields.contains(kNumberKey) && !continues)
-      line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate number"};
+      line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
+                         "the row has no certificate number. Enter the number, such as BW-0002601."};
     read_line_metadata(line);
     if (!line.fault) read_event(line);
     return line;

@@ -108,9 +108,10 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
 }
 
 Result<void> LedgerTables::read_metadata() {
-  const auto none = fail(Reason::NOT_FOUND, "tables",
-                         "the file has no tables for this network and release. Use a file that this release of "
-                         "Kimberlite wrote for this network.");
+  const auto none =
+      fail(Reason::NOT_FOUND, "tables",
+           "the file has no query tables that match this network and this release. Use a file that this release of "
+           "Kimberlite wrote for this network.");
   // Read the schema first, to detect corruption. If the next statement then fails, the cause is that the metadata table
   // `tables` is missing or has other columns.
   TRY(read_schema(database_));

@@ -63,7 +63,9 @@ Result<std::vector<Note>> Notes::about(const std::string& about) {
 Result<void> Notes::remove(std::int64_t id) {
   TRY_ASSIGN(auto found, database_.prepare("DELETE FROM notes WHERE id = ? RETURNING id"));
   TRY_ASSIGN(const auto removed, found.bind(0, id).step());
-  return removed ? Result<void>() : fail(Reason::NOT_FOUND, "remove", "the note does not exist");
+  return removed ? Result<void>()
+                 : fail(Reason::NOT_FOUND, "remove",
+                        "the note does not exist. Check the note's id. The note may already have been removed.");
 }
 
 }  // namespace kimberlite::tables

@@ -170,7 +170,10 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   };
   if (const auto reader = backend.authorize(request.caller, check_access); !reader)
     return error_response(reader.error());
-  if (!value) return error_response({Reason::NOT_FOUND, "record", "the ledger has no record with this key"});
+  if (!value)
+    return error_response(
+        {Reason::NOT_FOUND, "record",
+         "the ledger has no record with this key. Check the record's key, which has a form such as participant/BW."});
   const auto bytes = from_hex(hex);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
   if (!hex.empty() && !key)

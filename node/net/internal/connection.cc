@@ -110,7 +110,8 @@ Error Connection::handshake_error(const error_code& error) const {
     return Error{Reason::UNKNOWN_KEY, "",
                  "the peer presented node key " + pinned_.seen->hex() +
                      (pinned_.allowed.size() == 1 ? " instead of the expected key " + pinned_.allowed[0].hex()
-                                                  : ", which is not the key of any known peer")};
+                                                  : ", which is not the key of any known peer") +
+                     ". Check the peer's address, and ask its operator whether its node key has changed."};
   }
   return Error{Reason::UNAVAILABLE, "", "the TLS handshake failed: " + error.message()};
 }

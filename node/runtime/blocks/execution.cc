@@ -241,7 +241,8 @@ Result<void> Execution::check_header(const BlockHeader& header, const Parent& pa
     return fail(Reason::LEAF_ALTERED, std::move(field), std::move(message));
   };
   if (header.chain_id != chain_id_)
-    return fail(Reason::WRONG_NETWORK, "chain_id", "the block belongs to another network");
+    return fail(Reason::WRONG_NETWORK, "chain_id",
+                "the block belongs to another network. The node that sent the block is faulty.");
   if (header.epoch != parent.voters.epoch) return wrong("epoch", "the block's epoch does not follow from its parent");
   if (header.validators != parent.voters.set)
     return wrong("validators", "the block names the wrong validator set for its epoch");

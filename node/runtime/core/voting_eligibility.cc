@@ -81,7 +81,7 @@ std::string VotingEligibility::not_voting_reason() const {
   if (const auto before = membership.previous_validators().index_of(parts_.key.public_key()))
     return Error{Reason::KEY_REVOKED, "node.key_file",
                  membership.previous_validators()[*before].participant +
-                     " replaced or retired this node's key, so it cannot vote in epoch " + epoch +
+                     " replaced or retired this node's key, so this node cannot vote in epoch " + epoch +
                      ". If the key file already contains the new key, restart the node. Otherwise see "
                      "manual/operations/keys.md."}
         .to_string();

@@ -84,7 +84,8 @@ Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string
   });
   if (!known)
     return fail(Reason::NOT_FOUND, "FINGERPRINT",
-                "this node has no conflict with that recovery. Copy the 64 hex digits that follow \"the recovery\" in "
+                "this node has no conflict with that recovery, so there is no warning to dismiss. Copy the 64 hex "
+                "digits that follow \"the recovery\" in "
                 "the node's warning.");
   return write_synced(dismissal_file(data_dir, fingerprint), "");
 }

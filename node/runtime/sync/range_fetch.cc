@@ -29,7 +29,8 @@ Result<void> verify_range(const LogRangeFrame& range, const Digest& root) {
                 "required for each set bit of first_index). The peer is faulty or runs an incompatible release.");
   if (range.leaves.empty())
     return fail(Reason::PROOF_TRUNCATED, "log_range.leaves",
-                "a peer's response lacks the log entry at index " + std::to_string(range.first.value));
+                "a peer's response lacks the log entry at index " + std::to_string(range.first.value) +
+                    ". If this repeats, notify the peer's operator.");
   CompactRange extended(LogSize{range.first.value}, range.before);
   for (const auto& leaf : range.leaves) extended.append(leaf_hash(leaf));
   if (extended.size() > range.target)
