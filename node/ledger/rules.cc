@@ -83,8 +83,8 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
     return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_certificate_number(event)));
   if (needed > version)
     return fail(Reason::NOT_YET_IN_FORCE, "",
-                concat({event.kind->name, ", as you filled it in, requires rules version ", std::to_string(needed),
-                        ", but the network uses version ", std::to_string(version)}));
+                concat({event.kind->name, ", or a value that you gave in this event, requires rules version ",
+                        std::to_string(needed), ", but the network uses version ", std::to_string(version)}));
   if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
   return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)
                                                               : check_printable(*event.message);

@@ -44,7 +44,9 @@ Result<void> require_sum(const HsLines& lines, std::int64_t (v1::HsLine::*amount
   for (const v1::HsLine& line : lines) {
     const std::optional<std::int64_t> next = checked_add(sum, (line.*amount)());
     if (!next)
-      return fail(Reason::BAD_AMOUNT, "hs_lines", concat({"the total ", what, " of the HS lines is too large"}));
+      return fail(
+          Reason::BAD_AMOUNT, "hs_lines",
+          concat({"the total ", what, " of the HS lines is too large. Check the weight and the value in each line."}));
     sum = *next;
   }
   if (sum == header) return {};

@@ -28,11 +28,11 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
   if (named && is_expert_key(context.signer)) return certificate;
   if (approvers.empty())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                "no expert can co-approve this certificate any more, because its list of approving experts is empty. "
-                "The exporter must void it and issue a new certificate.");
+                "no expert can co-approve this certificate any more, because an expert has denied approval or no "
+                "experts were appointed. The exporter must void the certificate and issue a new certificate.");
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({"this event must be signed by an expert named in the measure that applied when the certificate "
-                      "was issued, not by ",
+              concat({"this event must be signed by one of the experts who were appointed to monitor the exporter when "
+                      "the certificate was issued, not by ",
                       describe_signer(context.signer)}));
 }
 

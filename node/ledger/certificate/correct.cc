@@ -31,14 +31,16 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
                 "the certificate is a re-export, and only certificates for production (diamonds mined in the "
-                "exporter's territory) can be corrected");
+                "exporter's territory) can be corrected. If the figures on a re-export are wrong, the importing office "
+                "must refuse the goods and return them.");
   const std::int32_t percent = context.network.parameters().correction_percent();
   const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))
-    return fail(
-        Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
-        concat({"the corrected weight must be within ", std::to_string(percent), "% of ", format_hundredths(declared),
-                " ct, but is ", format_hundredths(event.weight_centicarats()), " ct"}));
+    return fail(Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
+                concat({"the corrected weight must be within ", std::to_string(percent), "% of ",
+                        format_hundredths(declared), " ct, but is ", format_hundredths(event.weight_centicarats()),
+                        " ct. Check the weight. If the difference really is this large, the importing office must "
+                        "refuse the goods."}));
   TRY(require_weight(event.weight_centicarats()));
   TRY(require_value(event.value_cents()));
   TRY(require_line_amounts(event.hs_lines()));

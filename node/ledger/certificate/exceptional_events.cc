@@ -43,7 +43,8 @@ Result<void> check_withdrawal(const Context& context, const v1::CertificateRecor
   if (certificate.receiving_body() != context.signer.holder())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({"a receipt must be withdrawn by the office that confirmed it (",
-                        certificate.receiving_body().empty() ? "none so far" : certificate.receiving_body(),
+                        certificate.receiving_body().empty() ? "none so far, as only the trader has confirmed it"
+                                                             : certificate.receiving_body(),
                         "), not by ", context.signer.holder()}));
   const v1::Parameters& parameters = context.network.parameters();
   const std::int32_t hours = parameters.has_receipt_withdrawal_hours() ? parameters.receipt_withdrawal_hours()
@@ -80,7 +81,9 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
   }
   if (!is_new)
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({party, " has already agreed to close the certificate. Wait for the other side to agree."}));
+                concat({party,
+                        " has already agreed to close the certificate. No action is needed. The certificate closes "
+                        "when both the exporter and the importer have agreed."}));
   if (agrees(certificate.exporter()) && agrees(certificate.importer()))
     certificate.set_state(v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
   store_certificate(context, certificate, event.cause());

@@ -72,8 +72,9 @@ Result<void> prove_production(const Context& context, const v1::CertificateIssue
                 "sources, or set the basis to reexport.");
   if (event.origin().empty())
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"a certificate for production needs an origin. Give the territory of ", context.signer.party(),
-                        " where the diamonds were mined."}));
+                concat({"a certificate for production (diamonds mined in your own territory) needs an origin. Give the "
+                        "territory of ",
+                        context.signer.party(), " where the diamonds were mined."}));
   if (territory_holder(context, event.origin()) != context.signer.party())
     return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
                 concat({"for diamonds that you export as your own production, the origin must be a territory of ",

@@ -53,9 +53,10 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
   if (!can_hold_unchecked(certificate))
     return fail(Reason::WRONG_STATE, "weight_centicarats",
                 concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
-                        " ct. You cannot replace the trader's receipt, because re-exports already draw ",
+                        " ct. Your figures cannot replace the trader's, because re-export certificates already use ",
                         format_hundredths(certificate.drawn_centicarats()),
-                        " ct from this shipment. Check the weight, or void those re-exports first."}));
+                        " ct from this shipment. Check the weight. If it is correct and those re-exports have not been "
+                        "shipped, void their certificates and try again."}));
   hold_unchecked(certificate);
   return {};
 }

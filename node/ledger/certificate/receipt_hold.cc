@@ -13,11 +13,12 @@ Result<void> apply(Context& context, const v1::ReceiptHold& event) {
     hold_unchecked(certificate);
   } else {
     if (is_confirmed(certificate))
-      return fail(Reason::WRONG_STATE, "number",
-                  concat({"the receipt was already confirmed by ",
-                          certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
-                          ". To hold the goods, the confirming office must first withdraw its receipt (event "
-                          "receipt.withdraw). Goods that a re-export already uses cannot be held."}));
+      return fail(
+          Reason::WRONG_STATE, "number",
+          concat({"the receipt was already confirmed by ",
+                  certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
+                  ". If a re-export already uses these goods, they cannot be held. Otherwise, the confirming office "
+                  "must first withdraw its receipt (event receipt.withdraw), before the deadline for withdrawals."}));
     TRY(require_state(context, certificate));
     certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   }

@@ -18,11 +18,13 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   if (context.has(RulesFeature::kSupplementNeedsId) && event.id().empty())
     return fail(Reason::MISSING_FIELD, "id",
                 "a supplement (goods that arrive later to complete a short delivery) needs an id, so that it cannot be "
-                "counted twice");
+                "counted twice. Give this delivery an id that you have not used for this certificate.");
   auto& supplements = *certificate.mutable_supplements();
   if (std::ranges::find(supplements, event.id()) != supplements.end())
-    return fail(Reason::EXISTS_ALREADY, "id",
-                "the supplement " + event.id() + " was already added. For a further delivery, use another id.");
+    return fail(
+        Reason::EXISTS_ALREADY, "id",
+        "the supplement " + event.id() +
+            " was already added to the goods received under this certificate. For a further delivery, use another id.");
   TRY(require_state(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_valid_figures(context, figures));

@@ -25,10 +25,10 @@ Result<void> require_drawable(const Context& context, std::string_view holder, s
     return fail(Reason::SOURCE_NOT_HELD, "number",
                 concat({"the source ", source.number(), " belongs to ", holder, ", not to ", context.signer.party()}));
   if (source.weight_centicarats() <= 0 || source.weight_centicarats() > balance)
-    return fail(
-        Reason::SOURCE_OVERDRAWN, "weight_centicarats",
-        concat({"the weight drawn from ", source.number(), " must be greater than 0 and at most the remaining ",
-                format_hundredths(balance), " ct, but is ", format_hundredths(source.weight_centicarats()), " ct"}));
+    return fail(Reason::SOURCE_OVERDRAWN, "weight_centicarats",
+                concat({"the weight drawn from ", source.number(), " must be greater than 0 and at most the remaining ",
+                        format_hundredths(balance), " ct, but is ", format_hundredths(source.weight_centicarats()),
+                        " ct. Correct the weight, or take the missing carats from another source."}));
   return {};
 }
 
@@ -44,7 +44,8 @@ Result<std::string> draw_import(Context& context, v1::CertificateRecord import, 
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the source ", source.number(), " is ", state_label(import.state()),
-                        ", but its receipt must be confirmed"}));
+                        ", but its receipt must be confirmed before the goods can be re-exported. Use another source "
+                        "or, if you have received and accepted these goods, confirm their receipt first."}));
   const std::int64_t balance = import.received_centicarats() - import.drawn_centicarats();
   TRY(require_drawable(context, import.importer(), balance, source));
   import.set_drawn_centicarats(import.drawn_centicarats() + source.weight_centicarats());

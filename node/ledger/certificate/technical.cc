@@ -17,13 +17,16 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
   TRY(require_state(context, certificate));
   if (context.transaction.contains(key_of<v1::TechnicalRecord>(event.technical())))
     return fail(Reason::DUPLICATE_NUMBER, "technical",
-                concat({"the technical certificate ", event.technical(), " is already on the ledger"}));
+                concat({"the technical certificate ", event.technical(),
+                        " is already on the ledger. To return these refused goods, use a technical certificate number "
+                        "that has never been used."}));
 
   if (context.has(RulesFeature::kTechnicalNumberNeedsOwnPrefix) &&
       prefix_holder(context, event.technical()) != context.signer.party())
     return fail(Reason::PREFIX_MISMATCH, "technical",
                 concat({"the prefix of this number is not assigned to ", context.signer.party(),
-                        ". Number the technical certificate with your own participant's prefix."}));
+                        ". Use your own participant's prefix in the number of the technical certificate (the document "
+                        "for returning refused goods)."}));
 
   v1::TechnicalRecord technical;
   technical.set_technical(event.technical());
@@ -44,7 +47,8 @@ Result<void> apply(Context& context, const v1::TechnicalClose& event) {
   if (!technical || technical->number() != event.number())
     return fail(Reason::WRONG_STATE, "technical",
                 concat({"no technical certificate ", event.technical(), " was issued for ", event.number(),
-                        ". Check both numbers."}));
+                        ". Check both numbers. The technical certificate is the document that the importer issued to "
+                        "return the refused goods."}));
   TRY(require_state(context, certificate));
 
   technical->set_closed(true);

@@ -23,7 +23,8 @@ Result<void> apply(Context& context, const v1::AdvanceClock& event) {
     return fail(Reason::CLOCK_GOES_BACK, "to_ms",
                 concat({"the ledger's time is already ", format_time(context.now), " and cannot go back"}));
   if (event.to_ms() > kLedgerTimeMaxMs)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "to_ms", "the time must not be later than the year 9999");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "to_ms",
+                "the time must not be later than the year 9999. Choose an earlier time.");
 
   v1::ClockRecord clock;
   clock.set_now_ms(event.to_ms());

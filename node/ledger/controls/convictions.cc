@@ -37,7 +37,10 @@ Result<void> apply(Context& context, const v1::ConvictionNotice& event) {
 Result<void> apply(Context& context, const v1::ConvictionQuash& event) {
   TRY(require_participant(context));
   auto record = context.transaction.find<v1::ConvictionRecord>(event.id());
-  if (!record) return fail(Reason::NOT_FOUND, "id", concat({"the conviction ", event.id(), " is not on the ledger"}));
+  if (!record)
+    return fail(Reason::NOT_FOUND, "id",
+                concat({"the conviction ", event.id(),
+                        " is not on the ledger. Check the id under which the conviction was reported."}));
   if (record->participant() != context.signer.party())
     return fail(Reason::WRONG_PARTY, "id",
                 concat({"the conviction was reported by ", record->participant(),

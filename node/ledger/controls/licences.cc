@@ -32,7 +32,10 @@ Result<void> require_member_exporting_office(const Context& context) {
 Result<v1::LicenceRecord> load_own_licence(const Context& context, const std::string& id, std::string_view field) {
   auto licence = context.transaction.find<v1::LicenceRecord>(id);
   if (!licence)
-    return fail(Reason::NOT_FOUND, std::string(field), concat({"the licence ", id, " is not on the ledger"}));
+    return fail(Reason::NOT_FOUND, std::string(field),
+                concat({"the licence ", id,
+                        " is not on the ledger. Check the licence's id. A new licence must be recorded first (event "
+                        "licence.grant)."}));
   if (licence->participant() != context.signer.party())
     return fail(Reason::WRONG_PARTY, std::string(field),
                 concat({"the licence ", id, " was granted by another participant, ", licence->participant(),
@@ -50,8 +53,8 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
   if (std::ranges::find(kinds, licence->kind()) == kinds.end())
     return fail(Reason::WRONG_STATE, "licence",
                 concat({"the licence ", id, " is of the kind ", licence->kind(),
-                        ". A production note needs a mine or digger licence, and a purchase note needs a buyer or "
-                        "exporter licence."}));
+                        ", which does not allow this action. To record mined diamonds, name a mine or digger licence. "
+                        "To record a purchase, name a buyer or exporter licence."}));
   if (licence->area().empty()) return licence;
   const Result<void> open = require_area_open(context, licence->participant(), licence->area());
   return open ? std::move(licence) : std::unexpected(open.error());

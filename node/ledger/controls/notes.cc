@@ -32,9 +32,10 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
   if (note.kind() != kPurchase || note.signed_ms() != 0) return {};
   const auto controls = context.transaction.find<v1::ControlsRecord>(note.participant());
   if (!controls || !controls->buyers_sign() || note.noted_ms() < controls->from_ms()) return {};
-  return fail(Reason::WRONG_STATE, "sources",
-              concat({"the buyer ", note.holder(), " has not signed the purchase note ", note.id(),
-                      ". The buyer must sign it first (event purchase.sign)."}));
+  return fail(
+      Reason::WRONG_STATE, "sources",
+      concat({"the buyer ", note.holder(), " has not signed the purchase note ", note.id(),
+              ", which records the purchase of these goods. The buyer must sign it first (event purchase.sign)."}));
 }
 
 /// Deducts the listed carats from each production or purchase note in `sources`, and returns their total.
@@ -42,10 +43,14 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
   std::int64_t sum = 0;
   for (const v1::NoteDraw& source : sources) {
     if (source.weight_centicarats() <= 0)
-      return fail(Reason::BAD_AMOUNT, "sources",
-                  concat({"the weight drawn from the note ", source.note(), " must be greater than 0"}));
+      return fail(
+          Reason::BAD_AMOUNT, "sources",
+          concat({"the weight taken from the production or purchase note ", source.note(), " must be greater than 0"}));
     auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
-    if (!note) return fail(Reason::NOT_FOUND, "sources", concat({"the note ", source.note(), " is not on the ledger"}));
+    if (!note)
+      return fail(Reason::NOT_FOUND, "sources",
+                  concat({"the production or purchase note ", source.note(),
+                          " is not on the ledger. Check the ids in the list of sources."}));
     if (note->participant() != context.signer.party())
       return fail(Reason::WRONG_PARTY, "sources",
                   concat({"the note ", source.note(), " belongs to another participant, ", note->participant(),
@@ -54,7 +59,8 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
     const std::int64_t left = note->weight_centicarats() - note->drawn_centicarats();
     if (source.weight_centicarats() > left)
       return fail(Reason::SOURCE_OVERDRAWN, "sources",
-                  concat({"the note ", source.note(), " has only ", format_hundredths(left), " ct left"}));
+                  concat({"the production or purchase note ", source.note(), " has only ", format_hundredths(left),
+                          " ct left. Take fewer carats from this note, and take the rest from another note."}));
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
     // This cannot overflow: the sum has at most 100 terms, each limited by the weight of a note.
@@ -69,8 +75,9 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
 
 Result<void> check_new(const Context& context, const std::string& id) {
   if (!context.transaction.contains(key_of<v1::TradeNoteRecord>(id))) return {};
-  return fail(Reason::EXISTS_ALREADY, "id",
-              concat({"the note ", id, " is already on the ledger. For a new note, use another id."}));
+  return fail(
+      Reason::EXISTS_ALREADY, "id",
+      concat({"the production or purchase note ", id, " is already on the ledger. For a new note, use another id."}));
 }
 
 /// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
@@ -144,7 +151,10 @@ Result<void> apply(Context& context, const v1::PurchaseNote& event) {
 
 Result<void> apply(Context& context, const v1::PurchaseSign& event) {
   auto note = context.transaction.find<v1::TradeNoteRecord>(event.id());
-  if (!note) return fail(Reason::NOT_FOUND, "id", concat({"the note ", event.id(), " is not on the ledger"}));
+  if (!note)
+    return fail(Reason::NOT_FOUND, "id",
+                concat({"the purchase note ", event.id(),
+                        " is not on the ledger. Check the id with the office that records your purchases."}));
   const v1::KeyRecord& signer = context.signer;
   if (signer.kind() != v1::KEY_KIND_TRADER || signer.party() != note->participant() ||
       signer.holder() != note->holder())
@@ -152,7 +162,9 @@ Result<void> apply(Context& context, const v1::PurchaseSign& event) {
                 concat({"this event must be signed by the licence holder (", note->participant(), " ", note->holder(),
                         "), not by ", describe_signer(signer)}));
   if (note->kind() != kPurchase || note->signed_ms() != 0)
-    return fail(Reason::WRONG_STATE, "id", "the note is already signed, or is not a purchase note. Check the id.");
+    return fail(Reason::WRONG_STATE, "id",
+                "the note is already signed, or is not a purchase note. Give the id of a purchase that you have not "
+                "signed yet.");
   note->set_signed_ms(context.now.value);
   store(context, *note);
   return {};
@@ -177,7 +189,7 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
   if (carats != certificate.weight_centicarats())
     return fail(
         Reason::SOURCES_NOT_EQUAL, "sources",
-        concat({"the weights drawn from the notes add up to ", format_hundredths(carats),
+        concat({"the weights taken from the production or purchase notes add up to ", format_hundredths(carats),
                 " ct, but the certificate's weight is ", format_hundredths(certificate.weight_centicarats()), " ct"}));
   v1::ExportNoteRecord note;
   note.set_number(event.number());
@@ -194,8 +206,8 @@ Result<void> apply(Context& context, const v1::ExportRelease& event) {
   if (!exported)
     return fail(Reason::NOT_FOUND, "number",
                 concat({"the certificate ", event.number(),
-                        " has no export note that links it to production or purchase notes, so there are no carats to "
-                        "release back to those notes. Check the number."}));
+                        " has no export note, so it uses no carats from your records of production or purchases. There "
+                        "is nothing to release. Check the certificate's number."}));
   const bool at_home = certificate.state() == v1::CERTIFICATE_STATE_VOIDED ||
                        certificate.state() == v1::CERTIFICATE_STATE_EXPIRED ||
                        certificate.state() == v1::CERTIFICATE_STATE_RETURNED;

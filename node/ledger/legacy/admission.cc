@@ -18,7 +18,8 @@ Result<void> check_new_keys(const Context& context, const v1::ParticipantAdmit& 
   if (context.transaction.contains(signing_key_key(event.root_key())))
     return fail(Reason::KEY_EXISTS, "root_key", "this key is already registered");
   if (event.node_key() == event.root_key())
-    return fail(Reason::KEY_EXISTS, "node_key", "the node key must differ from the root key");
+    return fail(Reason::KEY_EXISTS, "node_key",
+                "the node key must differ from the root key. Create a separate key for the node.");
   if (!event.node_key().empty() && context.transaction.contains(signing_key_key(event.node_key())))
     return fail(Reason::KEY_EXISTS, "node_key", "this key is already registered");
   return {};

@@ -84,10 +84,10 @@ Result<void> require_open_zone(const Context& context, std::string_view exporter
   const auto measure = partial_export(context, exporter);
   if (!measure || std::ranges::find(measure->zones(), zone) != measure->zones().end()) return {};
   const std::string zones = absl::StrJoin(measure->zones(), ", ");
-  return fail(
-      Reason::ZONE_NOT_ALLOWED, "zone",
-      concat({"the measure ", measure->id(), " allows ", exporter, " to export production only from listed zones (",
-              zones.empty() ? "none" : zones, "), but the certificate's zone is ", zone.empty() ? "not set" : zone}));
+  return fail(Reason::ZONE_NOT_ALLOWED, "zone",
+              concat({"the measure ", measure->id(), " allows ", exporter,
+                      " to export its own production only from certain mining zones (", zones.empty() ? "none" : zones,
+                      "), but the certificate's zone is ", zone.empty() ? "not set" : zone}));
 }
 
 }  // namespace kimberlite::ledger

@@ -31,9 +31,11 @@ Result<void> require_chair(const Context& context) {
   if (context.decision != nullptr) return {};
   const std::string chair = acting_chair(context);
   if (!chair.empty() && signed_by_root_of(context, chair)) return {};
-  return fail(Reason::NOT_CHAIR, "",
-              concat({"this event must be signed by the root key of the Chair (",
-                      chair.empty() ? "currently vacant" : chair, "), not by ", describe_signer(context.signer)}));
+  return fail(
+      Reason::NOT_CHAIR, "",
+      concat({"this event must be signed by the root key of the Chair (",
+              chair.empty() ? "currently vacant, so the participants must first choose a new Chair by motion" : chair,
+              "), not by ", describe_signer(context.signer)}));
 }
 
 Result<void> require_chair_on(const Context& context, std::string_view party) {

@@ -92,7 +92,9 @@ void store_measure(Context& context, const v1::MeasureImpose& event) {
 
 Result<void> apply(Context& context, const v1::MeasureImpose& event) {
   if (event.kind() > v1::MEASURE_KIND_MONITORED_EXPORT && !context.has(RulesFeature::kPartialExportMeasure))
-    return fail(Reason::NOT_YET_IN_FORCE, "kind", "this kind of measure requires rules version 2");
+    return fail(Reason::NOT_YET_IN_FORCE, "kind",
+                "this kind of measure requires rules version 2. Choose another kind, or wait until the network has "
+                "upgraded its rules.");
   TRY(check_may_impose(context, event));
   if (context.transaction.contains(key_of<v1::MeasureRecord>(event.id())))
     return fail(Reason::DUPLICATE_MEASURE, "id", concat({"the measure ", event.id(), " is already on the ledger"}));

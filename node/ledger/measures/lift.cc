@@ -20,8 +20,8 @@ Result<void> apply(Context& context, const v1::MeasureLift& event) {
     return fail(
         Reason::WRONG_STATE, "id",
         concat({measure.target(),
-                " was removed from the scheme by this measure, and a removal cannot be lifted. Admit the participant "
-                "again (event participant.admit), which also ends the measure."}));
+                " was removed from the scheme by this measure, and a removal cannot be lifted. To end the removal, the "
+                "participants must admit the former participant again (event participant.admit)."}));
   if (measure.imposed_by() != kSecurityCouncil) TRY(use_adopted_motion(context, event));
   measure.set_to_ms(context.now.value);
   measure.set_decision(event.decision());

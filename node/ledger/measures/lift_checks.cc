@@ -23,8 +23,8 @@ Result<void> require_imposing_authority(const Context& context, const v1::Measur
   if (is_council_measure ? signed_by_security_council(context) : own || require_chair(context).has_value()) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
               concat({"a measure imposed by ", measure.imposed_by(), " must be lifted or renewed with ",
-                      is_council_measure ? "the sanctions key" : "the Chair's root key", ", not with ",
-                      describe_signer(context.signer)}));
+                      is_council_measure ? "the UN Security Council's sanctions key" : "the Chair's root key",
+                      ", not with ", describe_signer(context.signer)}));
 }
 
 }  // namespace kimberlite::ledger

@@ -18,7 +18,8 @@ Result<void> apply(Context& context, const v1::GroupAppoint& event) {
   for (const std::string& member : event.members()) TRY(check(member, "members"));
   for (const std::string& observer : event.observers())
     if (!context.transaction.find<v1::ObserverRecord>(observer))
-      return fail(Reason::NOT_FOUND, "observers", concat({"the observer ", observer, " is not on the ledger"}));
+      return fail(Reason::NOT_FOUND, "observers",
+                  concat({"the observer ", observer, " is not on the ledger. Check the observer's code."}));
 
   v1::GroupRecord record;
   record.set_group(event.group());

@@ -44,7 +44,7 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   if (before && before->recorded_ms() != 0 && event.cause().empty())
     return fail(Reason::ALREADY_REPORTED, "cause",
                 concat({"the minutes of the meeting ", event.id(),
-                        " are already recorded. To replace them, give the reason in the field cause."}));
+                        " are already recorded. To replace them, give the reason in the field \"cause\"."}));
   if (event.to_day() < event.from_day())
     return fail(Reason::BAD_DATES, "to_day", "the last day of the meeting must not be before its first day");
   if (event.to_day() > day_of(context.now))
@@ -58,7 +58,9 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   for (const std::string& id : event.recommendations()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(id);
     if (!recommendation)
-      return fail(Reason::NOT_FOUND, "recommendations", concat({"the recommendation ", id, " is not on the ledger"}));
+      return fail(Reason::NOT_FOUND, "recommendations",
+                  concat({"the recommendation ", id,
+                          " is not on the ledger. Check the ids in the meeting's list of recommendations."}));
     v1::StockLine& line = *record.add_stock();
     line.set_recommendation(id);
     line.set_state(recommendation->state());

@@ -61,8 +61,8 @@ Result<void> check_progress_signer(const Context& context, const v1::Recommendat
   return refuse_signer(context.signer,
                        role == ProgressRole::kOwner
                            ? (to_all ? "the Chair" : concat({"the recommendation's owner (", record.owner(), ")"}))
-                           : "the monitoring group's chair, the Chair or the Vice-Chair (unless it owns the "
-                             "recommendation or reported it as done)");
+                           : "the monitoring group's chair, the Chair or the Vice-Chair (excluding any that is "
+                             "responsible for the recommendation or reported it as done)");
 }
 
 }  // namespace
@@ -94,7 +94,8 @@ Result<void> record_progress(Context& context, const v1::RecommendationProgress&
                              ProgressSignerCheck check_role) {
   auto record = context.transaction.find<v1::RecommendationRecord>(event.id());
   if (!record)
-    return fail(Reason::NOT_FOUND, "id", concat({"the recommendation ", event.id(), " is not on the ledger"}));
+    return fail(Reason::NOT_FOUND, "id",
+                concat({"the recommendation ", event.id(), " is not on the ledger. Check the recommendation's id."}));
   const auto step = std::ranges::find_if(
       kSteps, [&](const Step& one) { return one.from == record->state() && one.to == event.state(); });
   if (step == kSteps.end())

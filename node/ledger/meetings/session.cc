@@ -26,11 +26,15 @@ bool signed_in(const v1::MeetingRecord& meeting, const std::string& party) {
 Result<v1::MeetingRecord> load_meeting_in_session(const Context& context, const std::string& id) {
   auto meeting = context.transaction.find<v1::MeetingRecord>(id);
   if (!meeting || meeting->begins_ms() == 0)
-    return fail(Reason::NOT_FOUND, "meeting", concat({"the meeting ", id, " has not been convened"}));
+    return fail(Reason::NOT_FOUND, "meeting",
+                concat({"the meeting ", id,
+                        " has not been convened. Check the meeting's id, or ask the Chair to convene the meeting "
+                        "(event meeting.convene)."}));
   if (context.now.value < meeting->begins_ms() || context.now.value >= meeting->ends_ms())
     return fail(
         Reason::WRONG_STATE, "meeting",
-        concat({"the meeting ", id, " is not in session. Submit this event between ",
+        concat({"the meeting ", id,
+                " is not in session. Check the meeting's id and the time. This event is accepted only between ",
                 format_time(TimeMs{meeting->begins_ms()}), " and ", format_time(TimeMs{meeting->ends_ms()}), "."}));
   return *std::move(meeting);
 }

@@ -78,9 +78,11 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
     const std::string holder = territory_holder(context, territory);
     if (holder == event.code()) continue;
     if (holder != parent && is_member(context, holder))
-      return fail(Reason::EXISTS_ALREADY, "territories",
-                  concat({territory, " is a territory of ", holder,
-                          ". Remove it from the list, or name that participant in splits_from."}));
+      return fail(
+          Reason::EXISTS_ALREADY, "territories",
+          concat({territory, " is a territory of ", holder,
+                  ". If the new participant is separating from that participant, name that participant in splits_from. "
+                  "Otherwise, do not use this territory's code for the new participant or its territories."}));
     assign_territory(context, territory, event.code());
   }
   if (parent.empty()) return {};
@@ -96,13 +98,16 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
   for (const v1::OpeningStock& stock : event.stock()) {
     if (is_certificate_number(stock.lot()))
-      return fail(
-          Reason::FIELD_OUT_OF_RANGE, "stock",
-          concat({"the lot name ", stock.lot(), " has the form of a certificate number. Give the lot another name."}));
+      return fail(Reason::FIELD_OUT_OF_RANGE, "stock",
+                  concat({"the lot name ", stock.lot(),
+                          " has the form of a certificate number. Choose another name for this lot of the new "
+                          "participant's existing diamonds."}));
     const std::string key = key_of<v1::LotRecord>(stock.lot());
     if (context.transaction.contains(key))
       return fail(Reason::EXISTS_ALREADY, "stock",
-                  concat({"the lot ", stock.lot(), " is already on the ledger. Give the lot another name."}));
+                  concat({"the lot ", stock.lot(),
+                          " is already on the ledger. Choose another name for this lot of the new participant's "
+                          "existing diamonds."}));
     if (const Result<void> weight = require_weight(stock.weight_centicarats()); !weight)
       return fail(weight.error().reason, "stock", weight.error().message);
     v1::LotRecord lot;
@@ -139,9 +144,13 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
 
 Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event) {
   if (context.has(RulesFeature::kAdmissionNeedsMemberStates) && event.member_states() == 0)
-    return fail(Reason::MISSING_FIELD, "member_states", "a participant must represent at least one state");
+    return fail(Reason::MISSING_FIELD, "member_states",
+                "a participant must represent at least one state. Set member_states to the number of countries that it "
+                "represents, which is 1 for a single country.");
   if (is_member(context, event.code()))
-    return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is already a participant"}));
+    return fail(
+        Reason::ALREADY_ON_ROLL, "code",
+        concat({event.code(), " is already a participant. Check the code of the applicant that you want to admit."}));
   TRY(require_chair(context));
   if (const auto bar = admission_bar(context, event.code()))
     return fail(Reason::CANDIDATE_EMBARGOED, "code",

@@ -52,7 +52,8 @@ Result<void> store_with_recovery_key(Context& context, const v1::KeyRecord& key,
   const auto owner = find_key_recovered_by(context.transaction, digest);
   if (owner && (owner->next_digest() == digest || owner->later_digest() == digest))
     return fail(Reason::EXISTS_ALREADY, "next_digest",
-                "this recovery key is already in use. Create a new recovery key, and give its digest.");
+                "this recovery key is already in use. Create a new recovery key, and give its digest (the SHA-256 hash "
+                "of its public key).");
   store_key(context, key);
   v1::SealedKeyRecord recovery;
   recovery.set_public_key(key.public_key());

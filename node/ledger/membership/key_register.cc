@@ -32,7 +32,8 @@ Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister&
                 "only an office key can have the role exporting or importing. Remove the role, or set the kind to body "
                 "(an office).");
   if (is_delegate && event.to_ms() == 0)
-    return fail(Reason::MISSING_FIELD, "to_ms", "a delegate's key needs an end date");
+    return fail(Reason::MISSING_FIELD, "to_ms",
+                "a delegate's key needs an end date. Give the date on which the delegate's authority ends.");
   return {};
 }
 

@@ -21,13 +21,15 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
   if (!record)
     return fail(Reason::UNKNOWN_KEY, "public_key", "this key is not registered on this network. Check the public key.");
   if (record->party() != context.signer.party())
-    return fail(
-        Reason::SIGNER_NOT_AUTHORISED, "public_key",
-        concat({"the key belongs to ", record->party(), ", and only that participant's root key can revoke it"}));
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
+                concat({"the key belongs to ", record->party(),
+                        ", and only that participant's root key can revoke it. Check the public key, or ask its owner "
+                        "to revoke it."}));
   if (!is_registered_by_event(*record))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
-                "a root key can revoke only the keys of offices, traders and delegates. To cancel a replacement key "
-                "that a motion assigned to you, sign with the recovery key.");
+                "a root key can revoke only the keys of offices, traders and delegates. To replace a node key, see "
+                "manual/operations/keys.md, and for a root key, see manual/operations/lost-keys.md. To cancel a "
+                "replacement key that a motion assigned to you, sign with the recovery key.");
   if (record->revoked_ms() != 0)
     return fail(Reason::KEY_REVOKED, "public_key", "the key is already revoked. No action is needed.");
 

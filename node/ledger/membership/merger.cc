@@ -59,10 +59,11 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   // A completed record is from an earlier membership of this participant, so start a new one.
   if (!record || record->done_ms() != 0) record = v1::MergerRecord();
   if (!record->into().empty() && record->into() != event.into())
-    return fail(Reason::WRONG_STATE, "into",
-                concat({"a merger of ", event.code(), " into ", record->into(),
-                        " is already proposed. The network's current rules do not allow a second merger proposal for "
-                        "the same participant."}));
+    return fail(
+        Reason::WRONG_STATE, "into",
+        concat({"a merger of ", event.code(), " into ", record->into(),
+                " is already proposed. The network's current rules do not allow a second merger proposal for the same "
+                "participant. Agree to the proposed merger, or wait until the network has upgraded its rules."}));
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
     return fail(Reason::EXISTS_ALREADY, "",

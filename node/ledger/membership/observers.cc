@@ -25,7 +25,8 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
   if (context.has(RulesFeature::kFixedObserverKinds) &&
       std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                concat({"the kind of observer must be ", kIndustry, ", ", kCivilSociety, " or other"}));
+                concat({"the kind of observer must be ", kIndustry, ", ", kCivilSociety,
+                        " or other. Choose one of these three kinds."}));
   TRY(use_adopted_motion(context, event));
 
   v1::ObserverRecord record;

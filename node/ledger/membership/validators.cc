@@ -90,7 +90,8 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
   if (added.node_address().empty() && replaces) added.set_node_address(before->node_address());
   if (added.node_address().empty())
     return fail(Reason::MISSING_FIELD, "node_address",
-                "a participant's first node needs the address at which its peers can connect, as HOST:PORT");
+                "a participant's first node needs the address at which its peers can connect, as HOST:PORT. Give the "
+                "address that the other participants' nodes will use to reach this node.");
   if (replaces) {
     revoke_key(context, before->node_key());
     *before = added;

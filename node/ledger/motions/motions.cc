@@ -34,8 +34,8 @@ Result<v1::MotionRecord> load_open_motion(const Context& context, const std::str
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", id, " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN || context.now.value >= motion->closes_ms())
     return fail(Reason::MOTION_CLOSED, "id",
-                concat({"the motion ", id,
-                        " is no longer open (its deadline: ", format_time(TimeMs{motion->closes_ms()}), ")"}));
+                concat({"the motion ", id, " is no longer open (its closing time was set to ",
+                        format_time(TimeMs{motion->closes_ms()}), ")"}));
   if (!motion->meeting().empty()) TRY(require_presence(context, motion->meeting()));
   return *std::move(motion);
 }
@@ -113,14 +113,17 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
   motion.set_subject(event.subject());
   if (event.event().empty()) {
     if (event.subject().empty())
-      return fail(Reason::MISSING_FIELD, "subject", "a motion needs a subject or an event to authorize");
+      return fail(Reason::MISSING_FIELD, "subject",
+                  "a motion needs a subject or an event to authorize. Give a subject, or run the command for the "
+                  "action that you want to propose and add `--propose`.");
     if (!context.has(RulesFeature::kMotionCarriesEvent)) return {};
     motion.set_in_words(true);
     // Reject free text such as "expel:VE", which looks like a binding decision but would authorize nothing.
     if (event.subject().find(':') == std::string::npos || event.subject().find(' ') != std::string::npos) return {};
     return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
                 concat({"a motion with only the subject ", event.subject(),
-                        " would authorize nothing. Run the command for the action that you want to propose, and add "
+                        " would authorize nothing, because the motion does not contain the action to carry out. Run "
+                        "the command for the action that you want to propose, and add "
                         "`--propose`."}));
   }
   TRY_ASSIGN(const std::string subject, put_proposal(context, event));
@@ -138,7 +141,10 @@ Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
   const auto refuse = [&](std::string_view why) {
     return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", motion.id(), why}));
   };
-  if (motion.state() != v1::MOTION_STATE_ADOPTED) return refuse(" has not been adopted");
+  if (motion.state() != v1::MOTION_STATE_ADOPTED)
+    return refuse(
+        " has not been adopted. If it is still open, try again after it has been closed as adopted. Otherwise, open a "
+        "new motion.");
   if (!motion.used_for().empty())
     return refuse(concat({" has already been used for ", motion.used_for(), ". Open a new motion."}));
   motion.set_used_for(std::string(context.event_name));
@@ -240,7 +246,8 @@ Result<void> close_motion(Context& context, const v1::MotionClose& event, Closer
   TRY(check_closer(context, withdraws));
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", event.id(), " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN)
-    return fail(Reason::MOTION_CLOSED, "id", concat({"the motion ", event.id(), " is already closed"}));
+    return fail(Reason::MOTION_CLOSED, "id",
+                concat({"the motion ", event.id(), " is already closed. You do not need to close it again."}));
   if (!withdraws) {
     if (context.now.value < motion->closes_ms())
       return fail(Reason::MOTION_STILL_OPEN, "id",

@@ -30,7 +30,8 @@ std::unexpected<Error> proposal_error(const EventContent& event, const Error& er
 Result<void> check_content(const Context& context, const v1::MotionOpen& motion, const EventContent& event) {
   if (const std::uint32_t needed = required_rules_version(event); needed > context.rules_version)
     return fail(Reason::NOT_YET_IN_FORCE, "event",
-                concat({event.kind->name, ", as you filled it in, requires rules version ", std::to_string(needed)}));
+                concat({event.kind->name, ", or a value that you gave in this event, requires rules version ",
+                        std::to_string(needed)}));
   if (const Result<void> seen = check_fully_visible(*event.message); !seen) return proposal_error(event, seen.error());
   if (event.kind->option->decides().empty())
     return fail(Reason::FIELD_OUT_OF_RANGE, "event",

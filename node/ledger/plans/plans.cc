@@ -22,7 +22,7 @@ namespace {
 
 Result<v1::PlanRecord> find_plan(const Context& context, const std::string& id) {
   if (auto record = context.transaction.find<v1::PlanRecord>(id)) return *std::move(record);
-  return fail(Reason::NOT_FOUND, "id", concat({"the plan ", id, " is not on the ledger"}));
+  return fail(Reason::NOT_FOUND, "id", concat({"the plan ", id, " is not on the ledger. Check the plan's id."}));
 }
 
 Result<void> check_state(const v1::PlanRecord& plan, v1::PlanState wanted, std::string_view meaning) {
@@ -82,9 +82,10 @@ Result<void> check_step(const Context& context, const v1::PlanRecord& plan, v1::
                ? Result<void>()
                : refuse_signer(context.signer, concat({"the root key of ", plan.participant()}));
   if (from != v1::STEP_STATE_DONE || to == v1::STEP_STATE_DONE)
-    return fail(Reason::WRONG_STATE, "state",
-                "the step cannot change to this state. Mark an open step as done, and then have a monitor verify or "
-                "reopen it.");
+    return fail(
+        Reason::WRONG_STATE, "state",
+        "this step of the plan cannot change to the state that you gave. Check the step's current state. The "
+        "participant can mark an open step as done, and one of the plan's monitors can then verify or reopen it.");
   return signed_by_monitor(context, plan) ? Result<void>() : refuse_signer(context.signer, "a monitor of the plan");
 }
 
@@ -96,7 +97,8 @@ Result<void> apply(Context& context, const v1::PlanPropose& event) {
     if (before->participant() != context.signer.party())
       return fail(Reason::EXISTS_ALREADY, "id",
                   concat({"the plan ", event.id(), " belongs to another participant. Use another id."}));
-    TRY(check_state(*before, v1::PLAN_STATE_PROPOSED, "open to changes"));
+    TRY(check_state(*before, v1::PLAN_STATE_PROPOSED,
+                    "open to changes. To propose different steps, create a new plan with another id."));
   }
   TRY(check_content(context, event));
   v1::PlanRecord plan;
@@ -118,7 +120,7 @@ Result<void> apply(Context& context, const v1::PlanPropose& event) {
 
 Result<void> apply(Context& context, const v1::PlanAgree& event) {
   TRY_ASSIGN(auto plan, find_plan(context, event.id()));
-  TRY(check_state(plan, v1::PLAN_STATE_PROPOSED, "waiting for agreement"));
+  TRY(check_state(plan, v1::PLAN_STATE_PROPOSED, "waiting for agreement. No action is needed."));
   const auto group = context.transaction.find<v1::GroupRecord>(kMonitoringGroup);
   const bool group_decides = group && group->chair() != plan.participant();
   const bool chair = require_impartial_chair(context, plan.participant()).has_value();
@@ -133,7 +135,9 @@ Result<void> apply(Context& context, const v1::PlanAgree& event) {
 
 Result<void> apply(Context& context, const v1::PlanProgress& event) {
   TRY_ASSIGN(auto plan, find_plan(context, event.id()));
-  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "in progress"));
+  TRY(check_state(plan, v1::PLAN_STATE_AGREED,
+                  "in progress. Check the plan's id. This event is accepted only after a plan is agreed, and before it "
+                  "is fulfilled."));
   if (event.step() > static_cast<std::uint32_t>(plan.steps_size()))
     return fail(
         Reason::NOT_FOUND, "step",
@@ -155,13 +159,15 @@ Result<void> apply(Context& context, const v1::PlanProgress& event) {
 Result<void> apply(Context& context, const v1::PlanInspect& event) {
   TRY_ASSIGN(const auto plan, find_plan(context, event.id()));
   if (!signed_by_monitor(context, plan)) return refuse_signer(context.signer, "a monitor of the plan");
-  TRY(check_state(plan, v1::PLAN_STATE_AGREED, "in progress"));
+  TRY(check_state(plan, v1::PLAN_STATE_AGREED,
+                  "in progress. Check the plan's id. This event is accepted only after a plan is agreed, and before it "
+                  "is fulfilled."));
   const auto certificate = context.transaction.find<v1::CertificateRecord>(event.number());
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(event.number()));
   if (certificate->exporter() != plan.participant())
     return fail(Reason::WRONG_PARTY, "number",
                 concat({event.number(), " is not an export of ", plan.participant(),
-                        ", whose plan this is. Check the certificate number and the plan's id."}));
+                        ", the participant that this plan is for. Check the certificate number and the plan's id."}));
   if (certificate->state() != v1::CERTIFICATE_STATE_PENDING_COAPPROVAL &&
       certificate->state() != v1::CERTIFICATE_STATE_ISSUED)
     return fail(Reason::WRONG_STATE, "number",
@@ -169,7 +175,9 @@ Result<void> apply(Context& context, const v1::PlanInspect& event) {
                 "its current state.");
   if (context.transaction.contains(key_of<v1::InspectionRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({"the goods of ", event.number(), " have already been inspected"}));
+                concat({"the goods of ", event.number(),
+                        " have already been inspected. Only one inspection can be recorded for each certificate. If "
+                        "you inspected other goods, check the certificate's number."}));
   v1::InspectionRecord inspection;
   inspection.set_number(event.number());
   inspection.set_plan(event.id());

@@ -77,7 +77,7 @@ Result<void> check_version(std::uint32_t version, const std::string& cause, std:
   if (version == 0 || !cause.empty()) return {};
   return fail(Reason::ALREADY_REPORTED, std::string(field),
               concat({"this report was already filed on ", format_date(day_of(TimeMs{at_ms})),
-                      ". To replace it, give the reason in the field cause."}));
+                      ". To replace it, give the reason in the field \"cause\"."}));
 }
 
 /// Returns the signer's statistics record for the event's period, with its version incremented, for the caller to fill
@@ -138,7 +138,7 @@ Result<void> check_half_year(const Context& context, const v1::StatsProduction& 
   return fail(Reason::ALREADY_REPORTED, "period",
               concat({"the whole year ", year,
                       " has already been reported. To correct it, replace the report for the whole year and give the "
-                      "reason in the field cause."}));
+                      "reason in the field \"cause\"."}));
 }
 
 Result<void> check_amounts(const Context& context, std::string_view field, std::int64_t weight_centicarats,
@@ -193,7 +193,8 @@ Result<void> apply(Context& context, const v1::StatsUnable& event) {
   if (record.version() != 0)
     return fail(Reason::ALREADY_REPORTED, "period",
                 concat({"the statistics for this period were already filed on ",
-                        format_date(day_of(TimeMs{record.reported_ms()})), ". No notice is needed."}));
+                        format_date(day_of(TimeMs{record.reported_ms()})),
+                        ". You do not need to declare that you are unable to report them."}));
   record.set_unable(event.cause());
   store_statistics(context, record);
   return {};
@@ -261,7 +262,8 @@ Result<void> apply(Context& context, const v1::NoticeNonreporting& event) {
     if (record.version() != 0)
       return fail(Reason::ALREADY_REPORTED, field,
                   concat({event.target(), " already reported ", period, " on ",
-                          format_date(day_of(TimeMs{record.reported_ms()})), ". Remove this period from the notice."}));
+                          format_date(day_of(TimeMs{record.reported_ms()})),
+                          ". Remove this period from the notice of missing statistics."}));
     record.set_noticed_ms(context.now.value);
     store_statistics(context, record);
   }

@@ -55,7 +55,9 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
 Result<void> apply(Context& context, const v1::StatsAnswer& event) {
   auto record = context.transaction.find<v1::StatisticsQueryRecord>(event.id());
   if (!record)
-    return fail(Reason::NOT_FOUND, "id", concat({"the statistics query ", event.id(), " is not on the ledger"}));
+    return fail(Reason::NOT_FOUND, "id",
+                concat({"the statistics query ", event.id(),
+                        " is not on the ledger. Check the id of the query that you want to answer."}));
   if (!signed_by_addressee(context, record->addressee()))
     return refuse_signer(
         context.signer, concat({"the root key of ", record->addressee(), " (for a working group, that of its chair)"}));

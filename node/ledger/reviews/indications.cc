@@ -19,13 +19,16 @@ constexpr int kDialogueEntriesMax = 100;
 
 Result<v1::IndicationRecord> find_indication(const Context& context, const std::string& id) {
   if (auto record = context.transaction.find<v1::IndicationRecord>(id)) return *std::move(record);
-  return fail(Reason::NOT_FOUND, "id", concat({"the indication ", id, " is not on the ledger"}));
+  return fail(Reason::NOT_FOUND, "id",
+              concat({"the indication ", id,
+                      " is not on the ledger. Give the id of a recorded indication (a concern that a participant's "
+                      "controls are failing)."}));
 }
 
 Result<void> refuse_already_assessed(const v1::IndicationRecord& record) {
   return fail(Reason::WRONG_STATE, "id",
               concat({"the indication ", record.id(), " has already been assessed (assessment: ", record.cause(),
-                      "). For new findings, raise a new indication."}));
+                      "). To report a new concern about the participant's controls, raise a new indication."}));
 }
 
 /// Checks that an indication of non-compliance may move to the state `next`. Fails with WRONG_STATE if it has already
@@ -42,9 +45,10 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
   if (!signed_by_root_or_observer(context))
     return refuse_signer(context.signer, "a participant's root key or an observer");
   if (context.transaction.contains(key_of<v1::IndicationRecord>(event.id())))
-    return fail(
-        Reason::EXISTS_ALREADY, "id",
-        concat({"the indication ", event.id(), " is already on the ledger. For a new indication, use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the indication ", event.id(),
+                        " is already on the ledger. For a new indication (a concern that a participant's controls are "
+                        "failing), use another id."}));
   if (!is_member(context, event.about()))
     return fail(Reason::NOT_A_PARTICIPANT, "about",
                 concat({event.about(), " is not currently a participant. Name a current participant."}));
@@ -71,12 +75,13 @@ Result<void> apply(Context& context, const v1::IndicationWeigh& event) {
     return fail(
         Reason::NOT_ELIGIBLE, "id",
         concat({record.about(),
-                " cannot assess an indication about itself. Another participant must assess this concern: the Chair, "
-                "the chair of the monitoring group, or the Vice-Chair if the concern is about the Chair."}));
+                " cannot assess an indication about itself. Ask the Chair or the chair of the monitoring group to "
+                "assess this concern. If the concern is about the Chair, the Vice-Chair takes the Chair's place."}));
   if (!signed_by_group_chair(context, kMonitoringGroup)) TRY(require_chair_on(context, record.about()));
   if (event.state() == v1::INDICATION_STATE_RAISED)
     return fail(Reason::FIELD_OUT_OF_RANGE, "state",
-                "the state must be dismissed, asked, credible or settled. Choose one of these four assessments.");
+                "the state must be dismissed, asked, credible or settled. Choose one of these four as your assessment "
+                "of the concern.");
   TRY(check_open(record, event.state()));
   record.set_state(event.state());
   record.set_cause(event.text());
@@ -97,7 +102,8 @@ Result<void> apply(Context& context, const v1::IndicationNote& event) {
     drop_oldest_entries(*record.mutable_dialogue(), &v1::IndicationLine::by, party);
   if (record.dialogue_size() >= kDialogueEntriesMax)
     return fail(Reason::RECORD_FULL, "id",
-                concat({"the indication already has the maximum of ", std::to_string(kDialogueEntriesMax), " notes"}));
+                concat({"this indication (a concern about a participant's controls) already has the maximum of ",
+                        std::to_string(kDialogueEntriesMax), " notes"}));
   v1::IndicationLine& line = *record.add_dialogue();
   line.set_by(party);
   line.set_text(event.text());

@@ -27,17 +27,18 @@ Result<void> check_dates(const Context& context, std::int32_t from_day, std::int
 
 Result<void> check_destination(const Context& context, const v1::ReviewCall& event, bool applies) {
   if (event.kind() == v1::REVIEW_KIND_VISIT)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                "the Chair cannot call a review visit. Choose another kind of review, or have the participant invite "
-                "the visit (event review.invite).");
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "kind",
+        "the Chair cannot call a review visit, because a visit needs an invitation from the participant to be "
+        "reviewed. Choose another kind of review, or ask the participant for an invitation (event review.invite).");
   if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id",
                 concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
   if (is_member(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
   return fail(Reason::NOT_A_PARTICIPANT, "participant",
               concat({event.participant(),
-                      " is not currently a participant. Name a current participant or, for a review of the kind "
-                      "experts, an applicant."}));
+                      " is not currently a participant. Name a current participant. An applicant for membership can be "
+                      "reviewed only if you set the kind to \"experts\"."}));
 }
 
 /// Raises an indication of non-compliance about a participant that declines a review mission.
@@ -107,10 +108,10 @@ Result<void> apply(Context& context, const v1::ReviewHistory& event) {
     return fail(Reason::BAD_DATES, "to_day", "the last day of the review must not be before its first day");
   const std::int32_t first = day_of(joined_ledger_at(context, participant));
   if (event.to_day() >= first)
-    return fail(
-        Reason::BAD_DATES, "to_day",
-        concat({"this event is only for reviews that ended before ", format_date(first),
-                ", when the participant joined the ledger. Start a later review with review.invite or review.call."}));
+    return fail(Reason::BAD_DATES, "to_day",
+                concat({"this event is only for reviews that ended before ", format_date(first),
+                        ", when the participant joined the ledger. Check the dates. To arrange a new review, use the "
+                        "event review.invite or review.call."}));
   const bool is_visit = event.kind() == v1::REVIEW_KIND_UNSPECIFIED || event.kind() == v1::REVIEW_KIND_VISIT;
   if (is_visit != (event.round() > 0))
     return fail(Reason::MISSING_FIELD, "round",
@@ -140,7 +141,9 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
   TRY(check_dates(context, event.from_day(), event.to_day()));
   if (!event.indication().empty() && !context.transaction.contains(key_of<v1::IndicationRecord>(event.indication())))
     return fail(Reason::NOT_FOUND, "indication",
-                concat({"the indication ", event.indication(), " is not on the ledger"}));
+                concat({"the indication ", event.indication(),
+                        " is not on the ledger. Give the id of the indication (the recorded concern) that led to this "
+                        "review, or leave it out."}));
   if (event.kind() == v1::REVIEW_KIND_MISSION) TRY(use_adopted_motion(context, event));
   v1::ReviewRecord record;
   record.set_id(event.id());
@@ -162,7 +165,8 @@ Result<void> apply(Context& context, const v1::ReviewAnswer& event) {
   const bool has_team = record.state() == v1::REVIEW_STATE_TEAM_NAMED && !event.consents();
   if (!has_team) TRY(check_state(record, v1::REVIEW_STATE_CALLED));
   if (!event.consents() && event.cause().empty())
-    return fail(Reason::MISSING_FIELD, "cause", "a reason is required to decline a review or its team");
+    return fail(Reason::MISSING_FIELD, "cause",
+                "a reason is required to decline a review or its team. Give the reason in the field \"cause\".");
   if (has_team) return decline_team(context, record, event.cause());
   record.set_state(event.consents() ? v1::REVIEW_STATE_INVITED : v1::REVIEW_STATE_DECLINED);
   record.set_cause(event.cause());

@@ -54,7 +54,8 @@ Result<void> check_team_majority(const v1::ReviewRecord& record) {
   if (2 * agree > team_size(record)) return {};
   return fail(Reason::WRONG_STATE, "id",
               concat({"only ", std::to_string(agree), " of ", std::to_string(team_size(record)),
-                      " team members have signed without dissent, but more than half must. Collect more signatures, or "
+                      " team members have signed without dissent, but the report can be published only when more than "
+                      "half have done so. Collect more signatures, or "
                       "file a revised report."}));
 }
 
@@ -92,8 +93,8 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
     return refuse_signer(context.signer, "a member of the review team other than its leader");
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest",
-                "the digest does not match the team leader's latest report. Read the current report, and "
-                "sign with its digest.");
+                "the digest (the document's fingerprint) that you gave does not match the team leader's latest report. "
+                "Read the latest report, and sign again with its digest.");
   // Without this check, the leader could change the findings while a member's signature is in flight.
   if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())
     return fail(Reason::WRONG_STATE, "findings_digest",

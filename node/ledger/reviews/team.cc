@@ -104,9 +104,10 @@ Result<void> apply(Context& context, const v1::ReviewRecuse& event) {
   TRY_ASSIGN(auto record, find_review(context, event.id()));
   TRY(check_state(record, v1::REVIEW_STATE_TEAM_NAMED));
   if (!signed_by_root_or_observer(context) || !leave_team(record, context.signer.party()))
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({describe_signer(context.signer), " does not represent a member of the team of the review ",
-                        event.id(), ". Sign with a team member's root key or observer key."}));
+    return fail(
+        Reason::SIGNER_NOT_AUTHORISED, "",
+        concat({describe_signer(context.signer), " cannot withdraw a member from the team of the review ", event.id(),
+                ". The member that is leaving the team must sign, with its root key or observer key."}));
   v1::Recusal& recusal = *record.add_recused();
   recusal.set_party(context.signer.party());
   recusal.set_cause(event.cause());

@@ -26,11 +26,12 @@ Result<void> check_follows(const Context& context, const v1::Specimen& last, con
   if (event.digest() == last.digest())
     return fail(
         Reason::EXISTS_ALREADY, "digest",
-        concat({"this specimen is already published, for use from ", format_date(last.from_day()),
+        concat({"this specimen (sample certificate) is already published, for use from ", format_date(last.from_day()),
                 ". No action is needed. To publish a new certificate design, give the digest of its specimen."}));
   if (event.from_day() < today)
     return fail(Reason::BAD_DATES, "from_day",
-                concat({"the first day of a new specimen must not be before today, ", format_date(today)}));
+                concat({"the first day of use of a new specimen (sample certificate) must not be before today, ",
+                        format_date(today)}));
   if (event.from_day() <= last.from_day())
     return fail(Reason::BAD_DATES, "from_day",
                 concat({"the first day of a new specimen must be after that of the previous specimen, ",
@@ -45,7 +46,8 @@ std::size_t digits_of(const auto& message) {
 
 Result<void> check_prefix_free(const Context& context, const v1::PrefixRegister& event) {
   if (event.digits() != 0 && (event.digits() < kNumberDigits || event.digits() > kNumberDigitsMax))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "certificate numbers must have 7 or 8 digits");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "digits",
+                "certificate numbers must have 7 or 8 digits. Set digits to 7 or 8.");
   const v1::DatedHolder last = last_prefix_holder(context, event.prefix());
   const std::string& holder = last.participant();
   if (holder.empty() || (holder == event.participant() && digits_of(last) != digits_of(event))) return {};
@@ -60,9 +62,9 @@ Result<void> apply(Context& context, const v1::SpecimenPublish& event) {
   const std::string& party = context.signer.party();
   v1::SpecimensRecord record = context.transaction.find<v1::SpecimensRecord>(party).value_or(v1::SpecimensRecord());
   if (record.papers_size() >= kSpecimensMax)
-    return fail(
-        Reason::RECORD_FULL, "digest",
-        concat({"the participant has already published the maximum of ", std::to_string(kSpecimensMax), " specimens"}));
+    return fail(Reason::RECORD_FULL, "digest",
+                concat({"the participant has already published the maximum of ", std::to_string(kSpecimensMax),
+                        " specimens (sample certificates)"}));
   if (record.papers_size() > 0) {
     v1::Specimen& last = *record.mutable_papers()->rbegin();
     TRY(check_follows(context, last, event));
@@ -92,11 +94,10 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
     record = v1::PrefixRequestRecord();
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
-    return fail(
-        Reason::EXISTS_ALREADY, "",
-        concat(
-            {signer,
-             " has already agreed to this prefix. Wait for the other side (the participant or the Chair) to agree."}));
+    return fail(Reason::EXISTS_ALREADY, "",
+                concat({signer,
+                        " has already agreed to this prefix for certificate numbers. No action is needed. The prefix "
+                        "is assigned when both the participant and the Chair have agreed."}));
   const bool other_agreed = std::ranges::any_of(
       record->agreed(), [&](const std::string& party) { return (party == event.participant()) != own; });
   record->set_prefix(event.prefix());
