@@ -53,8 +53,8 @@ Result<ExpectedLastBlock> check_base_block(const EndingEpoch& ending, const v1::
   if ((!notarized && votes.kind() != v1::VOTE_KIND_FINALIZE) || votes.epoch() != ending.epoch.value ||
       (votes.block() != digest.view() && !made_by_nodes))
     return fail(Reason::PROOF_INVALID, ".rescue.certificate",
-                "the validators' votes in the disaster recovery are not for the block that it builds on, or are from "
-                "another epoch");
+                "the validators' votes in the disaster recovery must be for the block that it builds on (the last "
+                "block before the recovery), but they are for another block or from another epoch");
   const Result<void> holds = check_quorum(ending.chain_id, votes, notarized ? kNotarizeTag : kFinalizeTag,
                                           ending.voters, node_keys(ending.voters));
   if (!holds) return fail(holds.error().reason, ".rescue.certificate" + holds.error().field, holds.error().message);

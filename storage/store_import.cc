@@ -56,7 +56,8 @@ class DatabaseImport final : public StoreImport {
     TRY(select_snapshot(*std::move(manifest)));
     if (log_size() > header_->log_size())
       return fail(Reason::STORE_CORRUPT, "import",
-                  "the downloaded log is longer than the log was when the downloaded snapshot was taken");
+                  "the node's unfinished download is inconsistent: the downloaded log is longer than the log at the "
+                  "time that the state snapshot was taken");
     for (std::uint32_t chunk = 0; chunk < chunk_count(top_->depth()); ++chunk) {
       TRY_ASSIGN(const auto done, database_->get({}, Family::kMeta, chunk_key(chunk)));
       if (done) missing_.erase(chunk);

@@ -203,7 +203,7 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   TRY(check_is_node_key(state, set, {arguments.party, old_key}, resumed, arguments.file));
   if (new_key == old_key || (!resumed && set.validators.index_of(new_key)))
     return fail(Reason::BAD_REQUEST, next,
-                "the command needs this file name for the new key, but the file contains a key that is already in use. "
+                "the command uses this file for the new key, but the file contains a key that is already in use. "
                 "Move the file elsewhere, then "
                 "run the command again.");
   if (!resumed) {
