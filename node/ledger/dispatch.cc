@@ -75,7 +75,7 @@ Result<void> check_signer(const Context& context, const EventKind& event) {
   const auto may_sign = [&](int signer) { return matches_key_kind(static_cast<Signer::Signer>(signer), kind); };
   if (may_sign(option.signed_by()) || std::ranges::any_of(option.also_signed_by(), may_sign)) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({describe_signer(context.signer), " is not a kind of key that may sign ", event.name,
+              concat({describe_signer(context.signer), " is not a kind of key that may sign the event ", event.name,
                       ". Run `kimberlite help events` to see which key must sign."}));
 }
 

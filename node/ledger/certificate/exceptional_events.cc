@@ -38,8 +38,8 @@ Result<void> check_withdrawal(const Context& context, const v1::CertificateRecor
   TRY(require_state(context, certificate));
   if (certificate.drawn_centicarats() != 0)
     return fail(Reason::WRONG_STATE, "number",
-                "the receipt cannot be withdrawn, because a re-export draws on these goods. If the re-export has not "
-                "been shipped, void it first.");
+                "the receipt cannot be withdrawn, because a re-export draws on these goods (its certificate lists them "
+                "as a source). If the re-export has not been shipped, void its certificate and try again.");
   if (certificate.receiving_body() != context.signer.holder())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({"a receipt must be withdrawn by the office that confirmed it (",

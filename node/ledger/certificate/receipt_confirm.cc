@@ -31,8 +31,8 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
   return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
               concat({certificate.importer(), " requires the importing trader to acknowledge receipt first, and ",
                       certificate.importer_trader(),
-                      " has not done so. Wait for the acknowledgement, or give a reason in the field cause to confirm "
-                      "without it."}));
+                      " has not done so. Wait for the acknowledgement, or give a reason in the field \"cause\" to "
+                      "confirm without it."}));
 }
 
 /// Checks a receipt that only the trader has confirmed against the weight that the office measured. If the two weights

@@ -12,7 +12,9 @@ Result<void> apply(Context& context, const v1::CertificateShip& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::CO_APPROVAL_MISSING, "number",
-                "this export is monitored under a measure, and no expert has co-approved it");
+                "this export is monitored under a measure (a restriction on the exporter's trade), and no expert has "
+                "co-approved it. Ask one of the experts named in the measure to approve the export. If approval was "
+                "denied, void the certificate.");
   TRY(require_state(context, certificate));
   if (today(context) > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",

@@ -177,9 +177,9 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                             certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
   if (!is_unshipped || !is_production(certificate))
     return fail(Reason::WRONG_STATE, "number",
-                "an export note (the list of the goods' production or purchase notes) can be added only to a "
-                "certificate for production that is waiting to be shipped. Check "
-                "the number.");
+                "this certificate is a re-export, or is no longer waiting to be shipped. An export note (the list of "
+                "records that show where the goods were mined or bought) can be added only to a certificate for your "
+                "own production, before shipment. Check the certificate's number.");
   if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({"the certificate ", event.number(),
@@ -213,8 +213,9 @@ Result<void> apply(Context& context, const v1::ExportRelease& event) {
                        certificate.state() == v1::CERTIFICATE_STATE_RETURNED;
   if (!at_home || exported->released_ms() != 0)
     return fail(Reason::WRONG_STATE, "number",
-                "a certificate's carats can be released back to its production or purchase notes only once, and only "
-                "if the certificate is voided, expired or returned");
+                "this certificate's carats cannot be released back to its production or purchase notes for use in "
+                "another export. Either they were already released, or the certificate is not voided, expired or "
+                "returned. Check the certificate's number and its current state.");
   for (const v1::NoteDraw& source : exported->sources()) {
     auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
     note->set_drawn_centicarats(note->drawn_centicarats() - source.weight_centicarats());

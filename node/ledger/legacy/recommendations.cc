@@ -16,12 +16,13 @@ Result<void> check_owner_or_monitoring_group(const Context& context, const v1::R
   if (role == ProgressRole::kVerifier && !own) return require_group_chair(context, kMonitoringGroup);
   const bool owner = signed_by_root_of(context, record.owner()) || signed_by_group_chair(context, record.owner());
   if (role == ProgressRole::kOwner && owner) return {};
-  return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-              concat({"this event must be signed by ",
-                      role == ProgressRole::kOwner
-                          ? "the recommendation's owner ("
-                          : "the monitoring group's chair, which must not be the recommendation's owner (",
-                      record.owner(), "), not by ", describe_signer(context.signer)}));
+  return fail(
+      Reason::SIGNER_NOT_AUTHORISED, "id",
+      concat({"this event must be signed by ",
+              role == ProgressRole::kOwner ? "the recommendation's owner ("
+                                           : "the monitoring group's chair. A recommendation must not be verified by "
+                                             "the party that is responsible for it (here, that party is ",
+              record.owner(), "). The event was signed by ", describe_signer(context.signer)}));
 }
 
 }  // namespace

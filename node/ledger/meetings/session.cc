@@ -58,7 +58,8 @@ Result<int> supports_in_meeting(const Context& context, const std::string& id, T
   if (present * 2 <= members)
     return fail(Reason::WRONG_STATE, "meeting",
                 concat({std::to_string(present), " of ", std::to_string(members),
-                        " participants have signed in, but a meeting needs more than half to decide. Wait until more "
+                        " participants have signed in, but a meeting needs more than half of all participants before a "
+                        "motion can be opened. Wait until more "
                         "have signed in (event meeting.sign_in)."}));
   return static_cast<int>(present / 2) + 1;
 }

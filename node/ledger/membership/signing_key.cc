@@ -31,9 +31,10 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
                 concat({"the key expired at ", format_time(TimeMs{record->to_ms()}), ", and the ledger's time is ",
                         format_time(now)}));
   if (record->party() != party)
-    return fail(Reason::WRONG_PARTY, "participant",
-                concat({"the key belongs to ", record->party(), ", but was used to sign as ", party,
-                        ". Sign with a key of that party, or correct the participant's code."}));
+    return fail(
+        Reason::WRONG_PARTY, "participant",
+        concat({"the key belongs to ", record->party(), ", but was used to sign as ", party,
+                ". Sign with a key that belongs to the party that you act for, or correct the participant's code."}));
   return *std::move(record);
 }
 

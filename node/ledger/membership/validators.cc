@@ -42,9 +42,8 @@ Result<v1::ValidatorsRecord> begin_change(const Context& context) {
                     "the validator set that is being changed belongs to the next epoch");
   if (set.changes_left() == 0)
     return fail(Reason::TOO_MANY_CHANGES, "",
-                "the limit on validator changes that can be pending at the same time has been reached. Try again when "
-                "the pending changes "
-                "have taken effect.");
+                "too many validator changes are already waiting to take effect. Try again when those changes have "
+                "taken effect.");
   set.set_changes_left(set.changes_left() - 1);
   return set;
 }

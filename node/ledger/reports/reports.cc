@@ -131,8 +131,8 @@ Result<void> check_past_year(const Context& context, const std::string& year) {
 Result<void> check_half_year(const Context& context, const v1::StatsProduction& event) {
   if (!event.source().empty())
     return fail(Reason::FIELD_OUT_OF_RANGE, "source",
-                "a half-year report must not name a source for its figures. Remove the source, which is only for "
-                "reports on whole years before the participant joined the ledger.");
+                "a half-year report must not name a source for its figures. Remove the source. Only reports on whole "
+                "years before the participant joined the ledger can name a source.");
   const std::string year = event.period().substr(0, kYearDigits);
   if (!context.has(RulesFeature::kWholeYearProduction) || !is_reported(context, year)) return {};
   return fail(Reason::ALREADY_REPORTED, "period",

@@ -115,8 +115,9 @@ Result<void> apply(Context& context, const v1::ReviewHistory& event) {
   const bool is_visit = event.kind() == v1::REVIEW_KIND_UNSPECIFIED || event.kind() == v1::REVIEW_KIND_VISIT;
   if (is_visit != (event.round() > 0))
     return fail(Reason::MISSING_FIELD, "round",
-                "a review visit needs the number of its round of visits, and other kinds of review must not have one. "
-                "Add or remove the round, or change the kind.");
+                "the round does not fit this kind of review. A review visit needs the number of the round of visits "
+                "that it belonged to, such as 1. Other kinds of review must not have a round. Add or remove the round, "
+                "or change the kind.");
   v1::ReviewRecord record;
   record.set_id(event.id());
   record.set_participant(participant);

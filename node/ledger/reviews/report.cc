@@ -98,7 +98,8 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
   // Without this check, the leader could change the findings while a member's signature is in flight.
   if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())
     return fail(Reason::WRONG_STATE, "findings_digest",
-                "the digest does not match the report's current findings. Read the current findings, and sign again.");
+                "the digest does not match the report's current findings, so you signed a different version of the "
+                "findings. Read the current findings, and sign again.");
   auto& signatures = *record.mutable_signatures();
   const auto earlier = std::ranges::find(signatures, party, &v1::ReviewSignature::party);
   v1::ReviewSignature& signature = earlier == signatures.end() ? *signatures.Add() : *earlier;

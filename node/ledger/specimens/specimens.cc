@@ -27,14 +27,16 @@ Result<void> check_follows(const Context& context, const v1::Specimen& last, con
     return fail(
         Reason::EXISTS_ALREADY, "digest",
         concat({"this specimen (sample certificate) is already published, for use from ", format_date(last.from_day()),
-                ". No action is needed. To publish a new certificate design, give the digest of its specimen."}));
+                ". No action is needed. To publish a new certificate design, give the digest of the new specimen (the "
+                "fingerprint of its file)."}));
   if (event.from_day() < today)
     return fail(Reason::BAD_DATES, "from_day",
                 concat({"the first day of use of a new specimen (sample certificate) must not be before today, ",
                         format_date(today)}));
   if (event.from_day() <= last.from_day())
     return fail(Reason::BAD_DATES, "from_day",
-                concat({"the first day of a new specimen must be after that of the previous specimen, ",
+                concat({"the first day of use of a new specimen (sample certificate) must be after the first day of "
+                        "the previous specimen, ",
                         format_date(last.from_day())}));
   return {};
 }
