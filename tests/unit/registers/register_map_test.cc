@@ -10,9 +10,10 @@
 namespace kimberlite::registers {
 namespace {
 
-// Earlier releases hashed the text of this file, comments included. If the hashed bytes changed, an interrupted import
-// would start a new journal after an upgrade, and sign its unconfirmed rows a second time.
-TEST(RegisterMap, DigestInputIsTheFileThatEarlierReleasesWrote) {
+// Earlier releases hashed the text of this file, with its comments and with the columns sorted. If the hashed bytes
+// changed, an interrupted import would start a new journal after an upgrade, and sign its unconfirmed rows a second
+// time.
+TEST(RegisterMap, DigestInputIsTheTextThatEarlierReleasesHashed) {
   std::ostringstream released;
   released << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/data/vectors/column-mapping.toml").rdbuf();
   const RegisterMap map = parse_register_map(released.str(), "column-mapping.toml").value();

@@ -9,7 +9,7 @@ function(kimberlite_without_guard guard source text replacement example)
   kimberlite_break(without_${guard} kimberlite_proto proto/${source} "${text}" "${replacement}")
   add_test(NAME signature_guards.${guard} COMMAND without_${guard})
   set_tests_properties(signature_guards.${guard} PROPERTIES LABELS unit TIMEOUT 60
-    PASS_REGULAR_EXPRESSION "it accepts an invalid (key|signature) .${example}.\n")
+    PASS_REGULAR_EXPRESSION "accepts an invalid (key|signature) [(]${example}[)]")
 endfunction()
 
 kimberlite_without_guard(key_on_curve edwards25519.cc
