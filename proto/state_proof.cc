@@ -22,10 +22,14 @@ namespace {
 constexpr std::uint32_t kFormat = 1;
 constexpr StrictLimits kProofLimits{.text_bytes_max = kNoteBytesMax, .repeated_max = kEpochLinksMax};
 
+void append_likely_cause(Error& error, std::string_view cause) {
+  error.message.append(error.message.ends_with('.') ? " " : ". ").append("Likely cause: ").append(cause);
+}
+
 // Adds the name of the failed proof step and its likely cause to an error.
 std::unexpected<Error> step_error(std::string_view step, Error error, std::string_view likely_cause) {
   error.field = error.field.empty() ? std::string(step) : std::string(step) + "." + error.field;
-  error.message.append(". Likely cause: ").append(likely_cause);
+  append_likely_cause(error, likely_cause);
   return std::unexpected(std::move(error));
 }
 
@@ -87,7 +91,7 @@ Result<EpochSets> check_epochs(const v1::StateProof& proof, const GenesisDocumen
                                                proof.epochs().data(), static_cast<std::size_t>(proof.epochs_size())));
   if (!known) {
     Error error = std::move(known.error());
-    error.message.append(". Likely cause: an epoch link (the proof of a validator change) was altered or is missing");
+    append_likely_cause(error, "an epoch link (the proof of a validator change) was altered or is missing");
     return std::unexpected(std::move(error));
   }
   if (!known->closing_sizes.empty() && known->closing_sizes.back().value >= proof.log_size()) {
