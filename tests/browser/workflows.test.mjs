@@ -158,7 +158,7 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
 test('an anonymous user sees the verdicts for a used and an unknown certificate', async () => {
   await browser.go(`http://${nodes.EC}/#${number}`);
   await browser.see('ALREADY USED');
-  await browser.see('to India · IN-AUTHORITY');
+  await browser.see('India · IN-AUTHORITY confirmed an import with this certificate');
   await browser.type('#number', 'BW-0000999');
   await browser.click('.check button');
   await browser.see('NEVER ISSUED');
