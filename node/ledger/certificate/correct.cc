@@ -39,7 +39,7 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
     return fail(Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
                 concat({"the corrected weight must be within ", std::to_string(percent), "% of ",
                         format_hundredths(declared), " ct, but is ", format_hundredths(event.weight_centicarats()),
-                        " ct. Check the weight. If the difference really is this large, the importing office must "
+                        " ct. Check the weight. If the difference really is this large, the importing office must ",
                         "refuse the goods."}));
   TRY(require_weight(event.weight_centicarats()));
   TRY(require_value(event.value_cents()));

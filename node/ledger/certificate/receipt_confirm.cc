@@ -51,12 +51,13 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
     return {};
   }
   if (!can_hold_unchecked(certificate))
-    return fail(Reason::WRONG_STATE, "weight_centicarats",
-                concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
-                        " ct. Your figures cannot replace the trader's, because re-export certificates already use ",
-                        format_hundredths(certificate.drawn_centicarats()),
-                        " ct from this shipment. Check the weight. If it is correct and those re-exports have not been "
-                        "shipped, void their certificates and try again."}));
+    return fail(
+        Reason::WRONG_STATE, "weight_centicarats",
+        concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
+                " ct. Your figures cannot replace the trader's, because re-export certificates already use ",
+                format_hundredths(certificate.drawn_centicarats()),
+                " ct from this shipment. Check the weight. If it is correct and those re-exports have not been ",
+                "shipped, void their certificates and try again."}));
   hold_unchecked(certificate);
   return {};
 }

@@ -44,7 +44,7 @@ Result<std::string> draw_import(Context& context, v1::CertificateRecord import, 
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the source ", source.number(), " is ", state_label(import.state()),
-                        ", but its receipt must be confirmed before the goods can be re-exported. Use another source "
+                        ", but its receipt must be confirmed before the goods can be re-exported. Use another source ",
                         "or, if you have received and accepted these goods, confirm their receipt first."}));
   const std::int64_t balance = import.received_centicarats() - import.drawn_centicarats();
   TRY(require_drawable(context, import.importer(), balance, source));

@@ -47,7 +47,7 @@ Result<void> apply(Context& context, const v1::TechnicalClose& event) {
   if (!technical || technical->number() != event.number())
     return fail(Reason::WRONG_STATE, "technical",
                 concat({"no technical certificate ", event.technical(), " was issued for ", event.number(),
-                        ". Check both numbers. The technical certificate is the document that the importer issued to "
+                        ". Check both numbers. The technical certificate is the document that the importer issued to ",
                         "return the refused goods."}));
   TRY(require_state(context, certificate));
 

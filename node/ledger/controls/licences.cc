@@ -53,7 +53,7 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
   if (std::ranges::find(kinds, licence->kind()) == kinds.end())
     return fail(Reason::WRONG_STATE, "licence",
                 concat({"the licence ", id, " is of the kind ", licence->kind(),
-                        ", which does not allow this action. To record mined diamonds, name a mine or digger licence. "
+                        ", which does not allow this action. To record mined diamonds, name a mine or digger licence. ",
                         "To record a purchase, name a buyer or exporter licence."}));
   if (licence->area().empty()) return licence;
   const Result<void> open = require_area_open(context, licence->participant(), licence->area());

@@ -22,7 +22,7 @@ Result<void> require_area_open(const Context& context, std::string_view particip
       return fail(
           Reason::ZONE_NOT_ALLOWED, "zone",
           concat({"the area ", closure.zone(), " is closed, so every certificate for diamonds mined in ", participant,
-                  " must name its zone of mining. Set the certificate's zone to the area where the diamonds were "
+                  " must name its zone of mining. Set the certificate's zone to the area where the diamonds were ",
                   "mined."}));
     return fail(Reason::ZONE_NOT_ALLOWED, "zone",
                 concat({"the area ", zone, " has been closed since ", format_date(day_of(TimeMs{closure.from_ms()})),

@@ -62,7 +62,7 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
     return fail(
         Reason::WRONG_STATE, "into",
         concat({"a merger of ", event.code(), " into ", record->into(),
-                " is already proposed. The network's current rules do not allow a second merger proposal for the same "
+                " is already proposed. The network's current rules do not allow a second merger proposal for the same ",
                 "participant. Agree to the proposed merger, or wait until the network has upgraded its rules."}));
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())

@@ -39,7 +39,7 @@ Result<void> charge_quota(Transaction& transaction, const v1::NetworkRecord& net
                         " (the amount of data that it may add to the ledger) has only ",
                         std::to_string(left + static_cast<std::int64_t>(bytes)), " bytes left and grows by ",
                         std::to_string(daily_quota_bytes(network)),
-                        " bytes a day. Send fewer events at a time, wait until the quota has grown, or open a motion "
+                        " bytes a day. Send fewer events at a time, wait until the quota has grown, or open a motion ",
                         "to raise the network parameter daily_kilobytes."}));
   v1::BalanceRecord record;
   record.set_bytes(left);

@@ -54,9 +54,8 @@ Result<void> check_team_majority(const v1::ReviewRecord& record) {
   if (2 * agree > team_size(record)) return {};
   return fail(Reason::WRONG_STATE, "id",
               concat({"only ", std::to_string(agree), " of ", std::to_string(team_size(record)),
-                      " team members have signed without dissent, but the report can be published only when more than "
-                      "half have done so. Collect more signatures, or "
-                      "file a revised report."}));
+                      " team members have signed without dissent, but the report can be published only when more than ",
+                      "half have done so. Collect more signatures, or ", "file a revised report."}));
 }
 
 }  // namespace
