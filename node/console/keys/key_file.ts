@@ -20,11 +20,14 @@ function bytesOf(base64: string, size: number): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
-/// Parses a key file. Returns the key pair, or the encrypted key if the file has a passphrase. Throws if it is invalid.
+/// Parses the text of a key file, as readTextFile() returns it. Returns the key pair, or the encrypted key if the file
+/// has a passphrase. Throws if it is invalid.
 export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
-  const lines = file.replace(/^\ufeff/, '').split(/\r?\n/);
-  const line = lines.find((one) => one.trim() !== '' && !one.startsWith('#')) ?? '';
-  const [form, value = ''] = line.trim().split(/\s+/);
+  const lines = file.split('\n').map((one) => one.trim());
+  const first = lines.findIndex((one) => one.startsWith('kimberlite-key-'));
+  // An e-mail program may have wrapped the key, so its value continues until the padding that ends it.
+  const [form, ...parts] = first < 0 ? [] : lines.slice(first).join(' ').split(/\s+/);
+  const value = /^[A-Za-z0-9+/]*={0,2}/.exec(parts.join(''))?.[0] ?? '';
   if (form === inClear) return pairOf(bytesOf(value, seedBytes));
   if (form !== underPassphrase) throw new Error(translate('key_file_other'));
   const bytes = bytesOf(value, saltBytes + nonceBytes + seedBytes + tagBytes);

@@ -3,6 +3,7 @@
 import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Ledger} from '../parts/ledger';
+import {readTextFile} from '../parts/text_file';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {actionLabel, TextKey, translate} from '../words/words';
 
@@ -75,7 +76,7 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
     accept: '.json',
     change: () => {
       const file = input.files?.[0];
-      const read = async () => JSON.parse(await file?.text() ?? '') as Fields;
+      const read = async () => JSON.parse(file ? await readTextFile(file) : '') as Fields;
       if (file)
         void read()
             .catch(() => ({}) as Fields)

@@ -12,6 +12,7 @@ import {Child, h, replace} from './dom';
 import {Ledger} from './ledger';
 import {chooseKey, chosenKey, closedKeysOption, codeForm, draftSecret, isLocalConsole, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
 import {redraw} from './router';
+import {readTextFile} from './text_file';
 
 function nameOf({party, holder}: Holder): string {
   return [party, holder].filter(Boolean).join(' · ');
@@ -90,7 +91,7 @@ function keyFileControls(ledger: Ledger, store: KeyStore, text: TextKey): HTMLEl
     passphrase.focus();
   };
   const read = async (file: File) => {
-    const found = await readKeyFile(await file.text());
+    const found = await readKeyFile(await readTextFile(file));
     if ('salt' in found) return askPassphrase(file.name, found);
     await open(found);
     redraw();

@@ -2,6 +2,7 @@
 // millimetres. Every change is stored in the browser at once.
 import {Child, h, replace} from '../parts/dom';
 import {saveFile} from '../parts/save_file';
+import {readTextFile} from '../parts/text_file';
 import {TextKey, translate} from '../words/words';
 
 import {defaultLayout, fitPlace, FormLayout, loadLayout, placeRanges, Range, readForm, sheetRanges, storeLayout, typedNumber, writeForm} from './form_layout';
@@ -82,7 +83,7 @@ export class LayoutEditor {
   }
 
   private async openForm(file: File): Promise<void> {
-    this.form = readForm(await file.text());
+    this.form = readForm(await readTextFile(file));
     storeLayout(this.participant, this.form);
     this.draw();
   }
