@@ -28,6 +28,7 @@
 #include "node/service_user.h"
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
+#include "proto/genesis_copy.h"
 
 namespace kimberlite {
 namespace {
@@ -161,11 +162,25 @@ void examine_permissions(const std::filesystem::path& file, const runtime::Confi
   report.ok("permissions", user + " can access the node's files");
 }
 
+/// Reports a genesis document whose line ends may have been changed. Replaces it with the one that the node would use.
+void examine_genesis_layout(const runtime::Configuration& configuration, GenesisDocument& genesis, Report& report) {
+  auto stored = runtime::genesis_for_store(configuration, genesis);
+  if (!stored) return report.problem("genesis", stored.error().to_string());
+  if (stored->genesis.chain_id != genesis.chain_id)
+    report.problem("genesis", "the node uses the chain id in its store, because " +
+                                  explain_layout_mismatch(genesis, stored->genesis.chain_id.hex()));
+  else if (const std::string warning = genesis_layout_warning(genesis); !warning.empty())
+    report.check("genesis", stored->confirmed ? "" : warning,
+                 "the network was founded with the line ends that this genesis document has, so do not convert them");
+  genesis = std::move(stored->genesis);
+}
+
 /// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
 /// store at startup, and keeps changing it.
 void examine_identity_and_store(const runtime::Configuration& configuration, bool running, Report& report) {
-  const auto identity = runtime::read_identity(configuration);
+  auto identity = runtime::read_identity(configuration);
   if (!identity) return report.problem("identity", identity.error().to_string());
+  examine_genesis_layout(configuration, identity->genesis, report);
   const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
                                   ", network " + identity->genesis.chain_id.hex();
   if (running) return report.ok("identity", description);

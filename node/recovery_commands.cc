@@ -21,6 +21,7 @@
 #include "node/runtime/machine/clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
+#include "proto/binary_file.h"
 #include "proto/lower_bound.h"
 
 namespace kimberlite {
@@ -52,7 +53,8 @@ Result<std::vector<std::string>> read_all(const std::vector<std::string>& files)
   std::vector<std::string> contents;
   for (const std::string& file : files) {
     TRY_ASSIGN(auto bytes, read_whole(file));
-    contents.push_back(std::move(bytes));
+    TRY_ASSIGN(auto original, restore_binary_file(std::move(bytes), file));
+    contents.push_back(std::move(original));
   }
   return contents;
 }

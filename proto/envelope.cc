@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "kimberlite/v1/envelope.pb.h"
+#include "proto/binary_file.h"
 #include "proto/event.h"
 #include "proto/forms.h"
+#include "proto/genesis_copy.h"
 #include "proto/strict.h"
 
 namespace kimberlite {
@@ -29,7 +31,20 @@ Result<void> check_network(const v1::Envelope& envelope, const Digest& chain_id)
   if (named.size() != Digest::kSize || named == chain_id.view()) return {};
   return fail(Reason::WRONG_NETWORK, "chain_id",
               "the envelope was signed for network " + Digest::from_bytes(named)->hex() + ", but this is network " +
-                  chain_id.hex());
+                  chain_id.hex() + ". Sign it again with this network's genesis document. " +
+                  std::string(kGenesisLayoutAdvice));
+}
+
+// People carry transaction files to a node, so an envelope that does not parse may have been treated as text.
+void add_text_damage(std::string_view signed_bytes, Error& error) {
+  std::string damage = describe_text_damage(signed_bytes);
+  if (damage.empty() &&
+      (signed_bytes.starts_with("\n\n") || signed_bytes.starts_with("\r\n") || signed_bytes.ends_with('\n')))
+    damage =
+        "a line end or blank line was added before or after this binary file. Copy the original again without "
+        "opening it in an editor.";
+  if (!damage.empty())
+    error.message.append(error.message.ends_with('.') ? " " : ". ").append("Likely cause: ").append(damage);
 }
 
 // A parsed envelope, with the payload and signature that still have to be verified.
@@ -48,6 +63,7 @@ Result<Opened> open(std::string_view signed_bytes, const Digest& chain_id) {
   v1::SignedEnvelope signed_envelope;
   auto envelope = std::make_unique<v1::Envelope>();
   Result<void> checked = parse_strict(signed_bytes, signed_envelope);
+  if (!checked) add_text_damage(signed_bytes, checked.error());
   if (checked) checked = check_forms(signed_envelope);
   if (checked) checked = read_payload(signed_envelope.payload(), *envelope);
   if (checked) checked = check_network(*envelope, chain_id);

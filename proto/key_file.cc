@@ -1,5 +1,6 @@
 #include "proto/key_file.h"
 
+#include <absl/strings/ascii.h>
 #include <fcntl.h>
 #include <sodium.h>
 #include <sys/prctl.h>
@@ -13,6 +14,8 @@
 #include <utility>
 
 #include "proto/base/assert.h"
+#include "proto/base/text_file.h"
+#include "proto/protected_key.h"
 
 namespace kimberlite {
 namespace {
@@ -32,6 +35,33 @@ bool read_all(int descriptor, std::string& bytes) {
       return true;
     }
     done += static_cast<std::size_t>(got);
+  }
+  return false;
+}
+
+// A kind of line whose value has a fixed length, which shows whether the line is complete.
+struct FixedKeyLine {
+  std::string_view prefix;  // including the space before the value
+  std::size_t value_bytes;
+};
+constexpr std::array kFixedKeyLines{
+    FixedKeyLine{kKeyLinePrefix, kSeedBase64Bytes - 1},
+    FixedKeyLine{kProtectedKeyLinePrefix, sodium_base64_ENCODED_LEN(ProtectedKey::kSize, kBase64) - 1},
+    FixedKeyLine{kPublicKeyComment, 2 * PublicKey::kSize}};
+
+// If `line` is the rest of the wrapped line at the end of `text`, appends it and returns true.
+bool continue_wrapped_line(std::string& text, std::string_view line) {
+  const auto is_value = [](char c) {
+    return absl::ascii_isalnum(static_cast<unsigned char>(c)) || c == '+' || c == '/' || c == '=';
+  };
+  if (line.empty() || !std::ranges::all_of(line, is_value)) return false;
+  const std::string_view last = std::string_view(text).substr(text.rfind('\n') + 1);
+  for (const auto& [prefix, value_bytes] : kFixedKeyLines) {
+    const bool wrapped_at_space = last == prefix.substr(0, prefix.size() - 1);
+    if (!wrapped_at_space && !last.starts_with(prefix)) continue;
+    if (std::max(last.size(), prefix.size()) + line.size() > prefix.size() + value_bytes) return false;
+    text.append(wrapped_at_space ? " " : "").append(line);
+    return true;
   }
   return false;
 }
@@ -67,6 +97,19 @@ std::optional<SecretKey> decode_key(std::string_view seed) {
   if (decoded == 0) key = SecretKey::from_seed({bytes.data(), size});
   sodium_memzero(bytes.data(), bytes.size());
   return key;
+}
+
+SecretText normalize_key_file(std::string_view bytes) {
+  const SecretText normal(normalize_text_file(bytes));
+  std::string text;
+  text.reserve(normal.view().size() + kSeedBase64Bytes);  // Reallocation would leave copies of the secret in memory.
+  for (std::string_view rest = normal.view(); !rest.empty();) {
+    std::string_view line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(line.size() + 1);
+    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+    if (!continue_wrapped_line(text, line)) text.append(text.empty() ? "" : "\n").append(line);
+  }
+  return SecretText(std::move(text.append("\n")));
 }
 
 std::optional<KeyFileText> read_key_text(const std::filesystem::path& file, std::size_t bytes_max) {

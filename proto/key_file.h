@@ -15,6 +15,7 @@
 namespace kimberlite {
 
 inline constexpr std::string_view kKeyLinePrefix = "kimberlite-key-v1 ";
+inline constexpr std::string_view kPublicKeyComment = "# public key ";
 
 /// Text that contains a secret. The destructor wipes its memory. Movable, not copyable.
 class SecretText {
@@ -37,6 +38,10 @@ class SecretText {
 SecretText format_key(const SecretKey& key);
 /// Decodes the text that follows kKeyLinePrefix. Returns nullopt unless it is canonical base64 of 32 bytes.
 std::optional<SecretKey> decode_key(std::string_view seed);
+
+/// Returns the text of a key file as normalize_text_file() does, without indentation. Also rejoins a key or a public
+/// key comment that an e-mail program wrapped over several lines.
+SecretText normalize_key_file(std::string_view bytes);
 
 struct KeyFileText {
   SecretText text;

@@ -5,6 +5,8 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/text_file.h"
+#include "proto/binary_file.h"
 #include "proto/state_proof.h"
 #include "proto/tile_path.h"
 
@@ -16,7 +18,8 @@ std::unexpected<Error> unverified(const std::string& source, const Error& why) {
 }
 
 Result<LowerBound> proof_bound(const std::string& file, const FileReader& read, const GenesisDocument& genesis) {
-  TRY_ASSIGN(const auto bytes, read(file));
+  TRY_ASSIGN(auto content, read(file));
+  TRY_ASSIGN(const auto bytes, restore_binary_file(std::move(content), file));
   auto proven = verify_state_proof(bytes, genesis);
   if (!proven) return unverified(file, proven.error());
   return LowerBound{file, std::move(proven->checkpoint.checkpoint)};
@@ -29,7 +32,7 @@ Result<LowerBound> mirror_bound(const std::string& folder, const FileReader& rea
   if (!links && links.error().reason != Reason::NOT_FOUND) return std::unexpected(links.error());
   const auto epochs = verify_epoch_chain(genesis, links.value_or(""));
   if (!epochs) return unverified(folder, epochs.error());
-  return checkpoint_bound(folder, note, genesis, *epochs);
+  return checkpoint_bound(folder, normalize_text_file(note), genesis, *epochs);
 }
 
 /// Returns the root of the first `size` leaves, if the untrusted reader `log` proves that they are a prefix of the
@@ -75,7 +78,8 @@ Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, 
   for (const std::string& file : paths.proofs) TRY(add(proof_bound(file, read, genesis)));
   for (const std::string& file : paths.checkpoints) {
     const auto note = read(file);
-    TRY(add(note ? checkpoint_bound(file, *note, genesis, epochs) : std::unexpected(note.error())));
+    TRY(add(note ? checkpoint_bound(file, normalize_text_file(*note), genesis, epochs)
+                 : std::unexpected(note.error())));
   }
   for (const std::string& folder : paths.mirrors) TRY(add(mirror_bound(folder, read, genesis)));
   return bounds;

@@ -12,6 +12,7 @@
 #include "proto/block.h"
 #include "proto/epoch_chain.h"
 #include "proto/forms.h"
+#include "proto/genesis_copy.h"
 #include "proto/merkle_log.h"
 #include "proto/state_map.h"
 #include "proto/strict.h"
@@ -143,6 +144,8 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
 Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& genesis) {
   const Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
   if (!header || header->chain_id == genesis.chain_id) return {};
+  if (std::string cause = explain_layout_mismatch(genesis, header->chain_id.hex()); !cause.empty())
+    return fail(Reason::WRONG_NETWORK, "record.chain_id", std::move(cause));
   return step_error(
       "record",
       Error{Reason::WRONG_NETWORK, "chain_id",

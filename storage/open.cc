@@ -297,6 +297,16 @@ Result<std::shared_ptr<const Snapshot>> open_read_only(const std::filesystem::pa
   return std::make_shared<const DatabaseSnapshot>(database, std::make_shared<PageCache>(record.tip.height), record);
 }
 
+std::optional<Digest> stored_chain_id(const std::filesystem::path& directory) {
+  rocksdb::Env& env = *rocksdb::Env::Default();
+  const auto contents = Database::inspect(directory, env);
+  if (!contents || !contents->exists) return std::nullopt;
+  const auto database = Database::open_read_only(directory, env);
+  if (!database) return std::nullopt;
+  const auto chain = (*database)->get({}, Family::kMeta, kChainIdKey);
+  return chain ? Digest::from_bytes(chain->value_or("")) : std::nullopt;
+}
+
 Result<std::unique_ptr<Store>> Store::open(const StoreOptions& options) {
   return open_store(options, *rocksdb::Env::Default());
 }

@@ -10,6 +10,8 @@
 #include "cli/audit/read_ahead.h"
 #include "cli/audit/resume_point.h"
 #include "cli/audit/tile_fetch.h"
+#include "proto/base/text_file.h"
+#include "proto/genesis_copy.h"
 #include "proto/merkle_log.h"
 #include "proto/tile_path.h"
 
@@ -257,14 +259,16 @@ Result<void> Auditor::check_upper_tiles(const LogHashes& trusted) {
 Result<void> Auditor::check_genesis_copy() {
   const auto copy = source_.get("genesis.json");
   if (!copy) return copy.error().reason == Reason::NOT_FOUND ? Result<void>{} : std::unexpected(copy.error());
-  if (*copy != genesis_.bytes) {
+  if (*copy != genesis_.bytes && normalize_text_file(*copy) != genesis_.bytes) {
+    const std::string layout = explain_layout_mismatch(genesis_, tagged_digest(kGenesisTag, *copy).hex());
     add({.reason = Reason::WRONG_NETWORK,
          .link = "genesis",
          .place = "genesis.json",
          .expected = "chain id " + genesis_.chain_id.hex(),
          .found = "chain id " + tagged_digest(kGenesisTag, *copy).hex(),
-         .cause =
-             "the genesis document in this copy was altered or belongs to another network (the audit did not use it)"});
+         .cause = !layout.empty() ? layout
+                                  : "the genesis document in this copy was altered or belongs to another network (the "
+                                    "audit did not use it)"});
   }
   return {};
 }

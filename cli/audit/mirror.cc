@@ -8,8 +8,10 @@
 #include "cli/audit/tile_fetch.h"
 #include "cli/audit/witness.h"
 #include "cli/home/files.h"
+#include "proto/base/text_file.h"
 #include "proto/block.h"
 #include "proto/envelope.h"
+#include "proto/genesis_copy.h"
 #include "proto/merkle_log.h"
 #include "proto/tile_path.h"
 
@@ -37,7 +39,7 @@ Result<VerifiedCheckpoint> verify_mirror_checkpoint(std::string_view note, const
 /// folder's log, or 0 if the folder has no log yet.
 Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocument& genesis,
                                      const ObservedCheckpoint& presented) {
-  const auto note = read_file(folder / "checkpoint");
+  const auto note = read_text_file(folder / "checkpoint");
   if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<LogSize>{} : std::unexpected(note.error());
   TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
   // Verify the folder's checkpoint with the validator history (epoch links) stored in the folder, because the source's
@@ -59,7 +61,8 @@ Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocume
 /// Checks that the genesis document matches the log's first leaf, and the folder's copy if there is one. A mirror with
 /// the wrong genesis document would look complete but fail every audit.
 Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, LogSize size, const fs::path& folder) {
-  if (const auto there = read_file(folder / "genesis.json"); there && *there != genesis.bytes) {
+  if (const auto there = read_file(folder / "genesis.json");
+      there && normalize_text_file(*there) != normalize_text_file(genesis.bytes)) {
     return fail(
         Reason::BAD_REQUEST, (folder / "genesis.json").string(),
         "the folder contains a different genesis document, so it was not changed. Choose another folder with --out.");
@@ -78,7 +81,8 @@ Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, L
       header ? header->chain_id != genesis.chain_id : envelope.has_value() && is_of_other_network(*envelope, genesis);
   if (!others) return {};  // The tile verification detects any other damage to the leaf.
   return fail(Reason::WRONG_NETWORK, source.name(),
-              "this log and the genesis document belong to different networks. Check --tiles and --genesis.");
+              "this log and the genesis document belong to different networks. Check --tiles and --genesis. " +
+                  std::string(kGenesisLayoutAdvice));
 }
 
 /// Deletes the partial versions of a full tile ("<full path>.p/<width>"), and returns how many there were.

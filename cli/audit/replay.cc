@@ -109,11 +109,12 @@ Result<std::optional<Finding>> Replay::process_envelope(const Result<EnvelopePtr
   };
   if (!opened) {
     const bool network = opened.error().reason == Reason::WRONG_NETWORK;
-    return finding(opened.error().reason,
-                   network ? "chain id " + genesis_.chain_id.hex() : "a well-formed envelope with a valid signature",
-                   opened.error().without_remedy(),
-                   network ? "this log belongs to another network, or the genesis document was altered"
-                           : "the validators that signed the checkpoint accepted an invalid envelope");
+    return finding(
+        opened.error().reason,
+        network ? "chain id " + genesis_.chain_id.hex() : "a well-formed envelope with a valid signature",
+        opened.error().without_remedy(),
+        network ? "this log belongs to another network, or the genesis document was altered, if only in its line ends"
+                : "the validators that signed the checkpoint accepted an invalid envelope");
   }
   TRY_ASSIGN(const auto is_new, ids_.add((*opened)->id()));
   if (!is_new) {

@@ -27,6 +27,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 #include "proto/frequent_signer.h"
+#include "proto/genesis_copy.h"
 
 namespace kimberlite::cli {
 
@@ -86,12 +87,12 @@ Result<std::unique_ptr<TileSource>> open_source(const Context& context, const Au
 Result<GenesisDocument> fingerprinted_genesis(const Context& context, const AuditOptions& options) {
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
-  auto genesis = parse_genesis(bytes);
+  TRY_ASSIGN(const auto genesis, parse_genesis_file(bytes));
   // `network check` prints the fingerprint in groups that are separated by spaces.
   const std::string trusted = absl::AsciiStrToLower(absl::StrReplaceAll(options.fingerprint, {{" ", ""}}));
-  if (!genesis || genesis->chain_id.hex() == trusted) return genesis;
+  if (auto original = genesis_in_layout_of(genesis, trusted)) return *std::move(original);
   return fail(Reason::WRONG_NETWORK, source->name(),
-              "the genesis document of this log has the fingerprint " + genesis->chain_id.hex() +
+              "the genesis document of this log has the fingerprint " + genesis.chain_id.hex() +
                   ", which differs from --fingerprint. Check the fingerprint and the location of the log.");
 }
 

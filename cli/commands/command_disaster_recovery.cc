@@ -18,6 +18,7 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/printable.h"
+#include "proto/binary_file.h"
 #include "proto/disaster_recovery.h"
 #include "proto/strict.h"
 #include "proto/vote_payload.h"
@@ -40,7 +41,8 @@ struct RecoveryArguments {
 };
 
 Result<v1::RescueProposal> read_proposal(const std::string& file) {
-  TRY_ASSIGN(const auto bytes, read_file(file, kProposalBytesMax));
+  TRY_ASSIGN(auto content, read_file(file, kProposalBytesMax));
+  TRY_ASSIGN(const auto bytes, restore_binary_file(std::move(content), file));
   v1::RescueProposal proposal;
   if (const auto parsed = parse_strict(bytes, proposal, kRecoveryFileLimits); !parsed)
     return fail(Reason::BAD_REQUEST, file,

@@ -1,11 +1,13 @@
 // The commands `offer`, `network gather` and `network check`, with which participants found a network without sharing
 // secret keys.
 #include <absl/strings/str_join.h>
+#include <google/protobuf/util/json_util.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,7 +23,11 @@
 #include "cli/terminal/context.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
+#include "proto/base/text_file.h"
 #include "proto/digest.h"
+#include "proto/genesis_copy.h"
+#include "proto/offer_check.h"
+#include "proto/rules_features.h"
 #include "proto/signed_note.h"
 #include "proto/text/typed_value.h"
 
@@ -30,6 +36,9 @@ namespace kimberlite::cli {
 namespace {
 
 namespace json = boost::json;
+
+/// Room for the blank line and the signature line that end an offer.
+constexpr std::size_t kOfferSignatureBytesMax = 128;
 
 struct OfferArguments {
   std::string code;
@@ -45,11 +54,8 @@ struct OfferArguments {
   std::string out;
 };
 
-/// Returns the public key of the party's key `file` in the home folder. Generates the key if the file does not exist.
-Result<std::string> home_public_key(Wallet& wallet, const std::string& party, const std::string& file) {
-  TRY_ASSIGN(const auto signer, wallet.find_or_create(party, file, true));
-  return std::string(signer.key->public_key().view());
-}
+/// Returns the public key for one of the participant's key files, such as "root.key".
+using PublicKeySource = std::function<Result<std::string>(const std::string& file)>;
 
 /// Parses a public key of 64 hexadecimal digits. `option` names the source in the error.
 Result<std::string> parse_public_key_option(const std::string& option, const std::string& digits) {
@@ -64,11 +70,11 @@ Result<std::string> parse_public_key_option(const std::string& option, const std
 
 /// Fills `entry` with the name and public key of an office or trader. The option value `typed` is "NAME:KEY" or just
 /// "NAME". Without KEY, the key is loaded from the home folder, or generated there.
-Result<void> add_holder(Wallet& wallet, const std::string& party, const std::string& kind, const std::string& typed,
+Result<void> add_holder(const PublicKeySource& key_of, const std::string& kind, const std::string& typed,
                         v1::GenesisKey& entry) {
   const std::size_t colon = typed.find(':');
   entry.set_holder(typed.substr(0, colon));
-  TRY_ASSIGN(auto key, colon == std::string::npos ? home_public_key(wallet, party, kind + "-" + entry.holder() + ".key")
+  TRY_ASSIGN(auto key, colon == std::string::npos ? key_of(kind + "-" + entry.holder() + ".key")
                                                   : parse_public_key_option("--" + kind, typed.substr(colon + 1)));
   entry.set_public_key(std::move(key));
   return {};
@@ -90,33 +96,32 @@ Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Ge
   return {};
 }
 
-Result<void> add_keys(Wallet& wallet, const OfferArguments& arguments, v1::GenesisParticipant& participant) {
-  const std::string& code = arguments.code;
-  TRY_ASSIGN(const auto root, home_public_key(wallet, code, "root.key"));
+Result<void> add_keys(const PublicKeySource& key_of, const OfferArguments& arguments,
+                      v1::GenesisParticipant& participant) {
+  TRY_ASSIGN(const auto root, key_of("root.key"));
   participant.set_root_key(root);
-  TRY_ASSIGN(const auto next, home_public_key(wallet, code, "next.key"));
+  TRY_ASSIGN(const auto next, key_of("next.key"));
   participant.set_next_root_digest(std::string(sha256(next).view()));
   for (const std::string& office : arguments.offices) {
     v1::GenesisKey& entry = *participant.add_bodies();
-    TRY(add_holder(wallet, code, "body", office, entry));
+    TRY(add_holder(key_of, "body", office, entry));
     entry.set_exporting(true);
     entry.set_importing(true);
   }
   for (const std::string& trader : arguments.traders)
-    TRY(add_holder(wallet, code, "trader", trader, *participant.add_traders()));
+    TRY(add_holder(key_of, "trader", trader, *participant.add_traders()));
   if (arguments.address.empty()) return {};
-  TRY_ASSIGN(const auto node, arguments.node_key.empty() ? home_public_key(wallet, code, "node.key")
+  TRY_ASSIGN(const auto node, arguments.node_key.empty() ? key_of("node.key")
                                                          : parse_public_key_option("--node-key", arguments.node_key));
   participant.set_node_key(node);
   participant.set_node_address(arguments.address);
   return {};
 }
 
-Result<void> write_offer(const Context& context, const OfferArguments& arguments, const std::string& file) {
-  std::error_code status;
-  if (std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file, "this file already exists. Choose another file name with --out.");
-  Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
+/// Builds the offer, and checks it as `network gather` will. The template is not known yet, so this assumes the newest
+/// rules version, whose checks are the strictest.
+Result<v1::Genesis> checked_offer(const OfferArguments& arguments, const PublicKeySource& key_of,
+                                  const std::string& file) {
   v1::Genesis part;
   v1::GenesisParticipant& participant = *part.add_participants();
   participant.set_code(arguments.code);
@@ -129,7 +134,28 @@ Result<void> write_offer(const Context& context, const OfferArguments& arguments
     prefix.set_prefix(arguments.prefix);
     prefix.set_participant(arguments.code);
   }
-  TRY(add_keys(wallet, arguments, participant));
+  TRY(add_keys(key_of, arguments, participant));
+  TRY(check_offer(part, kNewestRulesVersion, file));
+  if (format_genesis(part).size() + kOfferSignatureBytesMax > kNoteBytesMax)
+    return fail(Reason::BAD_REQUEST, file,
+                "the offer would be larger than the limit of " + std::to_string(kNoteBytesMax) +
+                    " bytes. Register some of the traders later, or combine lots.");
+  return part;
+}
+
+Result<void> write_offer(const Context& context, const OfferArguments& arguments, const std::string& file) {
+  std::error_code status;
+  if (std::filesystem::exists(file, status))
+    return fail(Reason::BAD_REQUEST, file, "this file already exists. Choose another file name with --out.");
+  // Check with placeholder keys first, so that a rejected offer leaves no key files behind.
+  const auto placeholder = [](const std::string& name) { return std::string(sha256(name).view()); };
+  TRY(checked_offer(arguments, placeholder, file));
+  Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
+  const auto home_key = [&](const std::string& name) -> Result<std::string> {
+    TRY_ASSIGN(const auto signer, wallet.find_or_create(arguments.code, name, true));
+    return std::string(signer.key->public_key().view());
+  };
+  TRY_ASSIGN(const auto part, checked_offer(arguments, home_key, file));
   TRY_ASSIGN(const auto root, wallet.root(arguments.code));
   return write_new_file(file, format_offer(part, *root.key));
 }
@@ -164,7 +190,7 @@ Result<NetworkTemplate> load_founding_template(const std::string& file) {
 Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& files) {
   std::vector<v1::Genesis> offers;
   for (const std::string& file : files) {
-    TRY_ASSIGN(const auto text, read_file(file, kNoteBytesMax));
+    TRY_ASSIGN(const auto text, read_file(file, kOfferFileBytesMax));
     TRY_ASSIGN(auto offer, read_offer(text, file));
     offers.push_back(std::move(offer));
   }
@@ -173,7 +199,10 @@ Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& fil
 
 Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& arguments) {
   TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
-  TRY_ASSIGN(const auto offers, load_offers(arguments.offers));
+  TRY_ASSIGN(const auto parts, load_offers(arguments.offers));
+  std::vector<OfferFile> offers;
+  offers.reserve(parts.size());
+  for (std::size_t index = 0; index < parts.size(); ++index) offers.push_back({arguments.offers[index], parts[index]});
   return genesis_from_offers(wanted, offers);
 }
 
@@ -272,6 +301,19 @@ void print_comparison(const GenesisCheckArguments& arguments, const GenesisCompa
                             : "The document contains your offer exactly as you signed it.\n");
 }
 
+/// Returns a warning if the document is not what `network gather` writes for its content, and otherwise "".
+std::string changed_genesis_warning(const GenesisDocument& document) {
+  v1::Genesis as_written;  // unlike document.genesis, without the defaults filled in
+  if (!google::protobuf::util::JsonStringToMessage(document.bytes, &as_written).ok()) return "";
+  const std::string gathered = format_genesis(as_written);
+  if (gathered == normalize_text_file(document.bytes)) return genesis_layout_warning(document);
+  return "the indentation, field order, line ends or other formatting of the genesis document differ from what "
+         "`kimberlite network gather` writes, which changes its fingerprint. This copy has the fingerprint " +
+         document.chain_id.hex() + ", and with the usual formatting it has " +
+         tagged_digest(kGenesisTag, gathered).hex() +
+         ". Keep the file only if the other participants have the first fingerprint. Otherwise ask for an exact copy.";
+}
+
 ExitCode check_document(const Context& context, const GenesisCheckArguments& arguments) {
   const auto document = load_genesis(arguments.file);
   if (!document) return context.report(document.error(), ExitCode::kUsage);
@@ -290,6 +332,8 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
     print_genesis(*document, context.out);
     print_comparison(arguments, *comparison, context.out);
   }
+  if (const std::string warning = changed_genesis_warning(*document); !warning.empty())
+    context.err << "warning: " << warning << '\n';
   if (comparison->problems.empty()) return ExitCode::kOk;
   const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
   if (!comparison->contradicts)

@@ -17,6 +17,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
+#include "proto/binary_file.h"
 #include "proto/schema.h"
 #include "proto/state_proof.h"
 #include "proto/strict.h"
@@ -116,9 +117,9 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   if (const auto* record = all.if_contains("record")) record_fields(record->get_object()).print(context.out);
 }
 
-ExitCode check_proof(const Context& context, const std::string& bytes, const std::string& file,
+ExitCode check_proof(const Context& context, const Result<std::string>& bytes, const std::string& file,
                      const GenesisDocument& genesis) {
-  const auto proven = verify_state_proof(bytes, genesis);
+  const auto proven = bytes ? verify_state_proof(*bytes, genesis) : std::unexpected(bytes.error());
   if (!proven) {
     const Error& error = proven.error();
     if (context.options.json) {
@@ -181,7 +182,7 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
       load_genesis(options.genesis.empty() ? std::filesystem::path(context.options.home) / "genesis.json"
                                            : std::filesystem::path(options.genesis));
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  return check_proof(context, *bytes, options.file, *genesis);
+  return check_proof(context, restore_binary_file(*bytes, ""), options.file, *genesis);
 }
 
 }  // namespace

@@ -5,9 +5,11 @@
 
 #include "cli/home/files.h"
 #include "cli/network/founding.h"
+#include "cli/nodes/any_node.h"
+#include "kimberlite/v1/state.pb.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
-#include "proto/signed_note.h"
+#include "proto/offer_check.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -21,13 +23,15 @@ std::vector<std::string> keys_of(const google::protobuf::RepeatedPtrField<v1::Ge
 }  // namespace
 
 Result<void> fill_from_offer(const std::string& file, EventArguments& arguments) {
-  TRY_ASSIGN(const auto offer_text, read_file(file, kNoteBytesMax));
+  TRY_ASSIGN(const auto offer_text, read_file(file, kOfferFileBytesMax));
   TRY_ASSIGN(const auto offer, read_offer(offer_text, file));
   const v1::GenesisParticipant& own = offer.participants(0);
   if (own.code() != arguments.first)
     return fail(Reason::BAD_REQUEST, file,
                 "this offer is from " + own.code() + ", not from " + arguments.first +
                     ". Check the participant code and the file name.");
+  if (arguments.texts["--node-address"].empty() && !own.node_address().empty())
+    TRY(canonical_node_address(own.node_address(), file));
   const auto fill = [&](const std::string& flag, std::string value) {
     if (std::string& text = arguments.texts[flag]; text.empty()) text = std::move(value);
   };
@@ -48,6 +52,27 @@ Result<void> fill_from_offer(const std::string& file, EventArguments& arguments)
   for (const v1::GenesisLot& lot : offer.lots())
     stock.push_back(lot.lot() + ":" + lot.origin() + ":" + format_hundredths(lot.weight_centicarats()));
   fill_list("--stock", std::move(stock));
+  return {};
+}
+
+Result<void> check_offer_address_is_free(const EventArguments& arguments, const ClientConfig& config,
+                                         std::int64_t timeout_ms) {
+  const auto typed = arguments.texts.find("--node-address");
+  if (typed == arguments.texts.end() || typed->second.empty()) return {};
+  TRY_ASSIGN(const auto address, canonical_node_address(typed->second, arguments.offer));
+  const auto read = [&](const std::string& key, auto record) {
+    const auto value = call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.state(key); });
+    if (value) record.ParseFromString(value->value());
+    return record;
+  };
+  auto nodes = read("validators", v1::ValidatorsRecord()).validators();
+  nodes.MergeFrom(read("candidates", v1::CandidatesRecord()).nodes());
+  for (const v1::ValidatorEntry& node : nodes)
+    if (node.participant() != arguments.first &&
+        canonical_node_address(node.node_address(), "").value_or("") == address)
+      return fail(Reason::BAD_REQUEST, arguments.offer,
+                  arguments.first + " has the same node address as " + node.participant() + ": " + address +
+                      ". Each node needs its own address. Ask the applicant for a new offer.");
   return {};
 }
 

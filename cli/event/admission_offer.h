@@ -10,7 +10,12 @@
 namespace kimberlite::cli {
 
 /// Fills the arguments that were not typed from the offer in `file`. Fails with BAD_REQUEST if the offer belongs to a
-/// different participant, or with the errors of read_offer.
+/// different participant, or with the errors of read_offer and canonical_node_address.
 Result<void> fill_from_offer(const std::string& file, EventArguments& arguments);
+
+/// Fails with BAD_REQUEST, naming the offer's file, if another participant's validator or candidate has the node
+/// address in `arguments`. Skips the check if no node responds, because the event may be signed offline.
+Result<void> check_offer_address_is_free(const EventArguments& arguments, const ClientConfig& config,
+                                         std::int64_t timeout_ms);
 
 }  // namespace kimberlite::cli

@@ -25,7 +25,9 @@
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/event.h"
+#include "proto/genesis_copy.h"
 #include "proto/key_claim.h"
+#include "proto/offer_check.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
@@ -214,6 +216,9 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (!is_routine_event(event)) warn_about_quorum(party, envelope);
   if (dry_run_) return run_dry_run(envelope);
   if (!save_.empty()) {
+    // Offline, no node has confirmed the chain id for which the event was signed.
+    if (const std::string layout = genesis_layout_warning(genesis_); !status_ && !layout.empty())
+      context_.err << "warning: " << layout << '\n';
     TRY(replace_file(save_, envelope.bytes));
     saved_ = true;
     return fail(Reason::BAD_REQUEST, "",
@@ -325,11 +330,16 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   arguments.first = normalize_code(field_option(*verb.first), arguments.first);
   from_motion_or_offer_ = !arguments.offer.empty();
   if (!arguments.offer.empty()) TRY(fill_from_offer(arguments.offer, arguments));
+  // The ledger rejects an address of the wrong form, but accepts one to which no node can connect.
+  if (const auto address = arguments.texts.find("--node-address");
+      address != arguments.texts.end() && is_host_port(address->second))
+    TRY(canonical_node_address(address->second, address->first));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   if (is_number && !is_certificate_number(arguments.first))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
   TRY_ASSIGN(const auto party, party_for(verb, arguments));
   TRY(fetch_ledger_time());
+  if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, config_, context_.timeout_ms()));
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
   auto fields = fields_for(verb, arguments);

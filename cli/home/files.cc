@@ -11,6 +11,8 @@
 #include <sstream>
 #include <system_error>
 
+#include "proto/base/text_file.h"
+
 namespace kimberlite::cli {
 
 namespace {
@@ -51,6 +53,11 @@ Result<std::string> read_file(const std::filesystem::path& path, std::size_t byt
   bytes << file.rdbuf();
   if (!file.good() && !file.eof()) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
   return std::move(bytes).str();
+}
+
+Result<std::string> read_text_file(const std::filesystem::path& path, std::size_t bytes_max) {
+  TRY_ASSIGN(const auto bytes, read_file(path, bytes_max));
+  return normalize_text_file(bytes);
 }
 
 Result<std::string> read_standard_input(std::size_t bytes_max) {

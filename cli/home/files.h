@@ -21,6 +21,8 @@ inline constexpr mode_t kSecretMode = 0600;
 Result<void> check_file(const std::filesystem::path& path, std::size_t bytes_max);
 /// Returns the file's content. Fails as check_file does, or with STORE_IO.
 Result<std::string> read_file(const std::filesystem::path& path, std::size_t bytes_max = kFileBytesMax);
+/// Returns the content of a text file as normalize_text_file() does. Fails as read_file does.
+Result<std::string> read_text_file(const std::filesystem::path& path, std::size_t bytes_max = kFileBytesMax);
 /// Reads all of standard input. Fails with BAD_REQUEST if it exceeds `bytes_max`, or with STORE_IO.
 Result<std::string> read_standard_input(std::size_t bytes_max = kFileBytesMax);
 /// Creates, writes and syncs a new file. Fails with BAD_REQUEST if the file exists, or with STORE_IO.

@@ -11,6 +11,8 @@
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
 #include "proto/base/host_port.h"
+#include "proto/base/text_file.h"
+#include "proto/genesis_copy.h"
 
 namespace kimberlite::cli {
 
@@ -96,7 +98,7 @@ const NodeAddress& ClientConfig::node_for(std::string_view party) const {
 Result<ClientConfig> parse_client_config(std::string_view toml_text, const std::string& file_name) {
   toml::table file;
   try {
-    file = toml::parse(toml_text, file_name);
+    file = toml::parse(decode_text_file(toml_text), file_name);
   } catch (const toml::parse_error& problem) {
     return fail(Reason::BAD_CONFIGURATION, file_name + ":" + std::to_string(problem.source().begin.line),
                 std::string(problem.description()));
@@ -180,6 +182,8 @@ Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_
   const auto genesis = load_home_genesis(options);
   if (!genesis) return fail(Reason::BAD_CONFIGURATION, genesis.error().field, genesis.error().message);
   config->chain_id = genesis->chain_id;
+  const auto shared_genesis = std::make_shared<const GenesisDocument>(*genesis);
+  for (NodeAddress& node : config->nodes) node.genesis = shared_genesis;
   if (!with_access_key) return config;
   TRY_ASSIGN(const auto access_key, load_access_key(options, *genesis));
   for (NodeAddress& node : config->nodes) node.access_key = access_key;
@@ -188,7 +192,7 @@ Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_
 
 Result<GenesisDocument> load_genesis(const std::filesystem::path& file) {
   TRY_ASSIGN(auto bytes, read_file(file, kGenesisBytesMax));
-  auto document = parse_genesis(bytes);
+  auto document = parse_genesis_file(bytes);
   if (!document) {
     return fail(document.error().reason,
                 file.string() + (document.error().field.empty() ? "" : " " + document.error().field),

@@ -25,12 +25,16 @@ inline constexpr std::string_view kSystemTrust = "system";
 
 /// How to connect to one node.
 struct NodeAddress {
-  std::string name;                                  ///< the code of the node's participant
-  std::string grpc;                                  ///< host:port
-  std::string http;                                  ///< host:port
-  std::string tls = {};                              ///< CA certificate file, or kSystemTrust; empty for plaintext
-  std::shared_ptr<const AccessKey> access_key = {};  ///< signs access tokens; null for anonymous requests
-  friend bool operator==(const NodeAddress&, const NodeAddress&) = default;
+  std::string name;                                     ///< the code of the node's participant
+  std::string grpc;                                     ///< host:port
+  std::string http;                                     ///< host:port
+  std::string tls = {};                                 ///< CA certificate file, or kSystemTrust; empty for plaintext
+  std::shared_ptr<const AccessKey> access_key = {};     ///< signs access tokens; null for anonymous requests
+  std::shared_ptr<const GenesisDocument> genesis = {};  ///< explains a chain id mismatch; may be null
+  /// Ignores `genesis`, which does not affect the connection.
+  friend bool operator==(const NodeAddress& a, const NodeAddress& b) {
+    return a.name == b.name && a.grpc == b.grpc && a.http == b.http && a.tls == b.tls && a.access_key == b.access_key;
+  }
 };
 
 /// The content of client.toml.

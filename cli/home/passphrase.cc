@@ -3,6 +3,7 @@
 #include <bsd/readpassphrase.h>
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <iostream>
 #include <map>
@@ -11,6 +12,7 @@
 #include <utility>
 
 #include "proto/base/printable.h"
+#include "proto/base/text_file.h"
 #include "proto/base/utf8.h"
 
 namespace kimberlite::cli {
@@ -55,6 +57,7 @@ class Passphrases {
     const std::lock_guard lock(mutex_);
     source_ = file;
     lines_.reset();
+    joined_line_.reset();
   }
 
   Result<SecretKey> open(const ProtectedKey& key, const std::string& file) {
@@ -111,7 +114,13 @@ class Passphrases {
 
   Result<SecretKey> open_from_source(const ProtectedKey& key, const std::string& file) {
     TRY_ASSIGN(const auto text, lines());
-    if (auto opened = open_protected_key(key, text.substr(0, text.find('\n')))) return *std::move(opened);
+    // Spaces at the end of the line may be part of the passphrase, or a shell or editor may have added them.
+    const std::string_view first = text.substr(0, text.find('\n'));
+    const std::array readings{first, first.substr(0, first.find_last_not_of(" \t") + 1), joined_line_->view()};
+    for (const std::string_view& reading : readings) {
+      if (&*std::ranges::find(readings, reading) != &reading) continue;  // Each attempt is slow, so repeat none.
+      if (auto opened = open_protected_key(key, reading)) return *std::move(opened);
+    }
     return fail(
         Reason::BAD_REQUEST, file,
         "the first line of " + source_ +
@@ -137,7 +146,7 @@ class Passphrases {
                 "no valid new passphrase was entered, so nothing was changed. Run the command again.");
   }
 
-  /// Returns the passphrase file's content without the final newline. Caches it, because a pipe can be read only once.
+  /// Returns the passphrase file's content as normalize_lines() does. Caches it, because a pipe can be read only once.
   Result<std::string_view> lines() {
     if (!lines_) {
       auto read = read_key_text(source_, kSourceBytesMax);
@@ -150,22 +159,33 @@ class Passphrases {
         std::cerr << "warning: every user of this machine can read the passphrase in " << source_
                   << ". Restrict access with chmod 600.\n";
       lines_.emplace(normalize_lines(read->text.view()));
+      joined_line_.emplace(first_line_without_returns(read->text.view()));
     }
     return lines_->view();
   }
 
-  /// Removes a byte order mark, carriage returns and the final newline.
-  static SecretText normalize_lines(std::string_view text) {
-    std::string plain;
-    plain.reserve(kSourceBytesMax);
-    std::ranges::copy_if(without_byte_order_mark(text), std::back_inserter(plain), [](char c) { return c != '\r'; });
-    if (plain.ends_with('\n')) plain.pop_back();
-    return SecretText(std::move(plain));
+  /// Decodes the text, and removes outer empty lines and the final newline. Keeps all spaces.
+  static SecretText normalize_lines(std::string_view bytes) {
+    std::string text = decode_text_file(bytes);
+    text.erase(text.find_last_not_of('\n') + 1);
+    text.erase(0, text.find_first_not_of('\n'));
+    return SecretText(std::move(text));
+  }
+
+  /// Returns the first line as releases up to 0.2.0 read it, which dropped a single CR instead of ending the line
+  /// there. They may have encrypted a key with this text.
+  static SecretText first_line_without_returns(std::string_view bytes) {
+    std::string line;
+    line.reserve(kSourceBytesMax);
+    std::ranges::copy_if(without_byte_order_mark(bytes.substr(0, bytes.find('\n'))), std::back_inserter(line),
+                         [](char c) { return c != '\r'; });
+    return SecretText(std::move(line));
   }
 
   std::mutex mutex_;
-  std::string source_;               // path of the passphrase file; empty for the terminal
-  std::optional<SecretText> lines_;  // cached content of the passphrase file
+  std::string source_;                     // path of the passphrase file; empty for the terminal
+  std::optional<SecretText> lines_;        // cached content of the passphrase file
+  std::optional<SecretText> joined_line_;  // first_line_without_returns() of the passphrase file
   std::map<ProtectedKey, SecretKey> opened_;
 };
 

@@ -12,14 +12,11 @@
 #include "cli/home/token_key.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
-#include "proto/base/utf8.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
 
 namespace {
-
-constexpr std::string_view kPublicKeyComment = "# public key ";
 
 /// Removes the first line from `text` and returns it without surrounding white space.
 std::string_view take_line(std::string_view& text) {
@@ -54,7 +51,8 @@ Result<StoredKey> key_of_line(std::string_view line, const std::string& name) {
   if (line.starts_with(kTokenLinePrefix)) return StoredKey{std::string(line.substr(kTokenLinePrefix.size())), {}};
   return fail(Reason::BAD_REQUEST, name,
               "each line of a key file must be a comment, \"kimberlite-key-v1 SEED\", \"kimberlite-key-passphrase-v1 "
-              "...\" or \"kimberlite-key-token-v1 URI\". Check that this is a key file.");
+              "...\" or \"kimberlite-key-token-v1 URI\". Check that this is a key file, and that no e-mail program or "
+              "editor wrapped its lines.");
 }
 
 /// Returns the key line and the public key comment of a key file. Encrypts the key if `passphrase` is not null.
@@ -67,7 +65,8 @@ SecretText key_lines(const SecretKey& key, const SecretText* passphrase) {
 /// Returns the comment lines of a key file, except for the generated public key comment.
 std::string user_comments(std::string_view text) {
   std::string comments;
-  for (text = without_byte_order_mark(text); !text.empty();) {
+  const SecretText normal = normalize_key_file(text);
+  for (text = normal.view(); !text.empty();) {
     const std::string_view line = take_line(text);
     if (line.starts_with('#') && !line.starts_with(kPublicKeyComment)) comments.append(line).append("\n");
   }
@@ -83,13 +82,18 @@ std::unexpected<Error> key_file_io_error(const std::filesystem::path& path, cons
 Result<StoredKey> parse_key_file(std::string_view text, const std::string& name) {
   std::optional<StoredKey> stored;
   std::optional<PublicKey> commented_public_key;
-  text = without_byte_order_mark(text);
+  const SecretText normal = normalize_key_file(text);
+  text = normal.view();
   while (!text.empty()) {
     const std::string_view line = take_line(text);
     if (line.starts_with(kPublicKeyComment))
       if (const auto bytes = from_hex(line.substr(kPublicKeyComment.size())))
         commented_public_key = PublicKey::from_bytes(*bytes);
     if (is_comment_or_blank(line)) continue;
+    if (stored && !line.starts_with("kimberlite-key-"))
+      return fail(Reason::BAD_REQUEST, name,
+                  "a line after the key is not a comment. If an e-mail program or editor wrapped a long line, join "
+                  "its parts again. Otherwise begin the line with #.");
     if (stored)
       return fail(Reason::BAD_REQUEST, name, "the file contains more than one key. Put each key in its own file.");
     auto key = key_of_line(line, name);

@@ -8,7 +8,9 @@
 #include <ranges>
 #include <set>
 
+#include "proto/base/text_file.h"
 #include "proto/base/utf8.h"
+#include "proto/offer_check.h"
 #include "proto/signed_note.h"
 
 namespace kimberlite::cli {
@@ -55,16 +57,45 @@ bool are_equal(const std::vector<const Entries*>& one, const std::vector<const E
                             [](const auto* a, const auto* b) { return MessageDifferencer::Equals(*a, *b); });
 }
 
-}  // namespace
-
-std::string format_offer(const v1::Genesis& part, const SecretKey& root) {
-  std::string text = format_genesis(part);
-  if (!text.ends_with('\n')) text += '\n';
-  return format_note({.text = text, .signatures = {sign_note(text, part.participants(0).code(), root)}});
+/// Checks each offer, and that no two offers have the same node address.
+Result<void> check_offers(const std::map<std::string, const OfferFile*>& by_code, std::uint32_t rules) {
+  std::map<std::string, const OfferFile*> by_address;
+  for (const auto& [code, offer] : by_code) {
+    TRY(check_offer(offer->part, rules, offer->file));
+    const std::string& typed = offer->part.participants(0).node_address();
+    if (typed.empty()) continue;
+    TRY_ASSIGN(const auto address, canonical_node_address(typed, offer->file));
+    if (const auto [first, is_new] = by_address.emplace(address, offer); !is_new)
+      return fail(Reason::BAD_CONFIGURATION, offer->file,
+                  code + " has the same node address as " + first->second->part.participants(0).code() + " in " +
+                      first->second->file + ": " + address +
+                      ". Each node needs its own address. Ask the participant whose address is wrong for a new offer.");
+  }
+  return {};
 }
 
-Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
-  const auto note = parse_note(without_byte_order_mark(text));
+/// Adds the participant and file to each path in an error of parse_genesis. `sources` maps entries such as "lots[1]" to
+/// the offers that they came from.
+Error with_offer_sources(Error error, const std::map<std::string, const OfferFile*>& sources) {
+  const auto source_of = [&](std::string_view path) {
+    const auto found = sources.find(std::string(path.substr(0, path.find(']') + 1)));
+    return found == sources.end() ? nullptr : found->second;
+  };
+  std::string message;
+  for (std::string_view rest = error.message; !rest.empty();) {
+    const std::string_view word = rest.substr(0, std::max<std::size_t>(1, rest.find_first_of(" :\n")));
+    rest.remove_prefix(word.size());
+    message.append(word);
+    if (const OfferFile* offer = source_of(word))
+      message.append(" (").append(offer->part.participants(0).code()).append(" in ").append(offer->file).append(")");
+  }
+  error.message = std::move(message);
+  if (const OfferFile* offer = source_of(error.field)) error.field = offer->file;
+  return error;
+}
+
+Result<v1::Genesis> read_exact_offer(std::string_view text, const std::string& file) {
+  const auto note = parse_note(text);
   if (!note)
     return invalid_offer(file, "this file is not a signed offer (" + note.error().message +
                                    "). Use a file written by `kimberlite offer`.");
@@ -83,8 +114,34 @@ Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   if (!signers || signers->empty())
     return fail(Reason::PROOF_INVALID, file,
                 "the offer was altered, or was not signed by the root key of " + participant.code() +
-                    ". Ask the participant to send it again.");
+                    ". An e-mail program may have wrapped its lines or changed its characters. Ask the participant to "
+                    "send it again, in a ZIP archive.");
   return part;
+}
+
+}  // namespace
+
+std::string format_offer(const v1::Genesis& part, const SecretKey& root) {
+  std::string text = format_genesis(part);
+  if (!text.ends_with('\n')) text += '\n';
+  return format_note({.text = text, .signatures = {sign_note(text, part.participants(0).code(), root)}});
+}
+
+Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
+  if (auto exact = read_exact_offer(text, file)) return exact;
+  const std::string normal = normalize_text_file(text);
+  auto offer = read_exact_offer(normal, file);
+  // The signature line begins with a dash that is not ASCII, so a change of the character set always destroys it.
+  if (!offer && normal.contains("\"root_key\"") && (!is_utf8(normal) || !normal.contains("\n\n\u2014 ")))
+    return invalid_offer(file,
+                         "the offer's signature line is missing or damaged. A program probably changed the file's "
+                         "character encoding from UTF-8, or cut off its end. Ask the participant to send it again, in "
+                         "a ZIP archive.");
+  if (!offer && normal.contains("\n\n\u2014 ") && !parse_note(normal))
+    return invalid_offer(file,
+                         "the offer's signature line is damaged. An e-mail program probably wrapped the line, or added "
+                         "text after it. Ask the participant to send it again, in a ZIP archive.");
+  return offer;
 }
 
 void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
@@ -98,16 +155,32 @@ void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
   prefix.set_participant(code);
 }
 
-Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers) {
-  std::map<std::string, const v1::Genesis*> by_code;
-  for (const v1::Genesis& offer : offers)
-    if (const std::string& code = offer.participants(0).code(); !by_code.emplace(code, &offer).second)
+Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<OfferFile>& offers) {
+  std::map<std::string, const OfferFile*> by_code;
+  for (const OfferFile& offer : offers) {
+    const std::string& code = offer.part.participants(0).code();
+    if (const auto [first, is_new] = by_code.emplace(code, &offer); !is_new)
       return fail(Reason::BAD_REQUEST, code,
-                  "there are two offers from this participant. Ask the participant which one is current, and remove "
-                  "the other.");
+                  "there are two offers from this participant, " + first->second->file + " and " + offer.file +
+                      ". Ask the participant which one is current, and remove the other.");
+  }
   v1::Genesis genesis = *wanted.genesis;
-  for (const auto& [code, offer] : by_code) add_offer_to(genesis, *offer);
-  return parse_genesis(format_genesis(genesis));
+  TRY(check_offers(by_code, genesis.rules()));
+  std::map<std::string, const OfferFile*> sources;
+  for (const OfferFile* offer : by_code | std::views::values) {
+    const auto record = [&](const std::string& list, int begin, int end) {
+      for (int index = begin; index < end; ++index) sources.emplace(list + "[" + std::to_string(index) + "]", offer);
+    };
+    const int prefixes = genesis.prefixes_size();
+    const int lots = genesis.lots_size();
+    add_offer_to(genesis, offer->part);
+    record("participants", genesis.participants_size() - 1, genesis.participants_size());
+    record("prefixes", prefixes, genesis.prefixes_size());
+    record("lots", lots, genesis.lots_size());
+  }
+  auto document = parse_genesis(format_genesis(genesis));
+  if (!document) return std::unexpected(with_offer_sources(document.error(), sources));
+  return document;
 }
 
 std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,

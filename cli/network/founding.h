@@ -12,8 +12,12 @@
 #include "proto/base/error.h"
 #include "proto/ed25519.h"
 #include "proto/genesis.h"
+#include "proto/signed_note.h"
 
 namespace kimberlite::cli {
+
+/// Size limit of an offer file. It leaves room for a signed note in UTF-16 with longer line ends.
+inline constexpr std::size_t kOfferFileBytesMax = 3 * kNoteBytesMax;
 
 /// Returns a signed offer as a C2SP signed note. `part` is a partial genesis document with one participant and its
 /// prefixes and lots. REQUIRES: `root` is that participant's root key.
@@ -21,16 +25,23 @@ std::string format_offer(const v1::Genesis& part, const SecretKey& root);
 
 /// Verifies an offer and returns its part of the genesis document. `file` names the offer in errors. Fails with
 /// BAD_REQUEST if the text is not an offer or contains more than the participant's own data, and with PROOF_INVALID if
-/// the signature is invalid.
+/// the signature is invalid. Accepts a copy whose line ends, encoding or outer blank lines were changed.
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file);
 
 /// Appends an offer's participant, certificate number prefixes and stock lots to `genesis`. A participant without a
 /// prefix gets its code as prefix.
 void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
 
+/// A verified offer, and the file that it came from.
+struct OfferFile {
+  std::string file;
+  v1::Genesis part;
+};
+
 /// Builds the genesis document from a template and the offers, whose order does not matter. Fails with BAD_REQUEST if a
-/// participant has two offers, and with BAD_CONFIGURATION if the document is incomplete.
-Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<v1::Genesis>& offers);
+/// participant has two offers, and with BAD_CONFIGURATION if an offer fails check_offer(), two nodes have one address,
+/// or the document is invalid. Errors name the files and participants of the offers concerned.
+Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<OfferFile>& offers);
 
 /// Compares a participant's data in the genesis document with its offer, and returns the names of the differing fields.
 /// The expected lots and prefixes are those that add_offer_to() produces from `network_template` and the offer. The

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/assert.h"
+#include "proto/base/text_file.h"
 #include "proto/base/types.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
@@ -236,7 +237,7 @@ void add_simple_participant(v1::Genesis& genesis, const KnownParticipant& known)
 
 Result<json::object> read_tables(std::string_view toml_text, const std::string& file) {
   try {
-    return to_json(toml::parse(toml_text, file)).get_object();
+    return to_json(toml::parse(decode_text_file(toml_text), file)).get_object();
   } catch (const toml::parse_error& problem) {
     return fail(Reason::BAD_CONFIGURATION, file + ":" + std::to_string(problem.source().begin.line),
                 std::string(problem.description()));

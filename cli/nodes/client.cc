@@ -14,6 +14,7 @@
 #include "cli/nodes/call_error.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
+#include "proto/genesis_copy.h"
 #include "proto/request_limit.h"
 
 namespace kimberlite::cli {
@@ -234,10 +235,15 @@ Result<void> NodeClient::check_network(const std::optional<Digest>& chain_id) {
 Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Digest>& chain_id) {
   auto result = status();
   if (result && chain_id && result->chain_id() != chain_id->view()) {
+    if (address_.genesis) {
+      if (auto cause = explain_layout_mismatch(*address_.genesis, to_hex(result->chain_id())); !cause.empty())
+        return fail(Reason::WRONG_NETWORK, address_.grpc, std::move(cause));
+    }
     return fail(Reason::WRONG_NETWORK, address_.grpc,
                 "this node serves the network with chain id " + to_hex(result->chain_id()) +
                     ", but the genesis document in the home folder has chain id " + chain_id->hex() +
-                    ". Check --home and --node. If genesis.json was edited or reformatted, restore the original, "
+                    ". Check --home and --node. If genesis.json was edited or its line ends were changed, restore the "
+                    "original, "
                     "because changing any byte changes the chain id.");
   }
   return result;

@@ -19,7 +19,9 @@ constexpr std::string_view kGenesisFile = "genesis.json";
 class FolderTiles : public TileSource {
  public:
   explicit FolderTiles(std::filesystem::path folder) : folder_(std::move(folder)) {}
-  Result<std::string> get(const std::string& path) override { return read_file(folder_ / path); }
+  Result<std::string> get(const std::string& path) override {
+    return path == "checkpoint" ? read_text_file(folder_ / path) : read_file(folder_ / path);
+  }
   [[nodiscard]] std::string name() const override { return folder_.string(); }
 
  private:

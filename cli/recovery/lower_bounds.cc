@@ -16,6 +16,8 @@
 #include "cli/nodes/tile_source.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
+#include "proto/base/text_file.h"
+#include "proto/binary_file.h"
 #include "proto/block.h"
 
 namespace kimberlite::cli {
@@ -26,11 +28,15 @@ namespace fs = std::filesystem;
 /// The first bytes of every proof file: the protobuf encoding of format number 1, and the tag of the `key` field.
 constexpr std::string_view kProofBeginning = "\x08\x01\x12";
 constexpr std::string_view kProofExtension = ".kimberlite-proof";
+/// Enough bytes for the first line of a checkpoint, even in UTF-16 and after blank lines.
+constexpr std::size_t kCheckpointBeginningBytes = 1024;
 
-bool begins_with(const fs::path& file, std::string_view beginning) {
-  std::string bytes(beginning.size(), '\0');
-  std::ifstream(file, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  return bytes == beginning;
+std::string first_bytes(const fs::path& file, std::size_t count) {
+  std::string bytes(count, '\0');
+  std::ifstream stream(file, std::ios::binary);
+  stream.read(bytes.data(), static_cast<std::streamsize>(count));
+  bytes.resize(static_cast<std::size_t>(stream.gcount()));
+  return bytes;
 }
 
 /// Searches a home folder for the proofs, checkpoints and mirrors of one network.
@@ -69,8 +75,11 @@ class HomeSearch {
 
  private:
   [[nodiscard]] bool is_checkpoint(const fs::path& file) const {
-    if (std::error_code ignored; !fs::is_regular_file(file, ignored) || !begins_with(file, first_line_)) return false;
-    const auto note = read_file(file, kNoteBytesMax);
+    if (std::error_code ignored;
+        !fs::is_regular_file(file, ignored) ||
+        !normalize_text_file(first_bytes(file, kCheckpointBeginningBytes)).starts_with(first_line_))
+      return false;
+    const auto note = read_text_file(file, kNoteBytesMax);
     return note && claimed_log_size(*note).value > 0;
   }
 
@@ -78,8 +87,9 @@ class HomeSearch {
   /// the damage is reported.
   [[nodiscard]] bool is_proof(const fs::path& file) const {
     const bool named = file.extension() == kProofExtension;
-    if (!named && !begins_with(file, kProofBeginning)) return false;
-    const auto bytes = read_file(file);
+    if (!named && first_bytes(file, kProofBeginning.size()) != kProofBeginning) return false;
+    auto bytes = read_file(file);
+    if (bytes) bytes = restore_binary_file(*std::move(bytes), file.string());
     v1::StateProof proof;
     if (!bytes || !proof.ParseFromString(*bytes)) return named;
     const auto record = decode_block_leaf(proof.record_leaf());
@@ -88,7 +98,8 @@ class HomeSearch {
 
   void add_mirror(const fs::path& folder) {
     const auto genesis = read_file(folder / "genesis.json");
-    if (!genesis || *genesis == genesis_.bytes) paths_.mirrors.push_back(folder.string());
+    if (!genesis || normalize_text_file(*genesis) == normalize_text_file(genesis_.bytes))
+      paths_.mirrors.push_back(folder.string());
   }
 
   void classify(const fs::path& file) {

@@ -24,7 +24,7 @@ std::filesystem::path record_file(const std::filesystem::path& home, const Recov
 /// last proposal listed is neither this plan's nor the one whose fingerprint is `superseded`.
 Result<std::string> read_checked(const std::filesystem::path& file, const RecoveryPlan& plan,
                                  std::string_view superseded) {
-  auto text = read_file(file);
+  auto text = read_text_file(file);
   if (!text) return text.error().reason == Reason::NOT_FOUND ? std::string() : text;
   const std::vector<std::string> lines = absl::StrSplit(*text, '\n', absl::SkipWhitespace());
   if (lines.empty()) return text;

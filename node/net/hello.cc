@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "kimberlite/v1/peer.pb.h"
+#include "proto/genesis_copy.h"
 #include "proto/strict.h"
 
 namespace kimberlite::net {
@@ -57,7 +58,8 @@ Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, Tim
   if (*their_chain != chain_id) {
     return fail(Reason::WRONG_NETWORK, "hello.chain_id",
                 "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex() +
-                    ". Check the peer's address, and that both nodes use the same genesis document.");
+                    ". Check the peer's address, and that both nodes use the same genesis document. " +
+                    std::string(kGenesisLayoutAdvice));
   }
   if (hello.protocol() != kPeerProtocol) {
     return fail(Reason::WRONG_NETWORK, "hello.protocol",

@@ -45,21 +45,41 @@ class Checker {
     collect_parties();
     check_network();
     check_parameters();
-    for (int i = 0; i < genesis_.participants_size(); ++i)
-      check_participant(at("participants", i), genesis_.participants(i));
+    check_participants();
     for (int i = 0; i < genesis_.observers_size(); ++i) check_observer(at("observers", i), genesis_.observers(i));
-    check_dated("prefixes", genesis_.prefixes(), [](const v1::GenesisPrefix& entry) { return entry.prefix(); });
-    for (int i = 0; i < genesis_.prefixes_size(); ++i) check_digits(at("prefixes", i), genesis_.prefixes(i).digits());
+    check_prefixes();
     check_dated("territories", genesis_.territories(),
                 [](const v1::GenesisTerritory& entry) { return entry.territory(); });
     for (int i = 0; i < genesis_.measures_size(); ++i) check_measure(at("measures", i), genesis_.measures(i));
-    for (int i = 0; i < genesis_.lots_size(); ++i) check_lot(at("lots", i), genesis_.lots(i));
+    check_lots();
     check_chair();
     check_validators();
     return std::move(faults_);
   }
 
+  std::vector<GenesisFault> run_on_part() && {
+    collect_parties();
+    check_participants();
+    check_prefixes();
+    check_lots();
+    return std::move(faults_);
+  }
+
  private:
+  void check_participants() {
+    for (int i = 0; i < genesis_.participants_size(); ++i)
+      check_participant(at("participants", i), genesis_.participants(i));
+  }
+
+  void check_prefixes() {
+    check_dated("prefixes", genesis_.prefixes(), [](const v1::GenesisPrefix& entry) { return entry.prefix(); });
+    for (int i = 0; i < genesis_.prefixes_size(); ++i) check_digits(at("prefixes", i), genesis_.prefixes(i).digits());
+  }
+
+  void check_lots() {
+    for (int i = 0; i < genesis_.lots_size(); ++i) check_lot(at("lots", i), genesis_.lots(i));
+  }
+
   void fault(std::string path, std::string what) { faults_.push_back({std::move(path), std::move(what)}); }
 
   void require(bool holds, const std::string& path, std::string_view what) {
@@ -283,6 +303,10 @@ class Checker {
 
 std::vector<GenesisFault> check_genesis(const v1::Genesis& genesis) {
   return Checker(genesis).run();
+}
+
+std::vector<GenesisFault> check_genesis_part(const v1::Genesis& part) {
+  return Checker(part).run_on_part();
 }
 
 }  // namespace kimberlite::internal

@@ -25,6 +25,8 @@ inline constexpr std::size_t kGenesisFaultsMax = 100;
 /// Returns all errors in document order, or an empty list if the document is valid. REQUIRES: defaults have been filled
 /// in.
 std::vector<GenesisFault> check_genesis(const v1::Genesis& genesis);
+/// Like check_genesis, but checks only what an offer contains: participants, prefixes and lots.
+std::vector<GenesisFault> check_genesis_part(const v1::Genesis& part);
 
 }  // namespace internal
 }  // namespace kimberlite

@@ -39,10 +39,11 @@ add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CM
 add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME line_ends COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/line_ends_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME token COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/token_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME safeguards COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/safeguards_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(localnet peers founding alerts token PROPERTIES LABELS cluster TIMEOUT 120)
+set_tests_properties(localnet peers founding line_ends alerts token PROPERTIES LABELS cluster TIMEOUT 120)
 set_tests_properties(connect safeguards PROPERTIES LABELS cluster TIMEOUT 300)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.

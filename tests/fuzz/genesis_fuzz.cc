@@ -2,7 +2,9 @@
 #include "edits.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/assert.h"
+#include "proto/base/text_file.h"
 #include "proto/genesis.h"
+#include "proto/genesis_copy.h"
 #include "proto/strict.h"
 #include "samples.h"
 
@@ -20,6 +22,9 @@ void check(const std::string& json) {
                     "the chain id is the digest of the document");
   KIMBERLITE_ASSERT(document->validators.size() >= (document->genesis->development() ? 1U : 4U),
                     "the network has enough validators");
+  const auto usual = parse_genesis(normalize_text_file(json));
+  KIMBERLITE_ASSERT(parse_genesis_file(json)->chain_id == document->chain_id, "a valid file keeps its chain id");
+  KIMBERLITE_ASSERT(!usual || genesis_in_layout_of(*document, usual->chain_id.hex()), "the usual layout is recognized");
   const auto again = parse_genesis(format_genesis(*document->genesis));
   KIMBERLITE_ASSERT(again.has_value(), "an accepted document can be formatted and parsed again");
   KIMBERLITE_ASSERT(serialize_canonical(*again->genesis) == serialize_canonical(*document->genesis),

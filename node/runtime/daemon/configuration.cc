@@ -13,6 +13,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
+#include "proto/base/text_file.h"
 
 namespace kimberlite::runtime {
 const std::vector<Setting>& settings() {
@@ -284,7 +285,7 @@ std::string format_settings() {
 Result<Configuration> parse_configuration(std::string_view text, const std::filesystem::path& folder) {
   toml::table root;
   try {
-    root = toml::parse(text);
+    root = toml::parse(decode_text_file(text));
   } catch (const toml::parse_error& error) {
     return fail(Reason::BAD_CONFIGURATION, "configuration",
                 "line " + std::to_string(error.source().begin.line) + ": " + std::string(error.description()));

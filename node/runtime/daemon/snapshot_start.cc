@@ -20,6 +20,7 @@
 #include "node/runtime/peers/membership.h"
 #include "node/runtime/sync/snapshot_sync.h"
 #include "node/runtime/sync/validator_discovery.h"
+#include "proto/genesis_copy.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime {
@@ -165,6 +166,8 @@ Result<void> make_store_from_snapshot(const Configuration& configuration, const 
   TRY_ASSIGN(auto identity, read_identity(configuration));
   TRY_ASSIGN(auto import, storage::StoreImport::open({directory, identity.genesis.chain_id, {}}));
   if (!import) return {};
+  if (const std::string warning = genesis_layout_warning(identity.genesis); !warning.empty())
+    log_event(Level::kWarn, "genesis_line_ends", {{"file", configuration.genesis_file.string()}, {"why", warning}});
   return SnapshotBootstrap(std::move(identity), configuration, software, *import).run();
 }
 

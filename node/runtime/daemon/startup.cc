@@ -13,7 +13,7 @@
 #include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/machine/log.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/utf8.h"
+#include "proto/genesis_copy.h"
 #include "proto/key_file.h"
 #include "proto/protected_key.h"
 #include "proto/signature_rules.h"
@@ -106,6 +106,23 @@ Result<void> set_up_signature_checks(const Configuration& configuration) {
   return checked;
 }
 
+// Opens the store. If the genesis file differs from the store's document only in its line ends, corrects `genesis`.
+Result<std::unique_ptr<storage::Store>> open_store_of(const Configuration& configuration, GenesisDocument& genesis) {
+  const auto open = [&] {
+    return storage::Store::open({configuration.data_dir / "store", genesis.chain_id, ledger::genesis_state(genesis)});
+  };
+  auto store = open();
+  if (store || store.error().reason != Reason::STORE_OTHER_NETWORK) return store;
+  TRY_ASSIGN(auto stored, genesis_for_store(configuration, genesis));
+  if (stored.genesis.chain_id == genesis.chain_id) return store;
+  log_event(Level::kWarn, "genesis_line_ends",
+            {{"file", configuration.genesis_file.string()},
+             {"why", "the node uses the chain id in its store, because " +
+                         explain_layout_mismatch(genesis, stored.genesis.chain_id.hex())}});
+  genesis = std::move(stored.genesis);
+  return open();
+}
+
 }  // namespace
 
 Result<SecretKey> read_key_file(const std::filesystem::path& file) {
@@ -122,11 +139,11 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
               {{"file", file.string()},
                {"why", "every user on this machine can read the node's key file. Restrict it with `chmod 600`."}});
   }
-  std::string_view text = without_byte_order_mark(read->text.view());
+  const SecretText normal = normalize_key_file(read->text.view());
+  std::string_view text = normal.view();
   while (!text.empty()) {
-    std::string_view line = text.substr(0, text.find('\n'));
+    const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
-    if (line.ends_with('\r')) line.remove_suffix(1);  // the file has Windows line endings
     if (line.starts_with(kProtectedKeyLinePrefix))
       return fail(Reason::BAD_CONFIGURATION, file.string(),
                   "the key file has a passphrase, but a node must be able to start unattended. Remove the passphrase "
@@ -168,7 +185,7 @@ Result<void> check_clock(TimeMs now, TimeMs newest_block) {
 Result<Identity> read_identity(const Configuration& configuration) {
   TRY(set_up_signature_checks(configuration));
   TRY_ASSIGN(auto document, read_file(configuration.genesis_file, "the genesis document"));
-  TRY_ASSIGN(auto genesis, parse_genesis(document));
+  TRY_ASSIGN(auto genesis, parse_genesis_file(document));
   const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
   if (configuration.production && (replay || genesis.genesis->development())) {
     return fail(
@@ -179,6 +196,23 @@ Result<Identity> read_identity(const Configuration& configuration) {
   }
   TRY_ASSIGN(auto key, read_key_file(configuration.key_file));
   return Identity{std::move(genesis), std::move(key)};
+}
+
+Result<StoreGenesis> genesis_for_store(const Configuration& configuration, const GenesisDocument& genesis) {
+  const auto directory = configuration.data_dir / "store";
+  const auto chain_id = storage::stored_chain_id(directory);
+  auto stored = chain_id ? genesis_in_layout_of(genesis, chain_id->hex()) : std::nullopt;
+  if (!stored) return StoreGenesis{genesis, false};
+  const auto state = storage::open_read_only(directory, stored->chain_id);
+  const bool has_blocks = state && *state && (*state)->tip().height.value > 0;
+  if (state && !has_blocks && stored->chain_id != genesis.chain_id && !genesis_layout_warning(*stored).empty())
+    return fail(Reason::STORE_OTHER_NETWORK, directory.string(),
+                "the store has no blocks, and was created from a copy of the genesis document with other line ends. "
+                "That copy had the chain id " +
+                    stored->chain_id.hex() + ", but the current file has " + genesis.chain_id.hex() +
+                    ". If the other participants have the current file's chain id, move this store folder away, keep "
+                    "the vote journal, and start the node. Otherwise restore the earlier copy.");
+  return StoreGenesis{*std::move(stored), has_blocks};
 }
 
 StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now) {
@@ -208,7 +242,10 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
                 "cannot create the data folder: " + error.message() +
                     ". Check node.data_dir, the permissions of its parent folder, and the free disk space.");
   const auto directory = configuration.data_dir / "store";
-  TRY_ASSIGN(auto store, storage::Store::open({directory, genesis.chain_id, ledger::genesis_state(genesis)}));
+  TRY_ASSIGN(auto store, open_store_of(configuration, genesis));
+  if (const std::string warning = genesis_layout_warning(genesis);
+      !warning.empty() && store->snapshot()->tip().height.value == 0)
+    log_event(Level::kWarn, "genesis_line_ends", {{"file", configuration.genesis_file.string()}, {"why", warning}});
   if (const auto height = store->height_before_loss()) {
     log_event(Level::kWarn, "store_cut_short",
               {{"height", store->snapshot()->tip().height.value},

@@ -41,6 +41,16 @@ std::filesystem::path journal_path(const std::filesystem::path& data_dir, const 
 /// release.
 Result<void> check_clock(TimeMs now, TimeMs newest_block);
 
+/// The genesis document that a node uses, given its store.
+struct StoreGenesis {
+  GenesisDocument genesis;
+  bool confirmed{};  ///< the store has blocks with this chain id, so a quorum of the validators uses it too
+};
+/// Returns the document with the line ends that the store was created with, if those are all that differs. Otherwise
+/// returns it unchanged. Fails with STORE_OTHER_NETWORK if a store without blocks was created from a copy with unusual
+/// line ends, because that copy was probably the wrong one. Changes no file.
+Result<StoreGenesis> genesis_for_store(const Configuration& configuration, const GenesisDocument& genesis);
+
 /// The results of the checks that prepare() makes against the store.
 struct StoreChecks {
   Result<std::optional<Height>> height;  ///< the final height; nullopt if no store has been created yet

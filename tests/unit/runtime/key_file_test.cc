@@ -10,6 +10,7 @@
 #include "node/runtime/daemon/startup.h"
 #include "proto/key_file.h"
 #include "proto/protected_key.h"
+#include "tests/world/changed_files.h"
 #include "tests/world/keys.h"
 #include "tests/world/secret_search.h"
 #include "tests/world/temporary_folder.h"
@@ -42,6 +43,16 @@ TEST_F(NodeKeyFileTest, TheFirstKeyLineCounts) {
   for (const std::string& bad : {std::string(), std::string("kimberlite-key-v1 !\n"), text.substr(0, 40)}) {
     write(bad);
     EXPECT_EQ(read_key_file(file_).error().reason, Reason::BAD_CONFIGURATION) << bad;
+  }
+}
+
+TEST_F(NodeKeyFileTest, SurvivesEmailAndWindows) {
+  const SecretKey& key = test::key_named("one");
+  for (const auto& [name, copy] : test::changed_copies(std::string(format_key(key).view()))) {
+    write(copy);
+    const auto read = read_key_file(file_);
+    ASSERT_TRUE(read) << name;
+    EXPECT_EQ(read->public_key(), key.public_key()) << name;
   }
 }
 

@@ -1,0 +1,168 @@
+// Tests the files that people exchange: copies that e-mail or Windows has changed, and the checks of offers.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <sstream>
+
+#include "cli/home/files.h"
+#include "cli/home/home.h"
+#include "cli/home/passphrase.h"
+#include "cli/home/stored_key.h"
+#include "cli/network/founding.h"
+#include "cli/run.h"
+#include "proto/offer_check.h"
+#include "proto/strict.h"
+#include "tests/unit/cli/test_log.h"
+#include "tests/world/changed_files.h"
+
+namespace kimberlite::cli {
+namespace {
+
+using ::testing::HasSubstr;
+
+class ExchangedFiles : public ::testing::Test {
+ protected:
+  ~ExchangedFiles() override { set_passphrase_source(""); }
+
+  [[nodiscard]] std::string path(const std::string& name) const { return (folder_.path() / name).string(); }
+  std::string save(const std::string& name, std::string_view bytes) {
+    std::filesystem::remove(path(name));
+    EXPECT_TRUE(write_new_file(path(name), bytes, kSecretMode));
+    return path(name);
+  }
+  /// Runs a command. Returns "" if it succeeds, and otherwise its error output.
+  std::string failure_of(std::vector<std::string> arguments) {
+    arguments.insert(arguments.begin(), {"--home", folder_.path().string()});
+    std::ostringstream out;
+    std::ostringstream err;
+    return run(arguments, out, err) == ExitCode::kOk ? "" : "failed: " + err.str();
+  }
+  std::string offer(const std::string& code, std::vector<std::string> options, const std::string& name = "Land") {
+    std::filesystem::remove(path(code + ".offer"));
+    options.insert(options.begin(), {"offer", code, "--name", name, "--role", "both", "--out", path(code + ".offer")});
+    return failure_of(options);
+  }
+  std::string gather(const std::string& settings = kScheme) {
+    std::filesystem::remove(path("genesis.json"));
+    return failure_of({"network", "gather", "--template", save("scheme.toml", settings), "--out", path("genesis.json"),
+                       path("AE.offer"), path("BW.offer")});
+  }
+
+  static constexpr const char* kScheme =
+      "network_name = \"kp.example/test\"\ngenesis_time = 2027-01-01\nlog_readers = \"public\"\ndevelopment = true\n"
+      "[chair]\nchair = \"BW\"\n";
+  const TemporaryFolder folder_;
+};
+
+TEST_F(ExchangedFiles, ChangedOffersAndTemplatesGiveTheSameGenesisDocument) {
+  ASSERT_EQ(offer("AE", {"--address", "ae.example:7100"}) + offer("BW", {}, "Côte"), "");
+  ASSERT_EQ(gather(), "");
+  const std::string expected = read_file(path("genesis.json")).value();
+  const std::string original = read_file(path("BW.offer")).value();
+  for (const auto& [name, copy] : test::changed_copies(original)) {
+    save("BW.offer", copy);
+    EXPECT_EQ(gather(test::changed_copies(kScheme).at(name)), "") << name;
+    EXPECT_EQ(read_file(path("genesis.json")).value_or(""), expected) << name;
+  }
+  save("BW.offer", test::with_line_ends(absl::StrReplaceAll(original, {{"both", "producer"}}), "\r\n"));
+  EXPECT_THAT(gather(), HasSubstr("the offer was altered"));
+  save("BW.offer", absl::StrReplaceAll(original, {{"—", "\x97"}}));
+  EXPECT_THAT(gather(), HasSubstr("character encoding"));
+  save("BW.offer", absl::StrReplaceAll(original, {{"— BW ", "— BW\n"}}));
+  EXPECT_THAT(gather(), HasSubstr("wrapped"));
+}
+
+TEST_F(ExchangedFiles, OfferRejectsInvalidValuesBeforeItCreatesKeys) {
+  EXPECT_THAT(offer("ae", {}), HasSubstr("code 'ae': must be two capital letters"));
+  EXPECT_THAT(offer("AE", {}, std::string(513, 'n')), HasSubstr("name: must be at most"));
+  EXPECT_THAT(offer("AE", {}, "C\xF4te"), HasSubstr("UTF-8"));
+  for (const auto& [options, cause] :
+       std::map<std::vector<std::string>, std::string>{{{"--address", "ae.example"}, "has no port"},
+                                                       {{"--address", "0.0.0.0:7100"}, "unspecified"},
+                                                       {{"--lot", "open:AE:1.00"}, "lot 'open': must be"},
+                                                       {{"--lot", "OPEN:AE:0"}, "must be greater than 0"},
+                                                       {{"--lot", "OPEN:AE:1", "--lot", "OPEN:AE:2"}, "appears twice"},
+                                                       {{"--office", "customs"}, "office 'customs': must be"},
+                                                       {{"--trader", "T", "--trader", "T"}, "is also used"},
+                                                       {{"--prefix", "ABC"}, "prefix 'ABC'"}})
+    EXPECT_THAT(offer("AE", options), HasSubstr(cause));
+  EXPECT_TRUE(std::filesystem::is_empty(folder_.path()));
+}
+
+TEST_F(ExchangedFiles, GatherNamesTheOffersThatConflict) {
+  ASSERT_EQ(offer("AE", {"--address", "Node.Example.:7100"}) + offer("BW", {"--address", "node.example:7100"}), "");
+  EXPECT_THAT(gather(), HasSubstr(path("BW.offer") + ": BW has the same node address as AE in " + path("AE.offer")));
+  ASSERT_EQ(offer("AE", {"--address", "[::1]:7100", "--lot", "OPEN:AE:1"}) + offer("BW", {"--lot", "OPEN:BW:1"}), "");
+  EXPECT_THAT(gather(), HasSubstr("lots[1].lot (BW in " + path("BW.offer") + "): 'OPEN' appears twice"));
+
+  // Earlier releases signed offers with any address.
+  v1::Genesis part = read_offer(read_file(path("AE.offer")).value(), "").value();
+  part.mutable_participants(0)->set_node_address("[::]:7100");
+  save("AE.offer", format_offer(part, load_key(path("keys/AE/root.key")).value()));
+  EXPECT_THAT(gather(), testing::AllOf(HasSubstr(path("AE.offer")), HasSubstr("unspecified")));
+}
+
+TEST(NodeAddresses, HaveOneSpellingAndMustBeReachable) {
+  for (const auto& [typed, canonical] : std::map<std::string, std::string>{{"BW.Example.:1", "bw.example:1"},
+                                                                           {"[2001:DB8:0::01]:1", "[2001:db8::1]:1"},
+                                                                           {"[::ffff:192.0.2.1]:1", "192.0.2.1:1"},
+                                                                           {"127.1:1", "127.0.0.1:1"},
+                                                                           {"localhost:1", "127.0.0.1:1"}})
+    EXPECT_EQ(canonical_node_address(typed, "").value_or("rejected"), canonical);
+  for (const char* typed : {"0.0.0.0:1", "0:1", "[::]:1", "[0::0]:1", "[::ffff:0.0.0.0]:1", "224.0.0.1:1",
+                            "[ff02::1]:1", "255.255.255.255:1", "*:1", "300.1.1.1:1", "a..b:1", "a", "a:0", " a:1"})
+    EXPECT_FALSE(canonical_node_address(typed, "")) << typed;
+}
+
+TEST_F(ExchangedFiles, KeyFilesSurviveChangesAndWrapping) {
+  const SecretKey& key = test::key_named("one");
+  const std::string plain(format_key(key).view());
+  const ProtectedKey encrypted = protect_key(key, "correct horse");
+  const std::string locked = format_protected_key(encrypted) + "\n";
+  auto copies = test::changed_copies(plain);
+  copies["wrapped at a space"] = absl::StrReplaceAll(plain, {{"public key ", "public key\n"}});
+  copies["cut at column 72"] = std::string(plain).insert(plain.find('#') + 72, "\r\n");
+  for (const auto& [name, copy] : copies) {
+    const auto stored = parse_key_file(copy, "k");
+    ASSERT_TRUE(stored) << name;
+    EXPECT_EQ(std::get<SecretKey>(stored->key).public_key(), key.public_key()) << name;
+    EXPECT_EQ(stored->commented_public_key, key.public_key()) << name;
+  }
+  for (const std::string& copy : {std::string(locked).insert(72, "\n"), absl::StrReplaceAll(locked, {{" ", "\n"}})})
+    EXPECT_EQ(std::get<ProtectedKey>(parse_key_file(copy, "k").value().key), encrypted);
+  EXPECT_THAT(parse_key_file(plain + "# a long\ncomment\n", "k").error().message, HasSubstr("wrapped"));
+}
+
+TEST_F(ExchangedFiles, PassphraseFilesSurviveChangesAndKeepTheirMeaning) {
+  const auto opens = [&](std::string_view passphrase, const std::string& file) {
+    set_passphrase_source(save("passphrase", file));
+    return open_by_passphrase(protect_key(test::key_named("one"), passphrase), "k").has_value();
+  };
+  EXPECT_TRUE(opens("correct horse", test::in_utf16("\r\ncorrect horse \r\n")));
+  EXPECT_TRUE(opens("correct horse", "correct horse\ranother one\r"));
+  EXPECT_TRUE(opens(" correct horse ", " correct horse \n"));
+  EXPECT_TRUE(opens("correcthorse", "correct\rhorse\n")) << "as earlier releases read it";
+  set_passphrase_source(save("passphrase", test::in_utf16("old\r\na new passphrase \r\n\r\n")));
+  EXPECT_EQ(new_passphrase("k").value().view(), "a new passphrase ");
+}
+
+TEST_F(ExchangedFiles, ClientSettingsSurviveChanges) {
+  for (const auto& [name, copy] : test::changed_copies("default_node = \"BW\"\n[nodes.BW]\ngrpc = \"bw.example:1\"\n"))
+    EXPECT_EQ(parse_client_config(copy, "client.toml").value_or(ClientConfig{}).default_node, "BW") << name;
+}
+
+TEST_F(ExchangedFiles, ProofsAndMirrorsSurviveChangedLineEnds) {
+  TestLog log(test_genesis());
+  log.add_block({log.issue("BW-0000001")});
+  log.write(folder_.path());
+  const std::string proof = serialize_canonical(log.prove("certificate/BW-0000001"));
+  EXPECT_EQ(failure_of({"verify", save("proof", test::with_line_ends(proof, "\r\n") + "\r\n")}), "");
+  for (const char* file : {"genesis.json", "checkpoint"})
+    save(file, test::with_line_ends(read_file(path(file)).value(), "\r\n"));
+  EXPECT_THAT(failure_of({"verify", path("proof")}), HasSubstr("only in its line ends"));
+  EXPECT_EQ(failure_of({"audit", "--tiles", folder_.path().string(), "--fingerprint", log.genesis().chain_id.hex()}),
+            "");
+}
+
+}  // namespace
+}  // namespace kimberlite::cli
