@@ -50,9 +50,12 @@ Result<std::vector<Grid>> read_workbook(std::string_view bytes) {
   for (const auto& [part_ends, message] : kOtherDocuments)
     if (!archive.part_ending(part_ends).empty()) return std::unexpected(workbook_fault(std::string(message)));
   const bool is_ods = archive.has("content.xml");
-  if (!is_ods && !archive.has("_rels/.rels")) return std::unexpected(no_workbook(archive));
+  if (!is_ods && !is_xlsx(archive)) return std::unexpected(no_workbook(archive));
   auto sheets = is_ods ? read_ods(archive) : read_xlsx(archive);
   if (sheets && sheets->empty())
+    return std::unexpected(
+        workbook_fault("this workbook has no sheet with cells. Use the workbook that has your rows."));
+  if (sheets && std::ranges::all_of(*sheets, &Grid::hidden))
     return std::unexpected(
         workbook_fault("all sheets of this workbook are hidden. Unhide the sheet that you want to import."));
   return sheets;

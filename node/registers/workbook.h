@@ -16,9 +16,10 @@ inline constexpr std::size_t kFileBytesMax = std::size_t{64} * 1024 * 1024;
 
 /// Returns true if the bytes begin like a ZIP archive, the container format of workbooks.
 bool is_archive(std::string_view bytes);
-/// Returns the visible sheets in order. Dates are formatted as "2026-12-23". Numbers are formatted as displayed, but
-/// without thousands separators: "10508.82". The value of a merged area is repeated in each of its cells. Fails with
-/// BAD_REQUEST if the file is not a workbook, or is damaged, encrypted or too large.
+/// Returns all sheets in order, including hidden ones. Dates are formatted as "2026-12-23". A number keeps its stored
+/// value, such as "10508.82": its format adds zeros and literal text, but never rounds or scales it. The value of a
+/// merged area is repeated in each of its cells. Fails with BAD_REQUEST if the file is not a workbook, is damaged,
+/// encrypted or too large, or has no visible sheet.
 Result<std::vector<Grid>> read_workbook(std::string_view bytes);
 
 }  // namespace kimberlite::registers

@@ -1,5 +1,6 @@
 // Fuzzes workbooks, as whole files and as XML parts in a valid archive, and number formats. Parsed rows must be in
 // order and not blank, and exact cells must be numbers or dates. Every error must have a message.
+#include <algorithm>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,7 @@ constexpr const char* kMerged = R"(<mergeCells><mergeCell ref="A2:B3"/></mergeCe
 constexpr const char* kTables =
     R"(<t:table t:name="2026"><t:table-column t:default-cell-style-name="c"/><t:table-row t:number-rows-repeated="2">)"
     R"(<t:table-cell o:value-type="float" o:value="134.52"/><t:table-cell t:number-columns-repeated="3">)"
+    R"(<o:annotation><x:p>b</x:p></o:annotation>)"
     R"(<x:p>a<x:s x:c="2"/></x:p></t:table-cell><t:table-cell o:value-type="date" o:date-value="2026-12-23"/>)"
     R"(</t:table-row></t:table>)";
 constexpr const char* kStyles =
@@ -31,6 +33,8 @@ void check(std::string_view workbook) {
   KIMBERLITE_ASSERT(grids || !grids.error().message.empty(), "an error has a message");
   if (!grids) return;
   for (const registers::Grid& grid : *grids) {
+    KIMBERLITE_ASSERT(std::ranges::is_sorted(grid.comments, {}, &registers::CellComment::line),
+                      "comments are in order");
     std::uint64_t last = 0;
     for (const registers::Row& row : grid.rows) {
       KIMBERLITE_ASSERT(row.line > last, "rows are in order");
@@ -59,7 +63,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check(registers::test::ods_of(text));
   check(registers::test::ods_of(fuzz::apply_edits(kTables, data, size), kStyles));
   check(registers::test::ods_of(kTables, fuzz::apply_edits(kStyles, data, size)));
-  const registers::CellValue value = registers::format_cell("134.52", registers::number_format(text));
+  const registers::CellValue value =
+      registers::format_cell("134.52", registers::FormatCode(text).section_for("134.52"));
   KIMBERLITE_ASSERT(!value.text.empty(), "every format shows a number");
+  KIMBERLITE_ASSERT(!value.exact || value.text == "1900-05-13" || value.text.contains("134.52"),
+                    "no format changes an amount");
   return 0;
 }

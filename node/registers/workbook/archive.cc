@@ -4,24 +4,24 @@
 #include <malloc.h>
 #include <zip.h>
 
+#include <algorithm>
 #include <charconv>
 #include <cstdlib>
 #include <type_traits>
 #include <utility>
+#include <vector>
+
+#include "node/registers/workbook.h"
 
 namespace kimberlite::registers {
 namespace {
 
-constexpr int kPieceBytes = 64 * 1024;
+constexpr std::size_t kPieceBytes = std::size_t{64} * 1024;
 /// The memory limit for expat, which buffers each whole tag, the stack of open tags and every distinct name.
 constexpr std::size_t kParserBytesMax = std::size_t{4} * 1024 * 1024;
 
 constexpr std::string_view kDamaged =
     "this workbook is damaged. Open it in the program that created it, and save it again.";
-
-std::string_view without_prefix(std::string_view name) {
-  return name.substr(name.find(':') + 1);
-}
 
 /// Bytes that expat has allocated on this thread. Its allocation callbacks take no context, so this cannot be per
 /// parser.
@@ -46,15 +46,128 @@ void* allocate_for_parser(std::size_t size) {
 
 constexpr XML_Memory_Handling_Suite kParserMemory{allocate_for_parser, resize_for_parser, free_for_parser};
 
-Error too_large() {
-  return workbook_fault("this workbook unpacks to more than " + std::to_string(kUnpackedBytesMax / (1024 * 1024)) +
-                        " MB or " + std::to_string(kElementsMax) +
-                        " XML elements. Copy the rows that you need into a new workbook.");
+/// Returns the form in which the names of parts are compared.
+std::string normalized_part_name(std::string_view name) {
+  std::string normalized;
+  for (std::size_t at = 0; at < name.size(); ++at) {
+    char sign = name[at];
+    if (sign == '%' && at + 2 < name.size()) {
+      unsigned char code = 0;
+      const char* digits = name.data() + at + 1;
+      if (std::from_chars(digits, digits + 2, code, 16).ptr == digits + 2) {
+        sign = static_cast<char>(code);
+        at += 2;
+      }
+    }
+    if (sign == '\\') sign = '/';
+    if (sign >= 'A' && sign <= 'Z') sign = static_cast<char>(sign - 'A' + 'a');
+    if (sign != '/' || (!normalized.empty() && !normalized.ends_with('/'))) normalized += sign;
+    if (normalized == "./") normalized.clear();
+  }
+  return normalized;
 }
+
+/// Passes on the elements that a reader should receive. kParserBytesMax limits the nesting depth, and so its stacks.
+class ElementFilter {
+ public:
+  explicit ElementFilter(PartReader& reader) : reader_(reader) {}
+
+  void open(std::string_view qualified_name, const char** attributes) {
+    ++depth_;
+    if (skipped_at_ > 0) return;
+    const std::string_view name = without_prefix(qualified_name);
+    const bool in_alternatives = !alternatives_.empty() && alternatives_.back().depth + 1 == depth_;
+    const bool is_extension =
+        reader_.namespaces() == PartReader::Namespaces::kRootOnly && is_foreign(qualified_name, attributes);
+    if (name == "AlternateContent") {
+      alternatives_.push_back({.depth = depth_});
+    } else if (in_alternatives) {
+      // The first branch that has more than extensions counts. It is the one that the writing program itself uses, and
+      // a fallback is optional.
+      if (alternatives_.back().is_chosen) skipped_at_ = depth_;
+    } else if (is_extension) {
+      skipped_at_ = depth_;
+    } else {
+      for (auto outer = alternatives_.rbegin(); outer != alternatives_.rend() && !outer->is_chosen; ++outer)
+        outer->is_chosen = true;
+      if (reader_.on_open({name, innermost(), entered_.size() + 1}, PartAttributes(attributes)))
+        entered_.push_back({std::string(name), depth_});
+      else
+        skipped_at_ = depth_;
+    }
+  }
+
+  void close(std::string_view qualified_name) {
+    if (skipped_at_ == depth_) skipped_at_ = 0;
+    if (!alternatives_.empty() && alternatives_.back().depth == depth_) alternatives_.pop_back();
+    if (!entered_.empty() && entered_.back().depth == depth_) {
+      entered_.pop_back();
+      reader_.on_close({without_prefix(qualified_name), innermost(), entered_.size() + 1});
+    }
+    while (!bindings_.empty() && bindings_.back().depth == depth_) bindings_.pop_back();
+    --depth_;
+  }
+
+  void text(std::string_view piece) {
+    if (skipped_at_ == 0) reader_.on_text(piece);
+  }
+
+ private:
+  /// The maximum number of namespace declarations in scope. Further ones are ignored. Excel writes about ten.
+  static constexpr std::size_t kBindingsMax = 64;
+
+  struct Entered {
+    std::string name;
+    std::size_t depth{};
+  };
+  struct Alternatives {
+    std::size_t depth{};
+    bool is_chosen{};
+  };
+  struct Binding {
+    std::string prefix;  ///< with its colon; empty for the default namespace
+    std::string uri;
+    std::size_t depth{};
+  };
+
+  [[nodiscard]] std::string_view innermost() const {
+    return entered_.empty() ? std::string_view() : entered_.back().name;
+  }
+
+  /// Records the element's namespace declarations, and returns true if it is in another namespace than the root.
+  /// Expat's own namespace processing is not used, because it rejects the undeclared prefixes that some programs write.
+  bool is_foreign(std::string_view qualified_name, const char** attributes) {
+    for (const char** at = attributes; *at != nullptr && bindings_.size() < kBindingsMax; at += 2) {
+      if (at[0][0] != 'x') continue;
+      const std::string_view name = at[0];
+      if (name == "xmlns") bindings_.push_back({"", at[1], depth_});
+      if (name.starts_with("xmlns:")) bindings_.push_back({std::string(without_prefix(name)) + ':', at[1], depth_});
+    }
+    const std::string_view prefix = qualified_name.substr(0, qualified_name.find(':') + 1);
+    if (depth_ > 1 && prefix == root_prefix_ && (bindings_.empty() || bindings_.back().depth == 1)) return false;
+    const auto binding = std::ranges::find(bindings_.rbegin(), bindings_.rend(), prefix, &Binding::prefix);
+    const std::string_view uri = binding == bindings_.rend() ? std::string_view() : binding->uri;
+    if (depth_ == 1) {
+      root_prefix_ = prefix;
+      root_uri_ = uri;
+    }
+    return !uri.empty() && uri != root_uri_;
+  }
+
+  PartReader& reader_;
+  std::size_t depth_{};
+  std::size_t skipped_at_{};  ///< depth of the element that is being skipped, or 0
+  std::vector<Entered> entered_;
+  std::vector<Alternatives> alternatives_;
+  std::vector<Binding> bindings_;
+  std::string root_prefix_;
+  std::string root_uri_;
+};
 
 /// The context of expat's callbacks while one part is parsed.
 struct PartReading {
   PartReader& reader;
+  ElementFilter filter;
   XML_Parser parser;
   std::size_t& elements_left;
   std::optional<Error> fault = std::nullopt;  ///< an error in the XML itself, as opposed to one from `reader`
@@ -68,22 +181,22 @@ struct PartReading {
 void open_element(void* data, const char* name, const char** attributes) {
   PartReading& reading = PartReading::of(data);
   if (reading.elements_left == 0)
-    reading.fault = too_large();
+    reading.fault = unpacked_too_large();
   else
     --reading.elements_left;
-  reading.reader.on_open(without_prefix(name), PartAttributes(attributes));
+  reading.filter.open(name, attributes);
   reading.stop_after_fault();
 }
 
 void close_element(void* data, const char* name) {
-  const PartReading& reading = PartReading::of(data);
-  reading.reader.on_close(without_prefix(name));
+  PartReading& reading = PartReading::of(data);
+  reading.filter.close(name);
   reading.stop_after_fault();
 }
 
 void forward_text(void* data, const char* text, int size) {
-  const PartReading& reading = PartReading::of(data);
-  reading.reader.on_text({text, static_cast<std::size_t>(size)});
+  PartReading& reading = PartReading::of(data);
+  reading.filter.text({text, static_cast<std::size_t>(size)});
   reading.stop_after_fault();
 }
 
@@ -118,10 +231,31 @@ Error workbook_fault(std::string message) {
   return {Reason::BAD_REQUEST, "file", std::move(message)};
 }
 
+Error unpacked_too_large() {
+  return workbook_fault("this workbook unpacks to more than " + std::to_string(kUnpackedBytesMax / (1024 * 1024)) +
+                        " MB or " + std::to_string(kElementsMax) + " XML elements. The limit is " +
+                        std::to_string(kRowsMax) +
+                        " rows, and fewer if the rows are wide. Split it into smaller workbooks.");
+}
+
+std::string_view without_prefix(std::string_view name) {
+  return name.substr(name.find(':') + 1);
+}
+
+bool is_blank_text(std::string_view text) {
+  return text.find_first_not_of(" \t\r\n") == std::string_view::npos;
+}
+
 std::string_view PartAttributes::operator[](std::string_view name) const {
   for (const char** at = names_and_values_; *at != nullptr; at += 2)
-    if (without_prefix(at[0]) == name) return at[1];
+    if (const std::string_view qualified = at[0]; without_prefix(qualified) == name && !qualified.starts_with("xmlns:"))
+      return at[1];
   return {};
+}
+
+bool PartAttributes::flag(std::string_view name, bool otherwise) const {
+  const std::string_view value = (*this)[name];
+  return value.empty() ? otherwise : value == "1" || value == "true" || value == "True" || value == "on";
 }
 
 Result<void> add_text(std::string& text, std::string_view more) {
@@ -161,46 +295,77 @@ Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
   return WorkbookArchive(archive);
 }
 
+WorkbookArchive::WorkbookArchive(zip* archive) : archive_(archive) {
+  const auto parts = static_cast<zip_uint64_t>(zip_get_num_entries(archive, 0));
+  for (zip_uint64_t part = 0; part < parts; ++part)
+    if (const char* name = zip_get_name(archive, part, 0)) parts_.emplace(normalized_part_name(name), part);
+}
+
 bool WorkbookArchive::has(const std::string& part) const {
-  return zip_name_locate(archive_.get(), part.c_str(), ZIP_FL_NOCASE) >= 0;
+  return parts_.contains(normalized_part_name(part));
+}
+
+std::uint64_t WorkbookArchive::size_of(const std::string& part) const {
+  const auto found = parts_.find(normalized_part_name(part));
+  zip_stat_t about{};
+  return found != parts_.end() && zip_stat_index(archive_.get(), found->second, 0, &about) == 0 ? about.size : 0;
 }
 
 std::string WorkbookArchive::part_ending(std::string_view ending) const {
   const zip_int64_t parts = zip_get_num_entries(archive_.get(), 0);
   for (zip_int64_t part = 0; part < parts; ++part) {
     const char* name = zip_get_name(archive_.get(), static_cast<zip_uint64_t>(part), 0);
-    if (name != nullptr && std::string_view(name).ends_with(ending)) return name;
+    if (name != nullptr && normalized_part_name(name).ends_with(ending)) return name;
   }
   return {};
 }
 
-Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) {
-  const zip_int64_t index = zip_name_locate(archive_.get(), part.c_str(), ZIP_FL_NOCASE);
-  if (index < 0) return std::unexpected(part_fault(ZIP_ER_NOENT));
-  const std::unique_ptr<zip_file_t, ClosePart> file(
-      zip_fopen_index(archive_.get(), static_cast<zip_uint64_t>(index), 0));
+Result<void> WorkbookArchive::unpack(const std::string& part, const std::function<bool(std::string_view)>& take) {
+  const auto found = parts_.find(normalized_part_name(part));
+  if (found == parts_.end())
+    return std::unexpected(workbook_fault("this workbook is damaged, because its part \"" + part +
+                                          "\" is missing. Open it in the program that created it, and save it again."));
+  const std::unique_ptr<zip_file_t, ClosePart> file(zip_fopen_index(archive_.get(), found->second, 0));
   if (!file) return std::unexpected(part_fault(zip_error_code_zip(zip_get_error(archive_.get()))));
+  std::string piece(kPieceBytes, '\0');
+  while (true) {
+    const zip_int64_t size = zip_fread(file.get(), piece.data(), piece.size());
+    if (size < 0) return std::unexpected(part_fault(zip_error_code_zip(zip_file_get_error(file.get()))));
+    if (size == 0 || !take({piece.data(), static_cast<std::size_t>(size)})) return {};
+  }
+}
 
+Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) {
   const std::unique_ptr<std::remove_pointer_t<XML_Parser>, FreeParser> parser(
       XML_ParserCreate_MM(nullptr, &kParserMemory, nullptr));
   if (!parser) return std::unexpected(part_fault(ZIP_ER_MEMORY));
-  PartReading reading{.reader = reader, .parser = parser.get(), .elements_left = elements_left_};
+  PartReading reading{
+      .reader = reader, .filter = ElementFilter(reader), .parser = parser.get(), .elements_left = elements_left_};
   XML_SetUserData(parser.get(), &reading);
   XML_SetElementHandler(parser.get(), open_element, close_element);
   XML_SetCharacterDataHandler(parser.get(), forward_text);
   XML_SetStartDoctypeDeclHandler(parser.get(), refuse_document_type);
-  for (int size = kPieceBytes; size > 0;) {
-    void* piece = XML_GetBuffer(parser.get(), kPieceBytes);
-    if (piece == nullptr) return std::unexpected(part_fault(ZIP_ER_MEMORY));
-    size = static_cast<int>(zip_fread(file.get(), piece, kPieceBytes));
-    if (size < 0) return std::unexpected(part_fault(zip_error_code_zip(zip_file_get_error(file.get()))));
-    if (static_cast<std::size_t>(size) > bytes_left_) return std::unexpected(too_large());
-    bytes_left_ -= static_cast<std::size_t>(size);
-    const XML_Status status = XML_ParseBuffer(parser.get(), size, size == 0 ? XML_TRUE : XML_FALSE);
-    if (reader.fault()) return std::unexpected(*reader.fault());
-    if (reading.fault) return std::unexpected(*reading.fault);
-    if (status != XML_STATUS_OK) return std::unexpected(workbook_fault(std::string(kDamaged)));
-  }
+  bool has_begun = false;
+  bool is_valid = true;
+  TRY(unpack(part, [&](std::string_view piece) {
+    if (piece.size() > bytes_left_) {
+      reading.fault = unpacked_too_large();
+      return false;
+    }
+    bytes_left_ -= piece.size();
+    // Programs that fill in templates leave white space before the XML declaration, which XML forbids.
+    if (!std::exchange(has_begun, true))
+      piece.remove_prefix(std::min(piece.find_first_not_of(" \t\r\n"), piece.size()));
+    is_valid = XML_Parse(parser.get(), piece.data(), static_cast<int>(piece.size()), XML_FALSE) == XML_STATUS_OK;
+    return is_valid;
+  }));
+  if (is_valid && !reading.fault) is_valid = XML_Parse(parser.get(), nullptr, 0, XML_TRUE) == XML_STATUS_OK;
+  if (reader.fault()) return std::unexpected(*reader.fault());
+  if (reading.fault) return std::unexpected(*reading.fault);
+  if (!is_valid)
+    return std::unexpected(
+        workbook_fault("this workbook is damaged, because its part \"" + part +
+                       "\" is not valid XML. Open it in the program that created it, and save it again."));
   return {};
 }
 

@@ -3,6 +3,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -24,6 +27,8 @@ inline constexpr std::size_t kCellBytesMax = std::size_t{1024} * 1024;
 
 /// Returns a BAD_REQUEST error for the field "file".
 Error workbook_fault(std::string message);
+/// Returns the error for a workbook that exceeds kUnpackedBytesMax or kElementsMax.
+Error unpacked_too_large();
 
 /// The attributes of one XML element. Names are matched without their namespace prefix, which differs between programs.
 class PartAttributes {
@@ -31,25 +36,46 @@ class PartAttributes {
   explicit PartAttributes(const char** names_and_values) : names_and_values_(names_and_values) {}
   /// Returns the value of the first attribute with this name, or an empty string.
   [[nodiscard]] std::string_view operator[](std::string_view name) const;
+  /// Returns the value of a Boolean attribute, or the fallback `otherwise` if the attribute is missing.
+  [[nodiscard]] bool flag(std::string_view name, bool otherwise = false) const;
 
  private:
   const char** names_and_values_;
 };
 
-/// A SAX-style handler that receives the elements and text of one part in document order.
+/// The position of an XML element in its part. Names have no namespace prefix.
+struct PartElement {
+  std::string_view name;
+  std::string_view parent;  ///< empty for the root element
+  std::size_t depth{};      ///< 1 for the root element
+
+  [[nodiscard]] bool is_root() const { return depth == 1; }
+  [[nodiscard]] bool is(std::string_view parent_name, std::string_view own_name) const {
+    return name == own_name && parent == parent_name;
+  }
+};
+
+/// A SAX-style handler that receives the elements and text of one part in document order. Of an mc:AlternateContent
+/// element it receives the content of one branch, as if that content stood in the element's place.
 class PartReader {
  public:
-  PartReader() = default;
+  /// Selects the elements that a reader receives. In an .xlsx part, every namespace but the root's is an extension.
+  enum class Namespaces : std::uint8_t { kRootOnly, kAll };
+
+  explicit PartReader(Namespaces namespaces = Namespaces::kRootOnly) : namespaces_(namespaces) {}
   PartReader(const PartReader&) = delete;
   PartReader& operator=(const PartReader&) = delete;
   virtual ~PartReader() = default;
 
-  virtual void on_open(std::string_view element, const PartAttributes& attributes) = 0;
-  virtual void on_close(std::string_view /*element*/) {}
+  /// Returns true to receive the element's content and its on_close() call. Returns false to skip both. A reader enters
+  /// only the elements that it knows, because the same name means something else elsewhere in the part.
+  virtual bool on_open(const PartElement& element, const PartAttributes& attributes) = 0;
+  virtual void on_close(const PartElement& /*element*/) {}
   /// May be called several times for one text node.
   virtual void on_text(std::string_view /*text*/) {}
 
   [[nodiscard]] const std::optional<Error>& fault() const { return fault_; }
+  [[nodiscard]] Namespaces namespaces() const { return namespaces_; }
 
  protected:
   /// Stops the parser if `result` is an error. Only the first error is kept.
@@ -58,9 +84,14 @@ class PartReader {
   }
 
  private:
+  Namespaces namespaces_;
   std::optional<Error> fault_;
 };
 
+/// Returns an XML name without its namespace prefix.
+std::string_view without_prefix(std::string_view name);
+/// Returns true if the text is empty or has only ASCII white space.
+bool is_blank_text(std::string_view text);
 /// Appends `more` to `text`. Fails with BAD_REQUEST if the result would exceed kCellBytesMax.
 Result<void> add_text(std::string& text, std::string_view more);
 /// Parses an attribute value as a number. Returns the fallback `otherwise` if the value is not a number.
@@ -72,21 +103,28 @@ class WorkbookArchive {
   /// outlives the result.
   static Result<WorkbookArchive> open(std::string_view bytes);
 
-  /// Returns true if the archive has a part with this name, ignoring case.
+  /// Returns true if the archive has a part with this name. All functions ignore the case of a name, the direction of
+  /// its slashes, a leading slash and percent-encoding, because programs differ in these.
   [[nodiscard]] bool has(const std::string& part) const;
+  /// Returns the unpacked size in bytes that the archive declares for a part, or 0 if the part is missing.
+  [[nodiscard]] std::uint64_t size_of(const std::string& part) const;
   /// Returns the name of the first part that ends with `ending`, or an empty string.
   [[nodiscard]] std::string part_ending(std::string_view ending) const;
   /// Streams a part into `reader`. Fails with BAD_REQUEST if the part is missing, damaged, encrypted or too large. Also
   /// returns any error that `reader` reports.
   Result<void> read(const std::string& part, PartReader& reader);
+  /// Passes the unpacked bytes of a part to `take` in pieces, until the part ends or `take` returns false. The caller
+  /// must limit the number of bytes. Fails with BAD_REQUEST if the part is missing, damaged or encrypted.
+  Result<void> unpack(const std::string& part, const std::function<bool(std::string_view)>& take);
 
  private:
   struct Close {
     void operator()(zip* archive) const;
   };
-  explicit WorkbookArchive(zip* archive) : archive_(archive) {}
+  explicit WorkbookArchive(zip* archive);
 
   std::unique_ptr<zip, Close> archive_;
+  std::map<std::string, std::uint64_t> parts_;  ///< the index in the archive of each normalized name
   std::size_t bytes_left_ = kUnpackedBytesMax;
   std::size_t elements_left_ = kElementsMax;
 };

@@ -1,6 +1,7 @@
 #include "node/registers/workbook/grid.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "node/registers/workbook/archive.h"
@@ -16,11 +17,26 @@ bool spend_budget(std::size_t& left, std::size_t amount) {
 }
 
 Result<void> budget_exceeded() {
-  return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kRowsMax) +
-                                        " rows, or too much text. Split it into smaller workbooks."));
+  return std::unexpected(
+      workbook_fault("this workbook has too many cells or too much text. Split it into smaller workbooks."));
+}
+
+std::uint64_t cell_position(std::uint64_t line, std::size_t column) {
+  return line * kColumnsMax + column;
 }
 
 }  // namespace
+
+Error too_many_workbook_rows() {
+  return workbook_fault("this workbook has too many rows. The limit is " + std::to_string(kRowsMax) +
+                        " rows in all sheets together, including hidden ones. Split it into smaller workbooks.");
+}
+
+void TextStrike::add_run(std::string_view text, std::optional<bool> struck) {
+  if (is_blank_text(text)) return;
+  if (!struck) follows_cell = true;
+  if (struck.value_or(false)) has_struck_run = true;
+}
 
 Result<void> GridBuilder::set(Row& row, std::size_t column, CellValue value) {
   const std::size_t more = column < row.cells.size() ? 0 : column + 1 - row.cells.size();
@@ -30,38 +46,67 @@ Result<void> GridBuilder::set(Row& row, std::size_t column, CellValue value) {
   row.cells[column] = std::move(value.text);
   if (value.exact && row.exact.size() <= column) row.exact.resize(column + 1);
   if (column < row.exact.size()) row.exact[column] = value.exact;
+  if (value.struck) row.struck = true;
   columns_ = std::max(columns_, row.cells.size());
   return {};
 }
 
 Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue value) {
-  if (value.text.find_first_not_of(" \t\r\n") == std::string::npos) return {};
+  if (is_blank_text(value.text)) return {};
   const std::uint64_t last = grid_.rows.empty() ? 0 : grid_.rows.back().line;
   if (line < std::max<std::uint64_t>(last, 1) || line > kLinesMax || column >= kColumnsMax)
     return std::unexpected(
         workbook_fault("this workbook is damaged, because a cell has an invalid position. Open it in the program that "
                        "created it, and save it again."));
   if (line != last) {
-    if (!spend_budget(budget_.rows, 1)) return budget_exceeded();
+    if (!spend_budget(budget_.rows, 1)) return std::unexpected(too_many_workbook_rows());
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
     grid_.rows.push_back({.line = line, .cells = {}});
     // reserve the previous row's size, because automatic growth could double the memory use
     grid_.rows.back().cells.reserve(cells);
   }
+  if (value.struck) struck_cells_.push_back(cell_position(line, column));
   return set(grid_.rows.back(), column, std::move(value));
 }
 
 Result<void> GridBuilder::repeat_row(std::size_t times) {
-  const Row row = grid_.rows.back();
+  if (times == 0) return {};
+  const Row& row = grid_.rows.back();
   std::size_t bytes = 0;
   for (const std::string& cell : row.cells) bytes += cell.size();
-  for (std::size_t time = 1; time <= times; ++time) {
-    if (!spend_budget(budget_.rows, 1) || !spend_budget(budget_.cells, row.cells.size()) ||
-        !spend_budget(budget_.text_bytes, bytes))
-      return budget_exceeded();
-    grid_.rows.push_back(row);
-    grid_.rows.back().line += time;
+  if (!spend_budget(budget_.rows, times)) return std::unexpected(too_many_workbook_rows());
+  if (!spend_budget(budget_.cells, times * row.cells.size()) || !spend_budget(budget_.text_bytes, times * bytes))
+    return budget_exceeded();
+  repetitions_.push_back({.row = grid_.rows.size() - 1, .times = times});
+  return {};
+}
+
+void GridBuilder::expand_repetitions() {
+  if (repetitions_.empty()) return;
+  std::size_t total = grid_.rows.size();
+  for (const Repetition& repetition : repetitions_) total += repetition.times;
+  std::vector<Row> rows;
+  rows.reserve(total);
+  auto next = repetitions_.begin();
+  for (std::size_t row = 0; row < grid_.rows.size(); ++row) {
+    rows.push_back(std::move(grid_.rows[row]));
+    for (; next != repetitions_.end() && next->row == row; ++next) {
+      for (std::size_t time = 0; time < next->times; ++time) {
+        rows.push_back(rows.back());
+        ++rows.back().line;
+      }
+    }
   }
+  grid_.rows = std::move(rows);
+}
+
+Result<void> GridBuilder::comment(std::uint64_t line, std::string text) {
+  if (is_blank_text(text)) return {};
+  if (!spend_budget(budget_.comments, 1))
+    return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kCommentsMax) +
+                                          " comments. Split it into smaller workbooks."));
+  if (!spend_budget(budget_.text_bytes, text.size())) return budget_exceeded();
+  grid_.comments.push_back({.line = line, .text = std::move(text)});
   return {};
 }
 
@@ -72,6 +117,9 @@ Result<void> GridBuilder::merge(const MergedArea& area) {
 }
 
 Result<Grid> GridBuilder::finish() && {
+  expand_repetitions();
+  std::ranges::sort(grid_.comments, {}, [](const CellComment& note) { return std::tie(note.line, note.text); });
+  std::ranges::sort(struck_cells_);
   const auto row_at = [&](std::uint64_t line) { return std::ranges::lower_bound(grid_.rows, line, {}, &Row::line); };
   // Users merge entire rows and columns, so clip each area to the rows and columns that hold data.
   const std::size_t columns = columns_;
@@ -79,7 +127,10 @@ Result<Grid> GridBuilder::finish() && {
     const auto first = row_at(area.first_line);
     if (first == grid_.rows.end() || first->line != area.first_line) continue;
     if (first->cells.size() <= area.first_column || first->cells[area.first_column].empty()) continue;
-    const CellValue value{.text = first->cells[area.first_column], .exact = first->is_exact(area.first_column)};
+    const CellValue value{
+        .text = first->cells[area.first_column],
+        .exact = first->is_exact(area.first_column),
+        .struck = std::ranges::binary_search(struck_cells_, cell_position(area.first_line, area.first_column))};
     for (auto row = first; row != grid_.rows.end() && row->line <= area.last_line; ++row) {
       for (std::size_t column = area.first_column; column <= area.last_column && column < columns; ++column) {
         if (row == first && column == area.first_column) continue;

@@ -34,24 +34,17 @@ Digits digits_of(double number) {
   return result;
 }
 
-/// Rounds half away from zero, as spreadsheets do.
-void round_digits(Digits& number, int decimals) {
-  const int kept = number.before_point + decimals;
-  if (kept >= static_cast<int>(number.digits.size())) return;
-  const bool up = kept >= 0 && number.digits[static_cast<std::size_t>(kept)] >= '5';
-  number.digits.resize(static_cast<std::size_t>(std::max(kept, 0)));
-  if (!up) return;
-  std::size_t at = number.digits.size();
-  while (at > 0 && number.digits[at - 1] == '9') number.digits[--at] = '0';
-  if (at > 0) {
-    ++number.digits[at - 1];
-  } else {
-    number.digits.insert(0, "1");
-    ++number.before_point;
-  }
+std::optional<double> stored_number(std::string_view text) {
+  double value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(value)) return std::nullopt;
+  return value;
 }
 
-std::string written_digits(const Digits& number, const NumberFormat& format, int decimals_min) {
+std::string written_digits(const Digits& number, const NumberFormat& format, bool is_exact) {
+  // A cell that is not exact is parsed as text later, where three decimals could be read as a group of thousands.
+  constexpr std::size_t kAmbiguousDecimals = 3;
+  const int decimals_min = is_exact ? format.decimals_min : std::min(format.decimals_min, 2);
   const auto digit = [&](int place) {  // place 0 is the units digit, and -1 the first decimal
     const int at = number.before_point - 1 - place;
     return at >= 0 && at < static_cast<int>(number.digits.size()) ? number.digits[static_cast<std::size_t>(at)] : '0';
@@ -66,21 +59,21 @@ std::string written_digits(const Digits& number, const NumberFormat& format, int
   const int stored = static_cast<int>(number.digits.size()) - number.before_point;
   for (int place = 1; place <= std::max(stored, decimals_min); ++place) decimals += digit(-place);
   while (static_cast<int>(decimals.size()) > decimals_min && decimals.ends_with('0')) decimals.pop_back();
+  if (!is_exact && decimals.size() == kAmbiguousDecimals) decimals += '0';
   return decimals.empty() ? text : text + '.' + decimals;
 }
 
 /// Converts a spreadsheet's serial day number to an ISO date, or to an empty string if it is out of range. The 1900
 /// date system counts 29 February 1900, which did not exist.
-std::string format_serial_date(double days, bool from_1904) {
-  constexpr double kLastDay = 2'958'465;  // 9999-12-31
+std::string format_serial_date(double days, std::optional<std::int32_t> day_zero) {
+  constexpr double kLastDay = 2'932'896;  // 9999-12-31
   constexpr double kFalseLeapDay = 60;
   constexpr double kHalfSecond = 0.5 / (24 * 3600);
   constexpr std::int32_t kOf1900 = -25'569;
-  constexpr std::int32_t kOf1904 = -24'107;
-  const double day = std::floor(days + kHalfSecond);
-  if (day < (from_1904 ? 0 : 1) || day > kLastDay) return {};
-  if (from_1904) return format_date(static_cast<std::int32_t>(day) + kOf1904);
-  return format_date(static_cast<std::int32_t>(day) + kOf1900 + (day < kFalseLeapDay ? 1 : 0));
+  const double serial = std::floor(days + kHalfSecond);
+  const double day = serial + day_zero.value_or(kOf1900 + (serial < kFalseLeapDay ? 1 : 0));
+  if (serial < (day_zero ? 0 : 1) || day > kLastDay) return {};
+  return format_date(static_cast<std::int32_t>(day));
 }
 
 /// Formats a fraction of a day as a time, such as "10:30".
@@ -105,26 +98,42 @@ std::string collapse_spaces(std::string_view text) {
   return plain;
 }
 
-/// Parses an .xlsx format code. Of its semicolon-separated sections, it uses the first that displays a number. Other
-/// sections hide zeros or display text.
+/// Removes the dashes and brackets with which a format marks a negative number or a zero.
+std::string without_sign_marks(std::string literal) {
+  for (const std::string_view mark : {"-", "(", ")", "\u2212", "\u2013", "\u2014"})
+    for (std::size_t at = literal.find(mark); at != std::string::npos; at = literal.find(mark, at))
+      literal.erase(at, mark.size());
+  return literal;
+}
+
+struct FormatSection {
+  std::optional<FormatCondition> condition;
+  NumberFormat format;
+  bool is_for_text{};
+};
+
+/// Parses the first section of an .xlsx format code, and removes it from `code`. The semicolon behind it stays.
 class FormatReader {
  public:
-  explicit FormatReader(std::string_view code) : code_(code) {}
+  explicit FormatReader(std::string_view& code) : code_(code) {}
 
-  NumberFormat read() {
-    while (!code_.empty() && !(code_.front() == ';' && has_digits_) && !format_.is_day) take_token();
+  FormatSection read() {
+    while (!code_.empty() && code_.front() != ';') take_token();
+    return {.condition = condition_, .format = finish(), .is_for_text = is_for_text_};
+  }
+
+ private:
+  NumberFormat finish() {
     if (format_.is_day) return {.is_day = true};
     if (!has_digits_) return {};
-    format_.after = unit_after(literal_);
+    format_.after = unit_after(is_scaled_ || commas_ > 0 ? without_scale_word(literal_) : literal_);
     if (as_stored_) return {.before = format_.before, .after = format_.after};
-    format_.thousands = commas_;
-    format_.decimals_max = decimals_;
+    format_.digits_min = zeros_;
     // Convert each literal's position from the number of digits before it to the number of digits after it.
     for (auto& [place, sign] : format_.within) place = digits_ - place;
     return std::move(format_);
   }
 
- private:
   std::string_view take(std::size_t bytes) {
     const std::string_view taken = code_.substr(0, bytes);
     code_.remove_prefix(taken.size());
@@ -164,13 +173,13 @@ class FormatReader {
       take_digit('#');  // "0.--" displays dashes if there are no cents
     } else if (sign == "." || sign == "\u066B") {
       behind_point_ = true;
+      is_scaled_ = commas_ > 0;
     } else if (sign == "," || sign == "\u066C") {
       ++commas_;
     } else if (sign == "%") {
       format_.is_percent = true;
-    } else if (sign == ";") {
-      literal_.clear();
     } else if (is_as_stored(sign)) {
+      if (sign == "@") is_for_text_ = true;
       take_stored();
     } else if (sign.size() == 1 && kOfDays.contains(letter)) {
       format_.is_day = true;
@@ -192,14 +201,16 @@ class FormatReader {
     return is_exponent || (sign == "/" && has_digits_) || sign == "@";
   }
 
-  /// Handles a bracketed token: "$€-407" is a currency and "h" is elapsed time. Colours, conditions and locales are
-  /// ignored.
+  /// Handles a bracketed token: "$€-407" is a currency, "h" is elapsed time and ">0" is a condition. Colours and
+  /// locales are ignored.
   void take_brackets(std::string_view inside) {
     if (inside.starts_with('$')) {
       inside.remove_prefix(1);
       literal_ += inside.substr(0, inside.find('-'));
     } else if (!inside.empty() && inside.find_first_not_of("hHmMsS") == std::string_view::npos) {
       format_.is_day = true;
+    } else if (const auto condition = FormatCondition::parse(inside)) {
+      condition_ = condition;
     }
   }
 
@@ -213,17 +224,20 @@ class FormatReader {
       else
         format_.add_within(digits_, literal_);
       ++digits_;
-      if (sign == '0' || zeros_ > 0) format_.digits_min = ++zeros_;
+      if (sign == '0' || zeros_ > 0) ++zeros_;
     }
     has_digits_ = true;
     literal_.clear();
     commas_ = 0;  // commas before a digit are thousands separators, and do not scale the number
   }
 
-  std::string_view code_;
+  std::string_view& code_;
+  std::optional<FormatCondition> condition_;
   NumberFormat format_;
   std::string literal_;  ///< literal text since the last digit
   bool as_stored_{};
+  bool is_for_text_{};
+  bool is_scaled_{};  ///< a comma precedes the decimal point, as in "0,.0"
   bool has_digits_{};
   bool behind_point_{};
   int digits_{};  ///< digit placeholders before the decimal point
@@ -251,9 +265,67 @@ std::string unit_after(std::string_view literal) {
   return unit;
 }
 
-NumberFormat number_format(std::string_view code) {
+std::string without_scale_word(std::string_view literal) {
+  // The list omits "t", which also means tonnes. An unknown word stays in the text, so the cell is refused as an
+  // amount.
+  constexpr auto kScaleWords = std::to_array<std::string_view>(
+      {"k",   "m",    "b",    "mm",       "mn",        "bn",      "mil",      "mio",     "mln",
+       "mrd", "tsd",  "th",   "thousand", "thousands", "million", "millions", "billion", "billions",
+       "000", "'000", ",000", ".000",     "тыс",       "млн",     "млрд",     "千",      "百万"});
+  const std::string suffix = unit_before(literal);
+  const auto is_same = [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a | 0x20 : a) == b; };
+  for (const std::string_view word : kScaleWords) {
+    if (!std::ranges::equal(suffix.substr(0, word.size()), word, is_same)) continue;
+    const std::string_view rest = std::string_view(suffix).substr(word.size());
+    const bool word_continues = !rest.empty() && (rest.front() | 0x20) >= 'a' && (rest.front() | 0x20) <= 'z';
+    if (!word_continues) return std::string(rest.substr(rest.starts_with('.') ? 1 : 0));
+  }
+  return std::string(literal);
+}
+
+std::optional<FormatCondition> FormatCondition::parse(std::string_view text) {
+  const std::string_view comparison = text.substr(0, text.find_first_not_of("<>=! "));
+  const auto number = stored_number(text.substr(comparison.size()));
+  if (!number || comparison.find_first_of("<>=") == std::string_view::npos) return std::nullopt;
+  if (comparison.contains('!')) return FormatCondition{.if_equal = false, .limit = *number};
+  return FormatCondition{.if_less = comparison.contains('<'),
+                         .if_equal = comparison.contains('='),
+                         .if_greater = comparison.contains('>'),
+                         .limit = *number};
+}
+
+bool FormatCondition::holds_for(std::string_view number) const {
+  if (if_less && if_equal && if_greater) return true;
+  const double value = stored_number(number).value_or(0);
+  if (value < limit) return if_less;
+  return value > limit ? if_greater : if_equal;
+}
+
+FormatCode::FormatCode(std::string_view code) {
   constexpr std::size_t kCodeBytesMax = 1024;  // office programs allow 255 characters
-  return FormatReader(code.substr(0, kCodeBytesMax)).read();
+  code = code.substr(0, kCodeBytesMax);
+  std::vector<FormatSection> sections{FormatReader(code).read()};
+  // The last of the sections that a code can have formats text.
+  while (!code.empty() && sections.size() < kFormatSectionsMax - 1) {
+    code.remove_prefix(1);
+    FormatSection section = FormatReader(code).read();
+    if (section.is_for_text) break;
+    sections.push_back(std::move(section));
+  }
+  for (std::size_t at = 0; at < sections.size(); ++at) {
+    // Without conditions, two sections mean "not negative; the rest", and three mean "positive; negative; the rest".
+    FormatCondition implied;
+    if (at + 1 < sections.size())
+      implied = {.if_less = at == 1, .if_equal = sections.size() == 2, .if_greater = at == 0};
+    sections_.emplace_back(sections[at].condition.value_or(implied), std::move(sections[at].format));
+  }
+}
+
+const NumberFormat& FormatCode::section_for(std::string_view number) const {
+  static const NumberFormat kAsStored;
+  for (const auto& [condition, format] : sections_)
+    if (condition.holds_for(number)) return format;
+  return kAsStored;
 }
 
 std::string_view built_in_format(int id) {
@@ -281,31 +353,27 @@ std::string_view built_in_format(int id) {
   }
 }
 
-CellValue format_cell(std::string_view number, const NumberFormat& format, bool from_1904) {
-  double value = 0;
-  const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), value);
-  if (error != std::errc() || end != number.data() + number.size() || !std::isfinite(value))
-    return {.text = std::string(number)};
+CellValue format_cell(std::string_view number, const NumberFormat& format, std::optional<std::int32_t> day_zero) {
+  const auto stored = stored_number(number);
+  if (!stored) return {.text = std::string(number)};
+  const double value = *stored;
   if (format.is_day) {
     if (value >= 0 && value < 1) return {.text = format_time_of_day(value)};
-    if (std::string day = format_serial_date(value, from_1904); !day.empty())
+    if (std::string day = format_serial_date(value, day_zero); !day.empty())
       return {.text = std::move(day), .exact = true};
     return {.text = std::string(number)};
   }
-  // If the format divides by thousands but has no suffix such as "K" to show that, keep the unscaled number.
-  const bool has_unit = !format.before.empty() || !format.after.empty();
-  const bool is_whole = format.thousands > 0 && format.after.empty();
+  // Accounting formats display a zero as a dash without any digit.
+  const bool has_sign_marks = value < 0 || (value == 0 && format.digits_min == 0);
+  const std::string before = has_sign_marks ? unit_before(without_sign_marks(format.before)) : format.before;
+  const std::string after = has_sign_marks ? unit_after(without_sign_marks(format.after)) : format.after;
+  const bool is_exact = before.empty() && after.empty() && !format.is_percent && format.within.empty();
   Digits digits = digits_of(std::abs(value));
-  if (value != 0) digits.before_point += (format.is_percent ? 2 : 0) - (is_whole ? 0 : 3 * format.thousands);
-  round_digits(digits, is_whole ? NumberFormat::kAllDecimals : format.decimals_max);
-  const bool is_zero = digits.digits.find_first_not_of('0') == std::string::npos;
-  std::string text = value < 0 && !is_zero ? "-" : "";
-  // A number with a unit is parsed as text later, where "12.500" is ambiguous. So do not add trailing zeros beyond the
-  // second decimal.
-  const int decimals_min = has_unit ? std::min(format.decimals_min, 2) : format.decimals_min;
-  text += format.before + written_digits(digits, format, decimals_min) + format.after;
+  if (value != 0 && format.is_percent) digits.before_point += 2;
+  std::string text = value < 0 ? "-" : "";
+  text += before + written_digits(digits, format, is_exact) + after;
   if (format.is_percent) text += '%';
-  return {.text = std::move(text), .exact = !has_unit && !format.is_percent && format.within.empty()};
+  return {.text = std::move(text), .exact = is_exact};
 }
 
 }  // namespace kimberlite::registers

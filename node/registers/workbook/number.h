@@ -1,9 +1,10 @@
-// Formats numbers and dates as a workbook displays them. For example, a sheet stores 46379 and 134.52000000000001, and
-// its cell formats display them as 2026-12-23 and 134.52. Thread-safe: pure.
+// Converts the numbers and dates of a workbook to text. For example, a sheet stores 46379 and 134.52000000000001, and
+// their texts are 2026-12-23 and 134.52. A format never rounds or scales a number. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -13,20 +14,21 @@ namespace kimberlite::registers {
 
 struct CellValue {
   std::string text;
-  bool exact{};  ///< `text` is an unambiguous number or date; see Row::exact
+  bool exact{};   ///< `text` is an unambiguous number or date; see Row::exact
+  bool struck{};  ///< see Row::struck
 };
 
-/// A parsed number format of a cell. The default format displays the number as it is stored.
-struct NumberFormat {
-  /// The value of `decimals_max` that never rounds.
-  static constexpr int kAllDecimals = 400;
+/// Day 0 of the date system that counts from 1904, in days since 1970-01-01.
+inline constexpr std::int32_t kDayZeroOf1904 = -24'107;
+/// The maximum number of sections in a number format. Office programs allow four.
+inline constexpr std::size_t kFormatSectionsMax = 4;
 
+/// One section of a cell's number format. The default format adds nothing to the number.
+struct NumberFormat {
   bool is_day{};
   bool is_percent{};
   int digits_min{1};  ///< minimum number of digits before the decimal point
   int decimals_min{};
-  int decimals_max{kAllDecimals};
-  int thousands{};  ///< how often the format divides by 1,000: once for "#,##0,"
   /// Literal text that the format displays before, after and between the digits. Each entry of `within` also has the
   /// number of digits that follow it. A currency or unit must not be lost, so it stays in the cell's text, as in "€
   /// 10508.82" or "24.90 g". CellValue::exact is false for such a cell.
@@ -43,15 +45,40 @@ struct NumberFormat {
 std::string unit_before(std::string_view literal);
 std::string unit_after(std::string_view literal);
 
-/// Parses an .xlsx format code such as "#,##0.00 [$€-407]". A code can have several sections, separated by semicolons;
-/// the first one that displays a number is used.
-NumberFormat number_format(std::string_view code);
+/// Removes a leading word such as "K" or "million" from the literal behind a number that its format scales. A currency
+/// or unit in the literal stays.
+std::string without_scale_word(std::string_view literal);
+
+/// The condition under which a section of a number format applies. The default condition always holds.
+struct FormatCondition {
+  bool if_less{true};
+  bool if_equal{true};
+  bool if_greater{true};
+  double limit{};
+
+  /// Parses a comparison such as ">=1000". Returns nullopt for any other text.
+  static std::optional<FormatCondition> parse(std::string_view text);
+  [[nodiscard]] bool holds_for(std::string_view number) const;
+};
+
+/// A parsed .xlsx format code, such as "#,##0.00 [$€-407]" or "[>=1000]#,##0;0.00".
+class FormatCode {
+ public:
+  explicit FormatCode(std::string_view code);
+  /// Returns the section that applies to a stored number, or the default format if none does.
+  [[nodiscard]] const NumberFormat& section_for(std::string_view number) const;
+
+ private:
+  std::vector<std::pair<FormatCondition, NumberFormat>> sections_;
+};
+
 /// Returns the code of the built-in .xlsx format with this id, or "General" if the id is unknown.
 std::string_view built_in_format(int id);
 
 /// Formats a stored number with a decimal point, without an exponent, and with at most the 15 significant digits that a
-/// double holds. `from_1904` selects the date system that counts days from 1904 instead of 1900. Text that is not a
-/// number is returned unchanged.
-CellValue format_cell(std::string_view number, const NumberFormat& format, bool from_1904 = false);
+/// double holds. A percent format writes 0.245 as "24.5%". Dates count from `day_zero`, given in days since 1970-01-01,
+/// or in Excel's 1900 date system if it is nullopt. Text that is not a number is returned unchanged.
+CellValue format_cell(std::string_view number, const NumberFormat& format,
+                      std::optional<std::int32_t> day_zero = std::nullopt);
 
 }  // namespace kimberlite::registers

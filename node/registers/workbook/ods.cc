@@ -9,6 +9,7 @@
 #include "node/registers/workbook/grid.h"
 #include "node/registers/workbook/number.h"
 #include "node/registers/workbook/ods_styles.h"
+#include "node/registers/workbook/row_count.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/text_normalization.h"
 
@@ -18,10 +19,13 @@ namespace {
 /// Reads the manifest, and fails if the workbook is encrypted.
 class Manifest : public PartReader {
  public:
-  void on_open(std::string_view element, const PartAttributes& /*attributes*/) override {
-    if (element == "encryption-data")
+  Manifest() : PartReader(Namespaces::kAll) {}
+
+  bool on_open(const PartElement& element, const PartAttributes& /*attributes*/) override {
+    if (element.name == "encryption-data")
       check(std::unexpected(
           workbook_fault("this workbook is protected by a password. Open it and save it again without a password.")));
+    return true;
   }
 };
 
@@ -37,6 +41,17 @@ std::string currency_in(std::string_view amount) {
   return currency;
 }
 
+/// Returns the date of a value that can also have a time: "2026-12-23" for "2026-12-23T10:00:00".
+std::string date_part(std::string_view value) {
+  return std::string(value.substr(0, value.find('T')));
+}
+
+/// Returns true if the element only groups the rows or columns of a sheet.
+bool groups_rows_or_columns(std::string_view name) {
+  return name == "table-rows" || name == "table-row-group" || name == "table-header-rows" || name == "table-columns" ||
+         name == "table-column-group" || name == "table-header-columns";
+}
+
 struct OdsCell {
   std::string kind;  ///< value type, such as "float", "date" or "string"; empty if the cell has no value
   std::string value;
@@ -44,6 +59,8 @@ struct OdsCell {
   std::string formula;
   std::string style;
   std::string text;  ///< the displayed text
+  TextStrike strike;
+  std::string comment;
   std::size_t times{};
   std::size_t columns{};  ///< number of columns that the cell spans
   std::size_t rows{};
@@ -53,57 +70,74 @@ struct OdsCell {
 /// still part of the register.
 class OdsContent : public PartReader {
  public:
-  explicit OdsContent(OdsStyles& styles) : styles_(styles) {}
+  explicit OdsContent(OdsStyles& styles) : PartReader(Namespaces::kAll), styles_(styles) {}
 
-  void on_open(std::string_view element, const PartAttributes& attributes) override {
-    ++depth_;
-    if (element == "spreadsheet") {
-      spreadsheet_at_ = depth_;
-    } else if (spreadsheet_at_ == 0) {
-      styles_.on_open(element, attributes);
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
+    if (cell_) return open_in_cell(*cell_, element.name, attributes);
+    if (in_sheet_) return open_in_sheet(element, attributes);
+    if (element.depth == 2) in_styles_ = element.name != "body";
+    if (in_styles_) {
+      const bool enters = styles_.on_open(element, attributes);
       check_styles();
-    } else if (element == "table" && depth_ == spreadsheet_at_ + 1 && !styles_.hides_sheet(attributes["style-name"])) {
-      sheet_.emplace(std::string(attributes["name"]), budget_);
-      next_line_ = 1;
-      columns_.clear();
-    } else if (sheet_ && cell_) {
-      open_in_cell(element, attributes);
-    } else if (sheet_) {
-      open_in_sheet(element, attributes);
+      return enters;
     }
+    if (element.is("body", "spreadsheet")) {
+      has_sheets_ = true;
+      return true;
+    }
+    if (element.is("spreadsheet", "table")) {
+      open_sheet(attributes);
+      return true;
+    }
+    if (element.is("calculation-settings", "null-date"))
+      day_zero_ = parse_date(date_part(attributes["date-value"])).value_or(day_zero_);
+    return element.depth <= 2 || element.is("spreadsheet", "calculation-settings");
   }
 
   void on_text(std::string_view text) override {
-    if (spreadsheet_at_ == 0) styles_.on_text(text);
-    if (cell_ && paragraph_at_ > 0 && aside_at_ == 0) check(add_text(cell_->text, text));
+    if (in_styles_) styles_.on_text(text);
+    if (cell_ && !scopes_.empty() && scopes_.back().in_paragraph) append(*cell_, text);
   }
 
-  void on_close(std::string_view element) override {
-    if (spreadsheet_at_ == 0) styles_.on_close(element);
-    if (depth_ == aside_at_) aside_at_ = 0;
-    if (depth_ == paragraph_at_) paragraph_at_ = 0;
-    if (cell_ && depth_ == cell_at_) {
-      check(put_cell());
+  void on_close(const PartElement& element) override {
+    if (in_styles_) {
+      styles_.on_close(element);
+    } else if (!scopes_.empty()) {
+      scopes_.pop_back();
+    } else if (cell_) {
+      check(put_cell(*cell_));
       cell_.reset();
-    } else if (sheet_ && !cell_ && element == "table-row") {
-      if (row_has_cells_) check(sheet_->repeat_row(row_times_ - 1));
+    } else if (element.name == "table-row") {
+      if (row_has_cells_) check(sheets_.back().repeat_row(row_times_ - 1));
       next_line_ += row_times_;
-    } else if (sheet_ && depth_ == spreadsheet_at_ + 1) {
-      auto grid = std::move(*sheet_).finish();
-      if (grid)
-        grids.push_back(std::move(*grid));
-      else
-        check(std::unexpected(grid.error()));
-      sheet_.reset();
+    } else if (element.name == "table") {
+      in_sheet_ = false;
     }
-    --depth_;
   }
 
-  [[nodiscard]] bool has_sheets() const { return spreadsheet_at_ > 0; }
+  [[nodiscard]] bool has_sheets() const { return has_sheets_; }
 
-  std::vector<Grid> grids;
+  /// Returns the sheets. Repeated rows are expanded only now, after all of them have been counted.
+  Result<std::vector<Grid>> finish() {
+    std::vector<Grid> grids;
+    for (GridBuilder& sheet : sheets_) {
+      TRY_ASSIGN(auto grid, std::move(sheet).finish());
+      grids.push_back(std::move(grid));
+    }
+    return grids;
+  }
 
  private:
+  static constexpr std::size_t kSheetsMax = 100'000;
+  static constexpr std::int32_t kDefaultDayZero = -25'569;  // 1899-12-30
+
+  /// The state of an open element inside a cell.
+  struct Scope {
+    bool in_comment{};
+    bool in_paragraph{};
+    std::optional<bool> struck;  ///< nullopt if the cell's style decides
+  };
+
   /// The default cell style of consecutive columns. The member `end` is the index of the first column after them.
   struct ColumnStyle {
     std::size_t end{};
@@ -114,19 +148,29 @@ class OdsContent : public PartReader {
     if (styles_.fault()) check(std::unexpected(*styles_.fault()));
   }
 
-  void open_in_sheet(std::string_view element, const PartAttributes& attributes) {
-    if (element == "table-column") {
+  void open_sheet(const PartAttributes& attributes) {
+    if (sheets_.size() == kSheetsMax)
+      check(std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kSheetsMax) +
+                                           " sheets. Copy the rows that you need into a new workbook.")));
+    sheets_.emplace_back(std::string(attributes["name"]), budget_, styles_.hides_sheet(attributes["style-name"]));
+    in_sheet_ = true;
+    next_line_ = 1;
+    columns_.clear();
+  }
+
+  bool open_in_sheet(const PartElement& element, const PartAttributes& attributes) {
+    const bool in_row = element.parent == "table-row";
+    if (!in_row && element.name == "table-column") {
       const std::size_t end =
           (columns_.empty() ? 0 : columns_.back().end) + repeated(attributes["number-columns-repeated"]);
       if (columns_.empty() || columns_.back().end < kColumnsMax)
         columns_.push_back({end, std::string(attributes["default-cell-style-name"])});
-    } else if (element == "table-row") {
+    } else if (!in_row && element.name == "table-row") {
       row_times_ = repeated(attributes["number-rows-repeated"]);
       row_style_ = attributes["default-cell-style-name"];
       row_has_cells_ = false;
       next_column_ = 0;
-    } else if (element == "table-cell" || element == "covered-table-cell") {
-      cell_at_ = depth_;
+    } else if (in_row && (element.name == "table-cell" || element.name == "covered-table-cell")) {
       cell_.emplace();
       cell_->kind = attributes["value-type"];
       for (const std::string_view name : {"value", "date-value", "boolean-value", "string-value"})
@@ -137,24 +181,38 @@ class OdsContent : public PartReader {
       cell_->times = repeated(attributes["number-columns-repeated"]);
       cell_->columns = repeated(attributes["number-columns-spanned"]);
       cell_->rows = repeated(attributes["number-rows-spanned"]);
+    } else {
+      return !in_row && groups_rows_or_columns(element.name);
     }
+    return true;
   }
 
-  /// Collects the text of the cell's direct child paragraphs. Paragraphs in notes and drawings are nested deeper, and
-  /// are skipped.
-  void open_in_cell(std::string_view element, const PartAttributes& attributes) {
-    if (element == "p" && depth_ == cell_at_ + 1) {
-      if (!cell_->text.empty()) check(add_text(cell_->text, "\n"));
-      paragraph_at_ = depth_;
-    } else if (paragraph_at_ == 0 || aside_at_ > 0) {
-      return;
-    } else if (element == "s") {
-      check(add_text(cell_->text, std::string(std::min(repeated(attributes["c"]), kCellBytesMax), ' ')));
-    } else if (element == "tab" || element == "line-break") {
-      check(add_text(cell_->text, element == "tab" ? "\t" : "\n"));
-    } else if (element == "annotation" || element == "ruby-text") {
-      aside_at_ = depth_;
+  /// Enters the paragraphs of the cell and of its comment. Drawings, and the author and date of a comment, are skipped.
+  bool open_in_cell(OdsCell& cell, std::string_view name, const PartAttributes& attributes) {
+    Scope scope = scopes_.empty() ? Scope{} : scopes_.back();
+    const bool begins_paragraph = !scope.in_paragraph && (name == "p" || name == "h");
+    if (name == "annotation") {
+      scope = {.in_comment = true};
+    } else if (begins_paragraph || scope.in_paragraph) {
+      if (name == "ruby-text" || name == "frame" || name == "custom-shape") return false;
+      scope.in_paragraph = true;
+      if (const auto struck = styles_.strikes_text(attributes["style-name"])) scope.struck = struck;
+    } else if (!scope.in_comment || (name != "list" && name != "list-item")) {
+      return false;
     }
+    scopes_.push_back(scope);
+    if (name == "s") append(cell, std::string(std::min(repeated(attributes["c"]), kCellBytesMax), ' '));
+    if (name == "tab") append(cell, "\t");
+    if (name == "line-break" || (begins_paragraph && !(scope.in_comment ? cell.comment : cell.text).empty()))
+      append(cell, "\n");
+    return true;
+  }
+
+  /// Appends text to the cell or to its comment. REQUIRES: a paragraph is open.
+  void append(OdsCell& cell, std::string_view text) {
+    const Scope& scope = scopes_.back();
+    if (!scope.in_comment) cell.strike.add_run(text, scope.struck);
+    check(add_text(scope.in_comment ? cell.comment : cell.text, text));
   }
 
   [[nodiscard]] std::string_view style_of(const OdsCell& cell) const {
@@ -173,38 +231,45 @@ class OdsContent : public PartReader {
                   has_failed ? cell.text : cell.formula.substr(std::min(cell.formula.find('='), cell.formula.size()))};
     if (cell.kind == "boolean") return {.text = cell.value == "true" ? "TRUE" : "FALSE"};
     if (cell.kind == "date") {
-      const std::string day = cell.value.substr(0, cell.value.find('T'));
+      const std::string day = date_part(cell.value);
       return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = cell.text};
     }
     if (cell.kind == "float" || cell.kind == "percentage" || cell.kind == "currency") {
-      const NumberFormat& format = styles_.cell_format(style_of(cell));
-      CellValue number = format_cell(cell.value, format);
+      const NumberFormat& format = styles_.cell_format(style_of(cell), cell.value);
+      if (cell.kind != "currency" || !format.before.empty() || !format.after.empty())
+        return format_cell(cell.value, format, day_zero_);
       // A currency format without a symbol uses the currency of the author's locale. If the cell names no currency,
       // take it from the displayed text.
-      if (cell.kind == "currency" && format.before.empty() && format.after.empty())
-        number = {.text = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " " + number.text};
-      return number;
+      NumberFormat with_currency = format;
+      with_currency.before = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " ";
+      return format_cell(cell.value, with_currency, day_zero_);
     }
     return {.text = cell.text.empty() ? cell.value : cell.text};
   }
 
-  Result<void> put_cell() {
-    const CellValue value = value_of(*cell_);
+  Result<void> put_cell(const OdsCell& cell) {
+    GridBuilder& sheet = sheets_.back();
+    if (!is_blank_text(cell.comment))
+      for (std::size_t time = 0; time < row_times_; ++time) TRY(sheet.comment(next_line_ + time, cell.comment));
+    CellValue value = value_of(cell);
+    const bool has_struck_style = styles_.strikes_cell(style_of(cell));
+    value.struck = is_blank_text(cell.text) ? has_struck_style : cell.strike.is_struck(has_struck_style);
     const std::size_t column = next_column_;
-    next_column_ += cell_->times;
-    if (value.text.find_first_not_of(" \t\n") == std::string::npos) return {};
-    for (std::size_t time = 0; time < cell_->times; ++time) TRY(sheet_->put(next_line_, column + time, value));
+    next_column_ += cell.times;
+    if (is_blank_text(value.text)) return {};
+    for (std::size_t time = 0; time < cell.times; ++time) TRY(sheet.put(next_line_, column + time, value));
     row_has_cells_ = true;
-    if (cell_->columns == 1 && cell_->rows == 1) return {};
-    return sheet_->merge({.first_line = next_line_,
-                          .last_line = next_line_ + cell_->rows - 1,
-                          .first_column = column,
-                          .last_column = column + cell_->columns - 1});
+    if (cell.columns == 1 && cell.rows == 1) return {};
+    return sheet.merge({.first_line = next_line_,
+                        .last_line = next_line_ + cell.rows - 1,
+                        .first_column = column,
+                        .last_column = column + cell.columns - 1});
   }
 
   OdsStyles& styles_;
   GridBudget budget_;
-  std::optional<GridBuilder> sheet_;  ///< the sheet that is being read
+  std::vector<GridBuilder> sheets_;
+  std::int32_t day_zero_{kDefaultDayZero};  ///< see format_cell
   std::optional<OdsCell> cell_;
   std::vector<ColumnStyle> columns_;
   std::string row_style_;
@@ -212,13 +277,10 @@ class OdsContent : public PartReader {
   std::size_t row_times_{1};
   std::size_t next_column_{};
   bool row_has_cells_{};
-  // `depth_` is the current XML nesting depth. Each member that ends in `_at_` is the depth of the open element of that
-  // kind, or 0 if none is open.
-  std::size_t depth_{};
-  std::size_t spreadsheet_at_{};
-  std::size_t cell_at_{};
-  std::size_t paragraph_at_{};
-  std::size_t aside_at_{};
+  std::vector<Scope> scopes_;  ///< one for each open element inside the cell
+  bool in_styles_{};
+  bool in_sheet_{};
+  bool has_sheets_{};
 };
 
 }  // namespace
@@ -228,14 +290,15 @@ Result<std::vector<Grid>> read_ods(WorkbookArchive& archive) {
     Manifest manifest;
     TRY(archive.read("META-INF/manifest.xml", manifest));
   }
+  TRY(check_ods_row_count(archive, "content.xml"));
   OdsStyles styles;
-  if (archive.has("styles.xml")) TRY(archive.read("styles.xml", styles));
+  if (archive.size_of("styles.xml") > 0) TRY(archive.read("styles.xml", styles));
   OdsContent content(styles);
   TRY(archive.read("content.xml", content));
   if (!content.has_sheets())
     return std::unexpected(workbook_fault(
         "this file is a text document or another document without sheets. Copy its table into a spreadsheet."));
-  return std::move(content.grids);
+  return content.finish();
 }
 
 }  // namespace kimberlite::registers

@@ -9,7 +9,7 @@
 
 namespace kimberlite::registers {
 
-/// Returns the visible sheets. See read_workbook for the cell format and the errors.
+/// Returns all sheets. See read_workbook for the cell format and the errors.
 Result<std::vector<Grid>> read_ods(WorkbookArchive& archive);
 
 }  // namespace kimberlite::registers

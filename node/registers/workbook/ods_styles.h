@@ -1,12 +1,16 @@
-// Reads the styles of an .ods workbook: the number formats of cells, and which sheets are hidden. Not thread-safe.
+// Reads the styles of an .ods workbook: the number formats of cells, which text is struck through, and which sheets are
+// hidden. Not thread-safe.
 #pragma once
 
 #include <cstddef>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "node/registers/workbook/archive.h"
 #include "node/registers/workbook/number.h"
@@ -15,31 +19,49 @@ namespace kimberlite::registers {
 
 class OdsStyles : public PartReader {
  public:
-  void on_open(std::string_view element, const PartAttributes& attributes) override;
-  void on_close(std::string_view element) override;
+  OdsStyles() : PartReader(Namespaces::kAll) {}
+
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override;
+  void on_close(const PartElement& element) override;
   void on_text(std::string_view text) override;
 
-  /// Returns the number format of a cell style. A style without one inherits it from its parent.
-  [[nodiscard]] const NumberFormat& cell_format(std::string_view style) const;
+  /// Returns the number format that a cell style applies to a stored number. A style without a format inherits it from
+  /// its parent.
+  [[nodiscard]] const NumberFormat& cell_format(std::string_view style, std::string_view number) const;
+  [[nodiscard]] bool strikes_cell(std::string_view style) const { return strikes(cells_, style).value_or(false); }
+  /// Returns whether the style of a paragraph or span strikes text through, or nullopt if it does not decide that.
+  [[nodiscard]] std::optional<bool> strikes_text(std::string_view style) const { return strikes(texts_, style); }
   [[nodiscard]] bool hides_sheet(std::string_view style) const { return hidden_.contains(style); }
 
  private:
-  struct CellStyle {
+  struct Style {
     std::string format;
     std::string parent;
+    std::optional<bool> struck;
+  };
+  using Styles = std::map<std::string, Style, std::less<>>;
+  struct Format {
+    NumberFormat own;
+    /// The names of other formats, each of which replaces this one if its condition is the first that holds.
+    std::vector<std::pair<FormatCondition, std::string>> others;
   };
 
-  std::map<std::string, NumberFormat, std::less<>> formats_;
-  std::map<std::string, CellStyle, std::less<>> cells_;
+  static std::optional<bool> strikes(const Styles& styles, std::string_view style);
+  void open_style(const PartAttributes& attributes);
+  bool open_in_format(const PartElement& element, const PartAttributes& attributes);
+
+  std::map<std::string, Format, std::less<>> formats_;
+  Styles cells_;
+  Styles texts_;
   std::set<std::string, std::less<>> hidden_;
-  std::string style_;        ///< name of the style that is being read
-  std::string format_name_;  ///< name of the number format that is being read; empty outside a format
-  NumberFormat format_;
-  std::string literal_;  ///< literal text in the current number format since its last digits
+  std::string style_name_;  ///< name of the style that is being read
+  Style* style_{};          ///< the cell or text style that is being read, or null
+  Format* format_{};        ///< the number format that is being read, or null
+  std::string literal_;     ///< literal text in the current number format since its last digits
   bool in_literal_{};
   int digits_behind_{};  ///< number of digits after a literal that is embedded between digits
   bool has_digits_{};
-  std::string positive_;  ///< name of the format that replaces the current one for positive numbers
+  bool is_scaled_{};
 };
 
 }  // namespace kimberlite::registers

@@ -11,6 +11,7 @@
 
 #include "node/registers/workbook/grid.h"
 #include "node/registers/workbook/number.h"
+#include "node/registers/workbook/row_count.h"
 #include "proto/base/civil_time.h"
 #include "proto/text/typed_value.h"
 
@@ -19,6 +20,8 @@ namespace {
 
 /// The maximum number of sheets, formats, styles or relationships. Excel allows 64,000 styles.
 constexpr std::size_t kListMax = 100'000;
+/// The name that nearly all programs give to the main part.
+constexpr const char* kUsualBookPart = "xl/workbook.xml";
 
 Result<void> check_list(std::size_t size) {
   if (size < kListMax) return {};
@@ -34,85 +37,113 @@ class Relations : public PartReader {
     std::string part;  ///< such as "xl/worksheets/sheet1.xml"
   };
 
-  /// `folder` contains the referring part. Relative targets are resolved against it.
-  explicit Relations(std::filesystem::path folder) : folder_(std::move(folder)) {}
+  /// `source` is the referring part, or empty for the package itself.
+  Relations(WorkbookArchive& archive, const std::filesystem::path& source)
+      : archive_(archive),
+        folder_(source.parent_path()),
+        own_part_((folder_ / "_rels" / (source.filename().string() + ".rels")).generic_string()) {}
 
-  void on_open(std::string_view element, const PartAttributes& attributes) override {
-    if (element != "Relationship") return;
+  Result<void> read() { return archive_.read(own_part_, *this); }
+  Result<void> read_if_present() { return archive_.size_of(own_part_) == 0 ? Result<void>{} : read(); }
+
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
+    if (element.name != "Relationship") return element.is_root();
     check(check_list(by_id_.size()));
     const std::string_view type = attributes["Type"];
-    std::string part = (folder_ / attributes["Target"]).lexically_normal().generic_string();
-    if (part.starts_with('/')) part.erase(0, 1);
+    std::string target(attributes["Target"]);
+    std::ranges::replace(target, '\\', '/');
+    std::string part = (folder_ / target).lexically_normal().relative_path().generic_string();
+    // Some programs omit the leading slash of an absolute target.
+    if (!archive_.has(part) && archive_.has(target)) part = target;
     by_id_[std::string(attributes["Id"])] = {std::string(type.substr(type.rfind('/') + 1)), std::move(part)};
+    return false;
   }
 
   [[nodiscard]] Relation of(std::string_view id) const {
     const auto found = by_id_.find(id);
     return found == by_id_.end() ? Relation{} : found->second;
   }
-  /// Returns the name of the first part of this kind, or an empty string.
-  [[nodiscard]] std::string part_of(std::string_view kind) const {
+  /// Returns the name of the first part of this kind that the archive has. If there is none, returns `usual_name`
+  /// within the folder of the referring part.
+  [[nodiscard]] std::string part_of(std::string_view kind, std::string_view usual_name = {}) const {
     for (const auto& [id, relation] : by_id_)
-      if (relation.kind == kind) return relation.part;
-    return {};
+      if (relation.kind == kind && archive_.has(relation.part)) return relation.part;
+    return usual_name.empty() ? std::string() : (folder_ / usual_name).generic_string();
   }
 
  private:
+  WorkbookArchive& archive_;
   std::filesystem::path folder_;
+  std::string own_part_;
   std::map<std::string, Relation, std::less<>> by_id_;
 };
 
-/// Reads workbook.xml: the list of visible sheets, and the settings that apply to all of them.
+/// Reads workbook.xml: the list of sheets, and the settings that apply to all of them.
 class Book : public PartReader {
  public:
   struct Sheet {
     std::string name;
     std::string id;
+    bool hidden{};
   };
 
-  void on_open(std::string_view element, const PartAttributes& attributes) override {
-    const auto is_set = [&](std::string_view name) { return attributes[name] == "1" || attributes[name] == "true"; };
-    if (element == "sheet" && (attributes["state"].empty() || attributes["state"] == "visible")) {
-      check(check_list(visible.size()));
-      visible.push_back({std::string(attributes["name"]), std::string(attributes["id"])});
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
+    if (element.is("sheets", "sheet")) {
+      check(check_list(sheets.size()));
+      sheets.push_back({.name = std::string(attributes["name"]),
+                        .id = std::string(attributes["id"]),
+                        .hidden = attributes["state"] == "hidden" || attributes["state"] == "veryHidden"});
     }
-    if (element == "workbookPr") from_1904 = is_set("date1904");
-    if (element == "calcPr") computes_when_opened = is_set("fullCalcOnLoad");
+    if (element.is("workbook", "workbookPr") && attributes.flag("date1904")) day_zero = kDayZeroOf1904;
+    if (element.is("workbook", "calcPr")) computes_when_opened = attributes.flag("fullCalcOnLoad");
+    return element.is_root() || element.is("workbook", "sheets");
   }
 
-  std::vector<Sheet> visible;
-  bool from_1904{};
+  std::vector<Sheet> sheets;
+  std::optional<std::int32_t> day_zero;  ///< see format_cell
   bool computes_when_opened{};
 };
 
-/// Reads styles.xml: the number format of each cell style.
+/// Reads styles.xml: the number format of each cell style, and whether its font is struck through.
 class BookStyles : public PartReader {
  public:
-  void on_open(std::string_view element, const PartAttributes& attributes) override {
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
     const int id = static_cast<int>(number_in(attributes["numFmtId"], 0));
-    if (element == "numFmt") {
-      check(check_list(own_.size()));
-      own_[id] = number_format(attributes["formatCode"]);
+    if (element.is("numFmts", "numFmt")) {
+      check(check_list(codes_.size()));
+      codes_.insert_or_assign(id, FormatCode(attributes["formatCode"]));
+    } else if (element.is("fonts", "font")) {
+      check(check_list(struck_fonts_.size()));
+      struck_fonts_.push_back(false);
+      return true;
+    } else if (element.is("font", "strike") && !struck_fonts_.empty()) {
+      struck_fonts_.back() = attributes.flag("val", true);
+    } else if (element.is("cellXfs", "xf")) {
+      check(check_list(styles_.size()));
+      styles_.push_back({.code = &codes_.try_emplace(id, built_in_format(id)).first->second,
+                         .font = number_in(attributes["fontId"], 0)});
     }
-    if (element == "cellXfs") in_cells_ = true;
-    if (element != "xf" || !in_cells_) return;
-    check(check_list(of_cells_.size()));
-    const auto own = own_.find(id);
-    of_cells_.push_back(own == own_.end() ? number_format(built_in_format(id)) : own->second);
-  }
-  void on_close(std::string_view element) override {
-    if (element == "cellXfs") in_cells_ = false;
+    return element.is_root() || element.is("styleSheet", "numFmts") || element.is("styleSheet", "fonts") ||
+           element.is("styleSheet", "cellXfs");
   }
 
-  [[nodiscard]] const NumberFormat& of(std::size_t style) const {
+  [[nodiscard]] const NumberFormat& format_of(std::size_t style, std::string_view number) const {
     static const NumberFormat kAsStored;
-    return style < of_cells_.size() ? of_cells_[style] : kAsStored;
+    return style < styles_.size() ? styles_[style].code->section_for(number) : kAsStored;
+  }
+  [[nodiscard]] bool is_struck(std::size_t style) const {
+    return style < styles_.size() && styles_[style].font < struck_fonts_.size() && struck_fonts_[styles_[style].font];
   }
 
  private:
-  std::map<int, NumberFormat> own_;
-  std::vector<NumberFormat> of_cells_;
-  bool in_cells_{};
+  struct Style {
+    const FormatCode* code{};  ///< points into `codes_`
+    std::size_t font{};
+  };
+
+  std::map<int, FormatCode> codes_;
+  std::vector<bool> struck_fonts_;
+  std::vector<Style> styles_;
 };
 
 /// Decodes the escapes for ASCII characters that XML cannot hold: "\r" for "_x000D_".
@@ -131,40 +162,53 @@ std::string without_escapes(std::string text) {
 /// Concatenates the runs of a rich text. Phonetic runs are skipped.
 class RichText {
  public:
-  void open(std::string_view element, const PartAttributes& attributes) {
-    if (element == "rPh") in_phonetic_ = true;
-    if (element != "t") return;
-    in_piece_ = !in_phonetic_;
+  struct Text {
+    std::string text;
+    TextStrike strike;
+  };
+
+  /// Handles an element inside the text's container. Returns true if the element should be entered.
+  bool open(const PartElement& element, const PartAttributes& attributes) {
+    if (element.is("rPr", "strike")) run_is_struck_ = attributes.flag("val", true);
+    if (element.name != "t") return element.name == "r" || element.is("r", "rPr");
+    in_piece_ = true;
     keeps_blanks_ = attributes["space"] == "preserve";
     piece_.clear();
+    return true;
   }
   Result<void> add(std::string_view text) { return in_piece_ ? add_text(piece_, text) : Result<void>{}; }
-  Result<void> close(std::string_view element) {
-    if (element == "rPh") in_phonetic_ = false;
-    if (element != "t" || !in_piece_) return {};
-    in_piece_ = false;
+  Result<void> close(const PartElement& element) {
+    if (element.name == "r") run_is_struck_.reset();
+    if (!std::exchange(in_piece_, false)) return {};
+    strike_.add_run(piece_, run_is_struck_);
     return add_text(text_, keeps_blanks_ ? piece_ : trimmed(piece_));
   }
-  std::string take() { return without_escapes(std::exchange(text_, {})); }
+  Text take() { return {.text = without_escapes(std::exchange(text_, {})), .strike = std::exchange(strike_, {})}; }
 
  private:
   std::string text_;
   std::string piece_;
+  TextStrike strike_;
+  std::optional<bool> run_is_struck_;
   bool in_piece_{};
-  bool in_phonetic_{};
   bool keeps_blanks_{};
 };
 
 /// Reads the shared string table, to which cells refer by index.
 class SharedStrings : public PartReader {
  public:
-  void on_open(std::string_view element, const PartAttributes& attributes) override { text_.open(element, attributes); }
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
+    if (element.depth > 2) return text_.open(element, attributes);
+    return element.is_root() || element.name == "si";
+  }
   void on_text(std::string_view text) override { check(text_.add(text)); }
-  void on_close(std::string_view element) override {
+  void on_close(const PartElement& element) override {
     check(text_.close(element));
-    if (element != "si") return;
-    all_ += text_.take();
+    if (element.name != "si") return;
+    const RichText::Text item = text_.take();
+    all_ += item.text;
     ends_.push_back(static_cast<std::uint32_t>(all_.size()));
+    strikes_.push_back(item.strike);
     if (all_.size() > GridBudget{}.text_bytes || ends_.size() > GridBudget{}.cells)
       check(std::unexpected(workbook_fault("this workbook has too much text. Split it into smaller workbooks.")));
   }
@@ -174,11 +218,14 @@ class SharedStrings : public PartReader {
     const std::uint32_t begin = number == 0 ? 0 : ends_[number - 1];
     return std::string_view(all_).substr(begin, ends_[number] - begin);
   }
+  /// REQUIRES: at(number) has a value.
+  [[nodiscard]] TextStrike strike_at(std::size_t number) const { return strikes_[number]; }
 
  private:
   RichText text_;
   std::string all_;
   std::vector<std::uint32_t> ends_;
+  std::vector<TextStrike> strikes_;
 };
 
 struct BookContext {
@@ -190,9 +237,11 @@ struct BookContext {
 /// Returns the column index of a cell reference, such as 2 for "C5", or nullopt if it does not begin with a letter.
 std::optional<std::size_t> column_of(std::string_view cell) {
   std::size_t column = 0;
-  for (const char letter : cell) {
-    if (letter < 'A' || letter > 'Z' || column > kColumnsMax) break;
-    column = column * 26 + static_cast<std::size_t>(letter - 'A' + 1);
+  for (const char sign : cell) {
+    if (sign == '$') continue;
+    const int letter = sign | 0x20;
+    if (letter < 'a' || letter > 'z' || column > kColumnsMax) break;
+    column = column * 26 + static_cast<std::size_t>(letter - 'a' + 1);
   }
   return column == 0 ? std::nullopt : std::optional(column - 1);
 }
@@ -201,10 +250,42 @@ std::uint64_t line_of(std::string_view cell) {
   return number_in(cell.substr(std::min(cell.find_first_of("0123456789"), cell.size())), 0);
 }
 
+/// Reads the comments of one sheet. Excel also stores a copy of each threaded comment in this part.
+class SheetComments : public PartReader {
+ public:
+  explicit SheetComments(GridBuilder& grid) : grid_(grid) {}
+
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
+    constexpr std::size_t kTextDepth = 4;
+    if (element.depth > kTextDepth) return text_.open(element, attributes);
+    if (!element.is("commentList", "comment"))
+      return element.is_root() || element.is("comments", "commentList") || element.is("comment", "text");
+    line_ = line_of(attributes["ref"]);
+    return true;
+  }
+  void on_text(std::string_view text) override { check(text_.add(text)); }
+  void on_close(const PartElement& element) override {
+    check(text_.close(element));
+    if (element.name != "comment") return;
+    // The copy of a threaded comment begins with a notice from Excel, which ends with this link in every language.
+    constexpr std::string_view kNoticeEnd = "linkid=870924";
+    std::string text = text_.take().text;
+    if (const std::size_t at = text.find(kNoticeEnd); text.starts_with('[') && at != std::string::npos)
+      text.erase(0, text.find_first_not_of(" \r\n", at + kNoticeEnd.size()));
+    if (line_ > 0) check(grid_.comment(line_, std::move(text)));
+  }
+
+ private:
+  GridBuilder& grid_;
+  std::uint64_t line_{};
+  RichText text_;
+};
+
 struct XlsxCell {
   std::size_t column{};
   std::string type;
   std::size_t style{};
+  bool has_struck_font{};
   std::optional<std::string> formula;
   std::optional<std::string> value;
 };
@@ -214,33 +295,36 @@ class SheetCells : public PartReader {
  public:
   SheetCells(const BookContext& context, GridBuilder& grid) : context_(context), grid_(grid) {}
 
-  void on_open(std::string_view element, const PartAttributes& attributes) override {
+  bool on_open(const PartElement& element, const PartAttributes& attributes) override {
     into_ = nullptr;
-    if (element == "row") {
-      line_ = number_in(attributes["r"], line_ + 1);
-      next_column_ = 0;
-    } else if (element == "c") {
-      cell_ = XlsxCell{.column = column_of(attributes["r"]).value_or(next_column_),
-                       .type = std::string(attributes["t"]),
-                       .style = number_in(attributes["s"], 0)};
-      next_column_ = cell_->column + 1;
-    } else if (element == "mergeCell") {
-      merge(attributes["ref"]);
-    } else if (cell_) {
-      if (element == "f") into_ = &cell_->formula.emplace();
-      if (element == "v") into_ = &cell_->value.emplace();
-      text_.open(element, attributes);
+    if (cell_) {
+      if (element.parent != "c") return text_.open(element, attributes);
+      if (element.name == "f") into_ = &cell_->formula.emplace();
+      if (element.name == "v") into_ = &cell_->value.emplace();
+      return into_ != nullptr || element.name == "is";
     }
+    if (element.is("row", "c")) {
+      open_cell(attributes);
+      return true;
+    }
+    if (element.is("sheetData", "row")) {
+      open_row(attributes);
+      return true;
+    }
+    if (element.is("cols", "col")) style_columns(attributes);
+    if (element.is("mergeCells", "mergeCell")) merge(attributes["ref"]);
+    return element.is_root() || (element.depth == 2 && (element.name == "sheetData" || element.name == "cols" ||
+                                                        element.name == "mergeCells"));
   }
   void on_text(std::string_view text) override {
     if (into_ != nullptr) check(add_text(*into_, text));
     if (cell_) check(text_.add(text));
   }
-  void on_close(std::string_view element) override {
+  void on_close(const PartElement& element) override {
     into_ = nullptr;
     if (!cell_) return;
     check(text_.close(element));
-    if (element != "c") return;
+    if (element.name != "c") return;
     auto value = value_of(*cell_);
     if (value)
       check(grid_.put(line_, cell_->column, std::move(*value)));
@@ -250,6 +334,42 @@ class SheetCells : public PartReader {
   }
 
  private:
+  struct StyledColumns {
+    std::size_t first{};  ///< number of the first column, from 1
+    std::size_t style{};
+  };
+
+  void open_row(const PartAttributes& attributes) {
+    row_has_number_ = !attributes["r"].empty();
+    line_ = number_in(attributes["r"], line_ + 1);
+    next_column_ = 0;
+    const std::size_t style = number_in(attributes["s"], 0);
+    row_style_ = attributes.flag("customFormat", style != 0) ? std::optional(style) : std::nullopt;
+  }
+
+  void open_cell(const PartAttributes& attributes) {
+    const std::string_view reference = attributes["r"];
+    if (!row_has_number_ && next_column_ == 0) line_ = std::max(line_, line_of(reference));
+    const std::size_t column = column_of(reference).value_or(next_column_);
+    const std::string_view style = attributes["s"];
+    cell_ = XlsxCell{.column = column, .type = std::string(attributes["t"]), .style = number_in(style, 0)};
+    cell_->has_struck_font = context_.styles.is_struck(style.empty() ? inherited_style(column) : cell_->style);
+    next_column_ = column + 1;
+  }
+
+  void style_columns(const PartAttributes& attributes) {
+    if (column_styles_.size() == kColumnsMax) return;
+    const std::size_t first = number_in(attributes["min"], 1);
+    column_styles_[number_in(attributes["max"], first)] = {.first = first, .style = number_in(attributes["style"], 0)};
+  }
+
+  /// Returns the style of the current row, or else that of the column.
+  [[nodiscard]] std::size_t inherited_style(std::size_t column) const {
+    if (row_style_) return *row_style_;
+    const auto columns = column_styles_.lower_bound(column + 1);
+    return columns != column_styles_.end() && columns->second.first <= column + 1 ? columns->second.style : 0;
+  }
+
   /// Returns true if the file holds the formula's result. Programs that do not evaluate formulas omit the result, or
   /// write 0 and request a recalculation when the workbook is opened.
   [[nodiscard]] bool is_computed(const XlsxCell& cell) const {
@@ -258,26 +378,37 @@ class SheetCells : public PartReader {
   }
 
   Result<CellValue> value_of(const XlsxCell& cell) {
-    std::string inline_text = text_.take();
-    if (cell.formula && !is_computed(cell)) return CellValue{.text = "=" + *cell.formula};
-    if (cell.type == "inlineStr") return CellValue{.text = std::move(inline_text)};
-    const std::string value(trimmed(cell.value ? *cell.value : std::string_view()));
-    if (value.empty()) return CellValue{};
-    if (cell.type == "s") {
-      const auto text = context_.texts.at(number_in(value, SIZE_MAX));
+    RichText::Text rich = text_.take();
+    const std::string_view stored = trimmed(cell.value ? *cell.value : std::string_view());
+    const bool shows_formula = cell.formula && !is_computed(cell);
+    if (shows_formula || (rich.text.empty() && cell.type != "s")) {
+      CellValue value = shows_formula ? CellValue{.text = "=" + *cell.formula} : plain_value_of(cell, stored);
+      value.struck = cell.has_struck_font;
+      return value;
+    }
+    if (cell.type == "s" && !stored.empty()) {
+      const std::size_t number = number_in(stored, SIZE_MAX);
+      const auto text = context_.texts.at(number);
       if (!text)
         return std::unexpected(
             workbook_fault("this workbook is damaged, because the text of a cell is missing. Open it in the program "
                            "that created it, and save it again."));
-      return CellValue{.text = std::string(*text)};
+      rich = {.text = std::string(*text), .strike = context_.texts.strike_at(number)};
     }
-    if (cell.type == "b") return CellValue{.text = value == "0" ? "FALSE" : "TRUE"};
-    if (cell.type == "str" || cell.type == "e") return CellValue{.text = without_escapes(*cell.value)};
+    return CellValue{.text = std::move(rich.text), .struck = rich.strike.is_struck(cell.has_struck_font)};
+  }
+
+  /// Returns the value of a cell that has no rich text. `value` is the cell's trimmed value.
+  [[nodiscard]] CellValue plain_value_of(const XlsxCell& cell, std::string_view value) const {
+    if (!cell.value || value.empty()) return {};
+    if (cell.type == "b") return {.text = value == "0" || value == "false" ? "FALSE" : "TRUE"};
+    if (cell.type == "str" || cell.type == "inlineStr" || cell.type == "e")
+      return CellValue{.text = without_escapes(*cell.value)};
     if (cell.type == "d") {
-      const std::string day = value.substr(0, value.find('T'));
-      return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = value};
+      const std::string day(value.substr(0, value.find('T')));
+      return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = std::string(value)};
     }
-    return format_cell(value, context_.styles.of(cell.style), context_.book.from_1904);
+    return format_cell(value, context_.styles.format_of(cell.style, value), context_.book.day_zero);
   }
 
   void merge(std::string_view area) {
@@ -292,35 +423,63 @@ class SheetCells : public PartReader {
   const BookContext& context_;
   GridBuilder& grid_;
   std::uint64_t line_{};
+  bool row_has_number_{};
+  std::optional<std::size_t> row_style_;
+  std::map<std::size_t, StyledColumns> column_styles_;  ///< by the number of the last column
   std::size_t next_column_{};
   std::optional<XlsxCell> cell_;  ///< the cell that is being read
   std::string* into_{};           ///< destination of the next text: the cell's formula or value, or null
   RichText text_;
 };
 
+/// Reads a part that a workbook can do without. Some programs name such a part but omit it, or leave it empty.
+Result<void> read_optional_part(WorkbookArchive& archive, const std::string& part, PartReader& reader) {
+  return archive.size_of(part) == 0 ? Result<void>{} : archive.read(part, reader);
+}
+
+Result<Grid> read_xlsx_sheet(WorkbookArchive& archive, const std::string& part, const BookContext& context,
+                             GridBuilder builder) {
+  SheetCells cells(context, builder);
+  TRY(archive.read(part, cells));
+  Relations relations(archive, part);
+  TRY(relations.read_if_present());
+  SheetComments comments(builder);
+  TRY(read_optional_part(archive, relations.part_of("comments"), comments));
+  return std::move(builder).finish();
+}
+
 }  // namespace
 
+bool is_xlsx(const WorkbookArchive& archive) {
+  return archive.has("_rels/.rels") || archive.has(kUsualBookPart);
+}
+
 Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive) {
-  Relations package("");
-  TRY(archive.read("_rels/.rels", package));
-  const std::filesystem::path main = package.part_of("officeDocument");
-  Relations relations(main.parent_path());
-  TRY(archive.read((main.parent_path() / "_rels" / main.filename()).generic_string() + ".rels", relations));
+  Relations package(archive, "");
+  TRY(package.read_if_present());
+  const std::string main = package.part_of("officeDocument", kUsualBookPart);
   BookContext context;
-  TRY(archive.read(main.generic_string(), context.book));
-  if (const std::string styles = relations.part_of("styles"); !styles.empty())
-    TRY(archive.read(styles, context.styles));
-  if (const std::string texts = relations.part_of("sharedStrings"); !texts.empty())
-    TRY(archive.read(texts, context.texts));
+  TRY(archive.read(main, context.book));
+  Relations relations(archive, main);
+  TRY(relations.read());
+  TRY(read_optional_part(archive, relations.part_of("styles", "styles.xml"), context.styles));
+  TRY(read_optional_part(archive, relations.part_of("sharedStrings", "sharedStrings.xml"), context.texts));
+
+  std::vector<Book::Sheet> sheets;
+  std::vector<std::string> parts;
+  for (const Book::Sheet& sheet : context.book.sheets) {
+    auto relation = relations.of(sheet.id);
+    if (relation.kind != "worksheet") continue;  // for example, a chart sheet
+    if (sheet.hidden && !archive.has(relation.part)) continue;
+    sheets.push_back(sheet);
+    parts.push_back(std::move(relation.part));
+  }
+  TRY(check_xlsx_row_count(archive, parts,
+                           [&](std::size_t number) { return is_blank_text(context.texts.at(number).value_or("")); }));
   std::vector<Grid> grids;
   GridBudget budget;
-  for (const Book::Sheet& sheet : context.book.visible) {
-    const auto relation = relations.of(sheet.id);
-    if (relation.kind != "worksheet") continue;  // for example, a chart sheet
-    GridBuilder builder(sheet.name, budget);
-    SheetCells cells(context, builder);
-    TRY(archive.read(relation.part, cells));
-    TRY_ASSIGN(auto grid, std::move(builder).finish());
+  for (std::size_t at = 0; at < sheets.size(); ++at) {
+    TRY_ASSIGN(auto grid, read_xlsx_sheet(archive, parts[at], context, {sheets[at].name, budget, sheets[at].hidden}));
     grids.push_back(std::move(grid));
   }
   return grids;

@@ -9,7 +9,9 @@
 
 namespace kimberlite::registers {
 
-/// Returns the visible sheets. See read_workbook for the cell format and the errors.
+/// Returns true if the archive has the parts with which an Excel workbook begins.
+bool is_xlsx(const WorkbookArchive& archive);
+/// Returns all sheets. See read_workbook for the cell format and the errors.
 Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive);
 
 }  // namespace kimberlite::registers

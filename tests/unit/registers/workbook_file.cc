@@ -36,13 +36,13 @@ std::string archive_of(const Parts& parts) {
 Parts Xlsx::parts() const {
   const std::string types = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
   std::string number_formats;
-  std::string styles = "<xf numFmtId=\"0\"/>";
+  std::string cell_styles = "<xf numFmtId=\"0\"/>";
   std::istringstream codes(formats);
   int id = 164;
   for (std::string code; std::getline(codes, code); ++id) {
     const std::string written = std::to_string(id);
     number_formats.append("<numFmt numFmtId=\"").append(written).append("\" formatCode='").append(code).append("'/>");
-    styles.append("<xf numFmtId=\"").append(written).append("\"/>");
+    cell_styles.append("<xf numFmtId=\"").append(written).append("\"/>");
   }
   return {
       {"_rels/.rels", "<Relationships><Relationship Id=\"rId1\" Type=\"" + types +
@@ -54,11 +54,26 @@ Parts Xlsx::parts() const {
                                          "<Relationship Id=\"s2\" Type=\"" + types +
                                          "styles\" Target=\"styles.xml\"/>" + "<Relationship Id=\"s3\" Type=\"" +
                                          types + "sharedStrings\" Target=\"sharedStrings.xml\"/></Relationships>"},
-      {"xl/worksheets/sheet1.xml", "<worksheet><sheetData>" + rows + "</sheetData>" + after_rows + "</worksheet>"},
+      {"xl/worksheets/sheet1.xml",
+       "<worksheet>" + before_rows + "<sheetData>" + rows + "</sheetData>" + after_rows + "</worksheet>"},
       {"xl/styles.xml",
-       "<styleSheet><numFmts>" + number_formats + "</numFmts><cellXfs>" + styles + "</cellXfs></styleSheet>"},
+       "<styleSheet>" +
+           (styles.empty() ? "<numFmts>" + number_formats + "</numFmts><cellXfs>" + cell_styles + "</cellXfs>"
+                           : styles) +
+           "</styleSheet>"},
       {"xl/sharedStrings.xml", "<sst>" + texts + "</sst>"},
   };
+}
+
+Parts with_replaced(Parts parts, const std::string& from, const std::string& to) {
+  for (auto& [name, text] : parts)
+    if (const std::size_t at = text.find(from); at != std::string::npos) text.replace(at, from.size(), to);
+  return parts;
+}
+
+Parts without_part(Parts parts, const std::string& name) {
+  std::erase_if(parts, [&](const auto& part) { return part.first == name; });
+  return parts;
 }
 
 std::string ods_of(const std::string& tables, const std::string& styles) {
@@ -74,13 +89,15 @@ std::string ods_of(const std::string& tables, const std::string& styles) {
 std::string shown_grids(const std::vector<Grid>& grids) {
   std::string text;
   for (const Grid& grid : grids) {
-    text += "[" + grid.name + "]\n";
+    text += "[" + grid.name + (grid.hidden ? "] hidden\n" : "]\n");
     for (const Row& row : grid.rows) {
       text += std::to_string(row.line) + ":";
       for (std::size_t cell = 0; cell < row.cells.size(); ++cell)
         text += (cell == 0 ? " " : "|") + row.cells[cell] + (row.is_exact(cell) ? "!" : "");
-      text += "\n";
+      text += row.struck ? " (struck)\n" : "\n";
     }
+    for (const CellComment& comment : grid.comments)
+      text += "comment " + std::to_string(comment.line) + ": " + comment.text + "\n";
   }
   return text;
 }

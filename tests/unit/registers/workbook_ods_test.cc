@@ -81,6 +81,60 @@ TEST(Ods, NumbersHaveTheFormatOfCellRowOrColumn) {
             "[2026]\n1: 5.00 ct|€ 5.00|5.00 ct|F 5|24.5%|7102.31|24.9 g\n2: € 5.00\n");
 }
 
+TEST(Ods, FormatsNeverChangeAnAmount) {
+  const std::string styles = R"(
+    <number:number-style style:name="N1"><number:number number:decimal-places="0" number:display-factor="1000"/>
+      <number:text>K</number:text></number:number-style>
+    <number:number-style style:name="N2"><number:number number:decimal-places="2"/>
+      <style:map style:condition="value()&gt;=1000" style:apply-style-name="N2P0"/></number:number-style>
+    <number:number-style style:name="N2P0"><number:number number:decimal-places="0"/><number:text> g</number:text>
+      </number:number-style>
+    <style:style style:name="scaled" style:family="table-cell" style:data-style-name="N1"/>
+    <style:style style:name="mapped" style:family="table-cell" style:data-style-name="N2"/>)";
+  EXPECT_EQ(read(ods_of(table(R"(<table:table-row>
+      <table:table-cell office:value-type="float" office:value="10508.82" table:style-name="scaled"/>
+      <table:table-cell office:value-type="float" office:value="12.4" table:style-name="mapped"/>
+      <table:table-cell office:value-type="float" office:value="1000.49" table:style-name="mapped"/>
+      <table:table-cell office:value-type="currency" office:value="1.525" office:currency="USD"/></table:table-row>)"),
+                        styles)),
+            "[2026]\n1: 10508.82!|12.40!|1000.49 g|USD 1.5250\n");
+}
+
+TEST(Ods, NumbersInADateFormatCountFromTheNullDate) {
+  const std::string styles = R"(<number:date-style style:name="N1"><number:day/></number:date-style>
+      <style:style style:name="day" style:family="table-cell" style:data-style-name="N1"/>)";
+  const std::string sheet = table(R"(<table:table-row>
+      <table:table-cell office:value-type="float" office:value="44917" table:style-name="day"/></table:table-row>)");
+  EXPECT_EQ(read(ods_of(sheet, styles)), "[2026]\n1: 2022-12-22!\n");
+  EXPECT_EQ(read(ods_of(R"(<table:calculation-settings><table:null-date table:date-value="1904-01-01"/>
+                           </table:calculation-settings>)" +
+                            sheet,
+                        styles)),
+            "[2026]\n1: 2026-12-23!\n");
+}
+
+TEST(Ods, ReadsGroupedRowsButNotTablesInDrawings) {
+  const std::string row = "<table:table-row>" + text_cell("a") + "</table:table-row>";
+  EXPECT_EQ(read(ods_of(table("<table:shapes><draw:frame>" + table(row) + "</draw:frame></table:shapes>" +
+                              "<table:table-row-group>" + row + "</table:table-row-group>"))),
+            "[2026]\n1: a\n");
+}
+
+TEST(Ods, MarksStruckRows) {
+  const std::string styles = R"(
+    <style:style style:name="s" style:family="table-cell"><style:text-properties style:text-line-through-style="solid"/></style:style>
+    <style:style style:name="child" style:family="table-cell" style:parent-style-name="s"/>
+    <style:style style:name="plain" style:family="table-cell" style:parent-style-name="s">
+      <style:text-properties style:text-line-through-style="none"/></style:style>
+    <style:style style:name="T1" style:family="text"><style:text-properties style:text-line-through-type="single"/></style:style>)";
+  std::string rows = R"(<table:table-column/><table:table-column table:default-cell-style-name="s"/>)";
+  for (const std::string& cells :
+       {text_cell("a", R"(table:style-name="child")"), text_cell("b", R"(table:style-name="plain")") + text_cell(" "),
+        text_cell(R"(c<text:span text:style-name="T1">d</text:span>)"), text_cell("e") + text_cell("f")})
+    rows += "<table:table-row>" + cells + "</table:table-row>";
+  EXPECT_EQ(read(ods_of(table(rows), styles)), "[2026]\n1: a (struck)\n2: b\n3: cd (struck)\n4: e|f (struck)\n");
+}
+
 TEST(Ods, FormulasYieldTheirResultOrTheirText) {
   EXPECT_EQ(read(ods_of(table(R"(<table:table-row>
       <table:table-cell table:formula="of:=[.A2]*2" office:value-type="float" office:value="5"><text:p>5</text:p></table:table-cell>
@@ -92,15 +146,17 @@ TEST(Ods, FormulasYieldTheirResultOrTheirText) {
             "[2026]\n1: 5!|=[.A2]*2|#DIV/0!|#DIV/0!\n");
 }
 
-TEST(Ods, SkipsNotesAndHiddenSheets) {
+TEST(Ods, ReadsCommentsAndHiddenSheets) {
   EXPECT_EQ(
-      read(ods_of(table("<table:table-row><table:table-cell office:value-type=\"string\"><office:annotation><text:p>a "
-                        "note</text:p></office:annotation><text:p>seen</text:p><text:p>twice</text:p>"
-                        "</table:table-cell></table:table-row>") +
-                      table("<table:table-row>" + text_cell("x") + "</table:table-row>", "Old", "ta2"),
-                  R"(<style:style style:name="ta2" style:family="table"><style:table-properties table:display="false"/>
+      read(ods_of(
+          table("<table:table-row><table:table-cell office:value-type=\"string\"><office:annotation>"
+                "<dc:creator>Neo</dc:creator><dc:date>2026-12-23</dc:date><text:p>a "
+                "note</text:p><text:p>more</text:p></office:annotation><text:p>seen</text:p><text:p>twice</text:p>"
+                "</table:table-cell></table:table-row>") +
+              table("<table:table-row>" + text_cell("x") + "</table:table-row>", "Old", "ta2"),
+          R"(<style:style style:name="ta2" style:family="table"><style:table-properties table:display="false"/>
                            </style:style>)")),
-      "[2026]\n1: seen\ntwice\n");
+      "[2026]\n1: seen\ntwice\ncomment 1: a note\nmore\n[Old] hidden\n1: x\n");
 }
 
 TEST(Ods, MergedCellsAllHaveTheValue) {
