@@ -138,6 +138,8 @@ std::unexpected<Error> invalid_amount_error(std::string_view text, AmountUnit un
 std::string normalize_hs_code(std::string_view text) {
   constexpr std::size_t kHeading = 4;
   constexpr std::size_t kSubheading = 6;
+  constexpr std::size_t kNationalDigitsMax = 12;
+  constexpr std::string_view kDiamonds = "7102";
   std::string code = normalize_characters(text);
   std::string digits;
   for (const char c : code)
@@ -145,11 +147,12 @@ std::string normalize_hs_code(std::string_view text) {
   if (!only_digits(digits)) return code;
   // A spreadsheet treats 7102.10 as a number and drops the last zero.
   if (code.size() == kHeading + 2 && is_point_or_comma(code[kHeading])) return digits + "0";
-  // National tariff codes append digits to the six-digit HS code. Drop them if they are all zeros, which means no
-  // subdivision.
-  const bool subdivided =
-      digits.size() > kSubheading && digits.find_first_not_of('0', kSubheading) == std::string::npos;
-  return digits.substr(0, subdivided ? kSubheading : digits.size());
+  // National tariffs subdivide the six-digit HS code, in codes of up to twelve digits. Other long numbers are kept, so
+  // that an amount in the wrong place is not taken for a code.
+  const bool is_national =
+      digits.size() > kSubheading && (digits.find_first_not_of('0', kSubheading) == std::string::npos ||
+                                      (digits.starts_with(kDiamonds) && digits.size() <= kNationalDigitsMax));
+  return digits.substr(0, is_national ? kSubheading : digits.size());
 }
 
 /// Returns true for a spreadsheet's display of a number that is too long for its cell: "1.23457E+11" or "########".

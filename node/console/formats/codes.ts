@@ -55,13 +55,14 @@ export function certificateNumber(text: string): {number?: string, meant?: strin
   return {...whole, meant: number(counted.padStart(numberDigits, '0'))};
 }
 
-/// Normalises an HS code: "7102.31", "7102 31 00" and "7102.31.00" become "710231". Restores the zero that spreadsheets
-/// drop from 7102.10.
+/// Normalises an HS code: "7102.31", "7102 31 00" and the national code "7102.31.00.10" become "710231". Restores the
+/// zero that spreadsheets drop from 7102.10.
 export function plainGoods(text: string): string {
   const code = plainSigns(text);
   const digits = code.replace(/[ .,]/g, '');
   if (!/^\d+$/.test(digits)) return code;
-  return /^\d{4}[.,]\d$/.test(code) ? `${digits}0` : digits.replace(/^(\d{6})0+$/, '$1');
+  if (/^\d{4}[.,]\d$/.test(code)) return `${digits}0`;
+  return /^(\d{6}0+|7102\d{3,8})$/.test(digits) ? digits.slice(0, 6) : digits;
 }
 
 /// Normalises a typed code. `form` is the format that the schema gives the field, such as "hs_code" or
