@@ -36,7 +36,7 @@ set(headings "${CMAKE_SOURCE_DIR}/proto/text/headings.json")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${headings}")
 file(READ "${headings}" heading_text)
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/headings.cc" @ONLY CONTENT
-  "#include \"node/registers/headings.h\"\nconst std::string_view kimberlite::registers::kHeadingsFile = R\"headings(@heading_text@)headings\";\n")
+  "#include \"node/registers/mapping/headings.h\"\nconst std::string_view kimberlite::registers::kHeadingsFile = R\"headings(@heading_text@)headings\";\n")
 add_library(kimberlite_registers STATIC ${register_sources} "${CMAKE_BINARY_DIR}/generated/headings.cc")
 target_link_libraries(kimberlite_registers
   PUBLIC kimberlite_proto Boost::headers

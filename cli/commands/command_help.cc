@@ -74,8 +74,11 @@ constexpr std::array kImportColumns{
 
 constexpr std::string_view kImportExample =
     "\nYou can import workbooks (.xlsx, .ods) and CSV files as you saved them, with a title above the column headings\n"
-    "and with your country's notation for amounts and dates. The import lists any columns that it ignores. If a\n"
-    "value is ambiguous, such as 1,234 or 01/02/2007, the import stops and explains how to resolve it.\n"
+    "and with your country's notation for amounts and dates. The import asks about content that it would not\n"
+    "import, and about values that are ambiguous, such as 1,234 or 01/02/2007.\n"
+    "\nA register needs no event column, only certificate numbers (see `kimberlite import --template`). Statistics\n"
+    "need the columns Period (or Year with Half-year or Quarter), Carats and Value. They may also have Country, Flow\n"
+    "(Production, Export or Import), Partner, HS code and Certificates.\n"
     "\nCSV:     event,actor,number,seals\n         cert.ship,BW,BW-0002601,S1;S2\n"
     "NDJSON:  {\"action\":\"cert.ship\",\"actor\":\"BW\",\"number\":\"BW-0002601\",\"seals\":[\"S1\",\"S2\"]}\n";
 

@@ -280,24 +280,35 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
   // If the home folder has keys of only one party, that party is the default signer.
   const auto parties = Wallet(keys_folder(context)).parties();
   if (options.party.empty() && parties.size() == 1) options.party = parties.front();
+  options.signers.insert(parties.begin(), parties.end());
   return options;
 }
 
-/// Prints how the columns of a register (an office's spreadsheet of certificates) were interpreted, before anything is
-/// signed. Fails with BAD_REQUEST if the user must first resolve an ambiguity or review a new column layout.
-Result<void> show_register(const Context& context, const ImportArguments& arguments, const ImportFile& file,
-                           RegisterLayouts& layouts) {
-  const registers::RegisterReading& reading = *file.register_read;
-  if (!layouts.all_columns_reviewed()) print_columns(reading, context.err);
-  print_totals(file, context.err);
+Error open_questions_error(const std::string& place) {
+  return {Reason::BAD_REQUEST, place,
+          "nothing was sent, because parts of the file are ambiguous or would not be imported. Answer the questions "
+          "above, then run the same command again."};
+}
+
+/// Returns true if every blocking question only asks whether to ignore a column. The rows can then be checked already.
+bool only_asks_to_dismiss(const registers::SheetReading& reading) {
+  return std::ranges::all_of(reading.questions, [](const registers::Question& question) {
+    return !question.blocking || (question.part == "columns" && question.why.ends_with("_column"));
+  });
+}
+
+/// Prints how a spreadsheet was interpreted, before anything is signed. Fails with BAD_REQUEST if the user must first
+/// answer a question or review a new column layout. `place` is the file that the error names.
+Result<void> show_reading(const Context& context, const ImportArguments& arguments, const ImportFile& file,
+                          RegisterLayouts& layouts, const std::string& place) {
+  const registers::SheetReading& reading = *file.reading;
+  if (!reading.is_reviewed) print_columns(reading, context.err);
+  print_summary(file, context.err);
   print_questions(reading, layouts.file(), context.err);
-  TRY(layouts.save_if_new(reading));
-  const std::string place = layouts.file().empty() ? arguments.file : layouts.file().string();
-  if (reading.has_blocking_questions())
-    return fail(Reason::BAD_REQUEST, place,
-                "nothing was sent, because parts of the register are ambiguous. Answer the questions above, then run "
-                "the same command again.");
-  if (arguments.check_only || layouts.all_columns_reviewed()) return {};
+  TRY(layouts.save(reading));
+  if (arguments.check_only && !context.options.json && only_asks_to_dismiss(reading)) return {};
+  if (reading.has_blocking_questions()) return std::unexpected(open_questions_error(place));
+  if (arguments.check_only || reading.is_reviewed) return {};
   if (on_terminal() && !context.options.json && arguments.file != kStandardInput)
     return confirm_sending(context)
                ? Result<void>()
@@ -318,19 +329,22 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
   }
   auto bytes = arguments.file == kStandardInput ? read_standard_input() : read_file(arguments.file);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
-  RegisterLayouts layouts(context, arguments.event);
+  RegisterLayouts layouts(context);
   registers::ReadingOptions reading = reading_options(context, arguments, *bytes);
-  reading.known = [&layouts](const std::vector<std::string>& labels) { return layouts.load(labels); };
+  reading.saved = [&layouts](const std::string& layout) { return layouts.load(layout); };
   auto file = registers::read_import(*bytes, reading);
   if (!file) return context.report(file.error(), ExitCode::kUsage);
   for (const std::string& notice : file->notices) context.err << notice << '\n';
-  if (!file->unread.empty()) context.err << "Ignored columns: " << quoted_list(file->unread) << '\n';
-  if (file->register_read) {
-    if (auto understood = show_register(context, arguments, *file, layouts); !understood)
+  const std::string place = layouts.file().empty() ? arguments.file : layouts.file().string();
+  if (file->reading) {
+    if (auto understood = show_reading(context, arguments, *file, layouts, place); !understood)
       return context.report(understood.error(), ExitCode::kUsage);
   }
+  const bool has_open_questions = file->reading && file->reading->has_blocking_questions();
   LoadedImport prepared{*std::move(file), *std::move(bytes), std::move(reading)};
-  return arguments.check_only ? check_import(context, arguments, prepared) : send_all(context, arguments, prepared);
+  if (!arguments.check_only) return send_all(context, arguments, prepared);
+  const ExitCode checked = check_import(context, arguments, prepared);
+  return has_open_questions ? context.report(open_questions_error(place), ExitCode::kUsage) : checked;
 }
 
 }  // namespace
@@ -361,7 +375,7 @@ void add_import_command(CLI::App& app, Context& context) {
       ->type_name("EVENT");
   command
       ->add_option("--sheet", arguments->sheet,
-                   "Sheet of the workbook to import (default: the sheet that contains certificates)")
+                   "Sheet of the workbook to import (default: the sheet that contains a table)")
       ->type_name("NAME");
   command->add_option("--lines", arguments->lines, "Import only this range of lines, such as 10..20")
       ->type_name("A..B");
@@ -382,9 +396,10 @@ void add_import_command(CLI::App& app, Context& context) {
       ->type_name("N");
   command->footer(
       "Run `kimberlite help import` for a description of the columns. A sheet without an \"event\" column is read as a "
-      "register (an office's own spreadsheet, with one row per certificate). The first time that you import a "
-      "register, the command proposes a meaning for each column, and saves that layout in imports/ in the home "
-      "folder.\nLines that fail are listed, and the exit code is 6. You "
+      "register (an office's own spreadsheet, with one row per certificate) or as statistics. The first time that you "
+      "import such a sheet, the command proposes a meaning for each column, and saves that layout in imports/ in the "
+      "home folder. It asks about any column, note or sheet that it would not import, and you answer in that "
+      "file.\nLines that fail are listed, and the exit code is 6. You "
       "can safely run the import again, even after correcting or renaming the file: it retries the failed lines and "
       "skips events that are already on the ledger. The signed events and their results are recorded in imports/.\nIf "
       "a participant requires the importer's acknowledgement before it confirms a receipt, the acknowledgement is "

@@ -7,16 +7,12 @@
 
 #include "cli/home/files.h"
 #include "cli/home/home.h"
-#include "node/registers/columns.h"
-#include "node/registers/map_proposal.h"
+#include "node/registers/mapping/map_proposal.h"
 
 namespace kimberlite::cli {
 namespace {
 
 using registers::RegisterMap;
-
-/// Maximum number of stored layouts to search for a column. Offices accumulate layouts over the years.
-constexpr std::size_t kLayoutsMax = 100;
 
 /// Returns the layout files in `folder`, newest first.
 std::vector<std::filesystem::path> layouts_in(const std::filesystem::path& folder) {
@@ -29,7 +25,7 @@ std::vector<std::filesystem::path> layouts_in(const std::filesystem::path& folde
   }
   std::vector<std::filesystem::path> layouts;
   for (auto& [time, path] : by_time)
-    if (layouts.size() < kLayoutsMax) layouts.push_back(std::move(path));
+    if (layouts.size() < registers::kLayoutsMax) layouts.push_back(std::move(path));
   return layouts;
 }
 
@@ -38,31 +34,9 @@ Result<RegisterMap> read_layout(const std::filesystem::path& path) {
   return text ? registers::parse_register_map(*text, path.string()) : std::unexpected(text.error());
 }
 
-/// Returns a mapping for `labels` that is assembled from the other stored layouts. Newer layouts take precedence.
-RegisterMap merge_layouts(const std::vector<std::string>& labels, const std::vector<std::filesystem::path>& layouts,
-                          const std::string& event) {
-  RegisterMap all;
-  for (const auto& path : layouts) {
-    const auto layout = read_layout(path);
-    if (!layout || (!event.empty() && layout->event != event) || (!all.event.empty() && layout->event != all.event))
-      continue;
-    const std::size_t before = all.columns.size();
-    for (const auto& [name, key] : layout->columns) {
-      const bool is_here = std::ranges::find(labels, name) != labels.end();
-      const bool is_new = std::ranges::none_of(
-          all.columns, [&](const auto& one) { return one.first == name || (!key.empty() && one.second == key); });
-      if (!is_here || !is_new || key == registers::kUndecidedKey) continue;
-      all.columns.emplace_back(name, key);
-      for (const auto part : {&RegisterMap::notation, &RegisterMap::empty})
-        if (const auto setting = ((*layout).*part).find(name); setting != ((*layout).*part).end())
-          (all.*part).insert(*setting);
-    }
-    if (all.columns.size() == before) continue;
-    all.event = layout->event;
-    all.defaults.insert(layout->defaults.begin(), layout->defaults.end());
-    all.values.insert(layout->values.begin(), layout->values.end());
-  }
-  return all;
+RegisterMap with_sorted_columns(RegisterMap map) {
+  std::ranges::sort(map.columns);
+  return map;
 }
 
 }  // namespace
@@ -71,25 +45,31 @@ std::filesystem::path imports_folder(const Context& context) {
   return std::filesystem::path(context.options.home) / "imports";
 }
 
-Result<RegisterMap> RegisterLayouts::load(const std::vector<std::string>& labels) {
-  if (!load_home_genesis(context_.options)) return RegisterMap();
-  file_ = registers::register_map_path(imports_folder(context_), labels, event_);
-  std::error_code status;
-  is_saved_ = std::filesystem::exists(file_, status);
-  reviewed_ = is_saved_;
-  if (is_saved_) return read_layout(file_);
-  RegisterMap others = merge_layouts(labels, layouts_in(imports_folder(context_)), event_);
-  reviewed_ = std::ranges::all_of(labels, [&](const std::string& label) {
-    return registers::column_key(label) == registers::kProblemKey ||
-           std::ranges::find(others.columns, label, [](const auto& one) { return one.first; }) != others.columns.end();
-  });
-  return others;
+Result<registers::SavedMaps> RegisterLayouts::load(const std::string& layout) {
+  registers::SavedMaps maps;
+  saved_.reset();
+  if (!load_home_genesis(context_.options)) return maps;
+  file_ = imports_folder(context_) / ("columns-" + layout + ".toml");
+  if (std::error_code status; std::filesystem::exists(file_, status)) {
+    TRY_ASSIGN(saved_, read_layout(file_));
+    maps.own = saved_;
+    return maps;
+  }
+  for (const auto& path : layouts_in(imports_folder(context_)))
+    if (auto other = read_layout(path)) maps.others.push_back(*std::move(other));
+  return maps;
 }
 
-Result<void> RegisterLayouts::save_if_new(const registers::RegisterReading& reading) {
-  if (file_.empty() || is_saved_) return {};
+Result<void> RegisterLayouts::save(const registers::SheetReading& reading) {
+  const bool has_questions = std::ranges::any_of(reading.questions, [](const registers::Question& question) {
+    return question.part != registers::kSheetOption && question.part != registers::kEventOption;
+  });
+  // Leave the file as the user wrote it unless there is something to add. An event sheet needs no file otherwise.
+  const bool is_current = saved_ ? with_sorted_columns(*saved_) == with_sorted_columns(reading.map)
+                                 : reading.kind == registers::SheetKind::kEvents;
+  if (file_.empty() || (is_current && !has_questions)) return {};
   TRY(make_folder(file_.parent_path()));
-  return write_new_file(file_, registers::format_register_map(reading.map, reading.questions));
+  return replace_file(file_, registers::format_register_map(reading.map, reading.questions));
 }
 
 ExitCode write_template(const Context& context, const std::string& file) {

@@ -1,12 +1,11 @@
-// Remembers how to read the columns of registers, which are an office's spreadsheets of certificates. The mapping from
-// columns to event fields, with the user's corrections, is stored in the home folder. Each set of column headings (a
-// layout) has its own file. A new layout reuses the mappings of known columns. Not thread-safe.
+// Stores the column mappings of spreadsheets, with the user's answers, in the home folder. Each set of column headings
+// (a layout) has its own file. Not thread-safe.
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "cli/import/import_file.h"
 #include "cli/terminal/context.h"
@@ -22,26 +21,23 @@ std::filesystem::path imports_folder(const Context& context);
 
 class RegisterLayouts {
  public:
-  /// `event` is the value of --event, and may be empty. REQUIRES: `context` outlives this object.
-  RegisterLayouts(const Context& context, std::string event) : context_(context), event_(std::move(event)) {}
+  /// REQUIRES: `context` outlives this object.
+  explicit RegisterLayouts(const Context& context) : context_(context) {}
 
-  /// Returns the stored column mapping for these headings. If there is none, assembles one from other stored layouts
-  /// that have some of the same headings. Fails if the stored file is invalid.
-  Result<registers::RegisterMap> load(const std::vector<std::string>& labels);
-  /// Saves the register's column mapping, unless this layout already has a file. Fails with STORE_IO.
-  Result<void> save_if_new(const registers::RegisterReading& reading);
+  /// Loads the map of the layout with this id or, if it has none, those of the other layouts. Fails if the layout's own
+  /// file is invalid.
+  Result<registers::SavedMaps> load(const std::string& layout);
+  /// Writes the map and its open questions to the file of the layout that was loaded last, if the file lacks any of
+  /// them. Fails with STORE_IO.
+  Result<void> save(const registers::SheetReading& reading);
 
-  /// Returns whether the user has reviewed every column before, in this layout or in another.
-  [[nodiscard]] bool all_columns_reviewed() const { return reviewed_; }
   /// Returns the path of this layout's file. It is empty if the home folder has no valid genesis document.
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
 
  private:
   const Context& context_;
-  std::string event_;
   std::filesystem::path file_;
-  bool is_saved_ = false;
-  bool reviewed_ = false;
+  std::optional<registers::RegisterMap> saved_;
 };
 
 /// Writes an empty register, a CSV template with one row to fill in per certificate, to a new file or to standard

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -13,14 +14,16 @@
 #include "node/guidance/warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/base/printable.h"
 #include "proto/event.h"
-#include "proto/schema.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
 
+using registers::SheetKind;
+
 constexpr std::size_t kRowsShown = 5;
+constexpr std::size_t kJoinedShown = 100;
 
 /// An empty state, for finding the warnings that need no ledger data.
 class EmptyLedger : public StateReader {
@@ -49,7 +52,11 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
 void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ostream& out) {
   const std::map<std::string_view, std::string_view> words{{"cancelled", "cancelled"},
                                                            {"total", "with totals"},
-                                                           {"heading", "with repeated column headings"},
+                                                           {"heading", "with column headings"},
+                                                           {"section", "below a heading or note that excludes them"},
+                                                           {"no_figures", "without figures"},
+                                                           {"other_event", "of the other event"},
+                                                           {"other_party", "of other participants"},
                                                            {"note", "with notes"},
                                                            {"number", "with only a certificate number"}};
   std::map<std::string_view, std::vector<std::uint64_t>> lines;
@@ -63,10 +70,60 @@ void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ost
   if (!groups.empty()) out << "Skipped rows: " << absl::StrJoin(groups, "; ") << '\n';
 }
 
+/// Prints the groups of rows that make up one event, such as "lines 2+3, 7+8+9".
+void print_joined(const registers::SheetReading& reading, std::ostream& out) {
+  std::vector<std::string> groups;
+  for (const auto& [first, further] : reading.joined)
+    if (groups.size() < kJoinedShown) groups.push_back(std::to_string(first) + "+" + absl::StrJoin(further, "+"));
+  if (groups.empty()) return;
+  out << "Rows joined into one " << (reading.kind == SheetKind::kStatistics ? "report" : "certificate") << ": lines "
+      << absl::StrJoin(groups, ", ");
+  if (reading.joined.size() > kJoinedShown)
+    out << " and " << format_count(reading.joined.size() - kJoinedShown) << " more groups";
+  out << '\n';
+}
+
+/// Prints the ignored columns, with the reason for those that the user was not asked about, and the titles and notes.
+void print_ignored(const registers::SheetReading& reading, std::ostream& out) {
+  std::vector<std::string> columns;
+  for (const auto& [name, key] : reading.map.columns) {
+    const std::string why(registers::answer_in(reading.map.ignored, name));
+    if (key.empty())
+      columns.push_back("\"" + name + (why.empty() || why == registers::kAnyText ? "\"" : "\" (" + why + ")"));
+  }
+  if (!columns.empty()) out << "Ignored columns: " << printable(absl::StrJoin(columns, ", ")) << '\n';
+  for (const auto& [line, text] : reading.texts)
+    out << "Ignored text" << (line == 0 ? "" : " on line " + std::to_string(line)) << ": " << text << '\n';
+}
+
+void print_totals(const registers::SheetReading& reading, std::ostream& out) {
+  const registers::Totals& totals = reading.totals;
+  out << format_count(totals.events) << (reading.kind == SheetKind::kStatistics ? " report" : " certificate")
+      << (totals.events == 1 ? "" : "s");
+  for (const auto& [key, sum] : totals.sums) {
+    const std::size_t flow = key.find('_');
+    out << ", ";
+    if (!registers::is_amount_key(key))
+      out << sum << ' ' << (sum == 1 && key.ends_with('s') ? key.substr(0, key.size() - 1) : key);
+    else
+      out << format_hundredths_grouped(sum) << (key.ends_with("usd") ? " USD" : " carats")
+          << (reading.kind == SheetKind::kStatistics ? " of " + key.substr(0, flow) : "");
+  }
+  if (totals.days) {
+    out << ", " << format_date(totals.days->first);
+    if (totals.days->second != totals.days->first) out << " to " << format_date(totals.days->second);
+  }
+  out << (totals.matching_totals > 0 ? ". The totals in the sheet match its rows.\n" : "\n");
+}
+
 }  // namespace
 
-void print_columns(const registers::RegisterReading& reading, std::ostream& out) {
-  out << "Each row of this register becomes one " << reading.map.event << " event. The columns are read as follows:\n";
+void print_columns(const registers::SheetReading& reading, std::ostream& out) {
+  if (reading.kind == SheetKind::kStatistics)
+    out << "This table holds statistics. The rows of each period become one report.";
+  else
+    out << "Each row of this register becomes one " << reading.map.event << " event.";
+  out << " The columns are read as follows:\n";
   Table table({"column", "field", "example"});
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
     const auto& [name, key] = reading.map.columns[at];
@@ -77,37 +134,27 @@ void print_columns(const registers::RegisterReading& reading, std::ostream& out)
   table.print(out);
 }
 
-void print_totals(const ImportFile& file, std::ostream& out) {
-  const registers::RegisterReading& reading = *file.register_read;
-  const registers::Totals& totals = reading.totals;
-  const EventKind& event = *event_kind_named(reading.map.event);
-  out << format_count(totals.certificates) << (totals.certificates == 1 ? " certificate" : " certificates");
-  for (const auto& [key, sum] : totals.sums)
-    if (shape_of(*field_named(*event.type, key)) == Shape::kHundredths)
-      out << ", " << format_hundredths_grouped(sum) << ' ' << (key == "usd" ? "USD" : key);
-    else
-      out << ", " << sum << ' ' << (sum == 1 && key.ends_with('s') ? key.substr(0, key.size() - 1) : key);
-  if (totals.days) {
-    out << ", " << format_date(totals.days->first);
-    if (totals.days->second != totals.days->first) out << " to " << format_date(totals.days->second);
-  }
-  out << (totals.matching_totals > 0 ? ". The totals in the register match its rows.\n" : "\n");
+void print_summary(const ImportFile& file, std::ostream& out) {
+  const registers::SheetReading& reading = *file.reading;
+  if (reading.kind != SheetKind::kEvents) print_totals(reading, out);
+  print_joined(reading, out);
   print_left_out(reading.skipped, out);
-  print_register_warnings(file.lines, out);
+  print_ignored(reading, out);
+  if (reading.kind == SheetKind::kRegister) print_register_warnings(file.lines, out);
 }
 
-void print_questions(const registers::RegisterReading& reading, const std::filesystem::path& file, std::ostream& out) {
+void print_questions(const registers::SheetReading& reading, const std::filesystem::path& file, std::ostream& out) {
   if (reading.questions.empty()) return;
   out << "\nAnswer these questions" << (file.empty() ? "" : " by editing " + file.string()) << ":\n";
   for (const registers::Question& question : reading.questions) {
     std::string answers;
     for (const std::string& choice : question.choices) answers += (answers.empty() ? "\"" : " or \"") + choice + "\"";
-    if (question.part == "sheet") {
-      out << "  " << question.text << " Choose one with --sheet " << answers << '\n';
+    if (question.part == registers::kSheetOption || question.part == registers::kEventOption) {
+      out << "  " << question.text << " Choose with --" << question.part << ' ' << printable(answers) << '\n';
       continue;
     }
-    out << "  [" << question.part << "] \"" << question.name << "\" = " << (answers.empty() ? "\"...\"" : answers)
-        << "\n      " << question.text << '\n';
+    out << "  [" << question.part << "] \"" << printable(question.name)
+        << "\" = " << (answers.empty() ? "\"...\"" : answers) << "\n      " << printable(question.text) << '\n';
   }
 }
 

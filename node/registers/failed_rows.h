@@ -16,7 +16,8 @@ struct Problem {
   std::string text;
 };
 
-/// Returns the text of the new file: NDJSON if the input was NDJSON, and CSV otherwise. `file` must be the result of
+/// Returns the text of the new file: NDJSON if the input was NDJSON, and CSV otherwise. Each row means what it
+/// meant in the original. A cell whose meaning was unclear begins with "? ". `file` must be the result of
 /// read_import for the same bytes and options.
 std::string failed_rows(std::string_view bytes, const ReadingOptions& options, const ImportFile& file,
                         const std::vector<Problem>& problems);

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/registers/cell_values.h"
-#include "node/registers/columns.h"
-#include "node/registers/event_sheet.h"
-#include "node/registers/file_text.h"
-#include "node/registers/map_proposal.h"
-#include "node/registers/published_statistics.h"
-#include "node/registers/table.h"
+#include "node/registers/prepared_sheet.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/register_rows.h"
+#include "node/registers/sheet/csv.h"
+#include "node/registers/sheet/file_text.h"
+#include "node/registers/statistics/statistics_rows.h"
 #include "node/registers/workbook.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
@@ -19,6 +19,7 @@
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
+#include "kimberlite/v1/event.pb.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -37,6 +38,14 @@ void read_event(ImportLine& line, const Notations& notations, bool of_sheet, Fil
   }
   line.event = std::make_shared<v1::Event>(of_sheet ? with_complete_goods(*event) : *std::move(event));
   field_sets.record_names(line);
+}
+
+/// Returns the number of lines that are not blank.
+std::size_t count_lines(std::string_view text) {
+  std::size_t lines = 0;
+  for (std::size_t at = text.find_first_not_of(" \t\r\n"); at != std::string_view::npos; ++lines)
+    at = text.find_first_not_of(" \t\r\n", text.find('\n', at));
+  return lines;
 }
 
 std::vector<ImportLine> read_ndjson(std::string_view text) {
@@ -108,67 +117,29 @@ void read_events(ImportFile& file, const ParticipantNames& participants, bool of
   }
 }
 
-Question sheet_question(const Table& table) {
-  std::vector<std::string> choices = table.other_candidates;
-  choices.insert(choices.begin(), table.sheet);
-  return {"sheet", "",  "several_sheets", {}, "Several sheets contain certificates. Which sheet do you want to import?",
-          choices, true};
-}
-
-Result<void> read_register(ImportFile& file, Table table, const ReadingOptions& options) {
-  const std::vector<std::string> labels = column_labels(table.names);
-  TRY_ASSIGN(auto known, options.known ? options.known(labels) : RegisterMap());
-  TRY_ASSIGN(auto proposal, propose_register_map(table.names, table.rows,
-                                                 {.event = options.event,
-                                                  .known = std::move(known),
-                                                  .participants = options.participants,
-                                                  .party = options.party}));
-  RegisterReading& reading = file.register_read.emplace();
-  reading.map = std::move(proposal.map);
-  reading.questions = std::move(proposal.questions);
-  if (!table.other_candidates.empty()) reading.questions.insert(reading.questions.begin(), sheet_question(table));
-  for (const auto& [label, key] : reading.map.columns) {
-    const auto column = static_cast<std::size_t>(std::ranges::find(labels, label) - labels.begin());
-    const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
-    reading.examples.push_back(row == table.rows.end() ? "" : cell_text(*row, column));
-  }
-  RegisterRows rows = read_register_rows(std::move(table), reading.map, options.participants);
-  reading.questions.insert(reading.questions.end(), std::make_move_iterator(rows.questions.begin()),
-                           std::make_move_iterator(rows.questions.end()));
-  reading.skipped = std::move(rows.skipped);
-  reading.totals = std::move(rows.totals);
-  file.lines = std::move(rows.lines);
-  file.notices = std::move(rows.notices);
-  file.digest = sha256(file.digest.view(), register_map_digest_input(reading.map));
-  return {};
-}
-
 Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingOptions& options) {
-  auto table = read_table(bytes, options.source);
-  TRY(table);
-  file.sheet = table->sheet;
-  file.sheets = table->sheets;
-  const std::string encoding = table->encoding;
-  const bool is_statistics = is_published_statistics(*table);
-  if (is_statistics) table = as_event_sheet(std::move(*table));
-  if (!has_event_column(table->names)) {
-    TRY(read_register(file, *std::move(table), options));
-    if (!encoding.empty()) file.notices.insert("The file is not UTF-8, so it was read with the encoding " + encoding);
-    return {};
+  TRY_ASSIGN(auto sheet, prepare_sheet(bytes, options));
+  file.sheet = sheet.table.sheet;
+  file.sheets = sheet.table.sheets;
+  SheetReading& reading = file.reading.emplace(std::move(sheet.reading));
+  if (reading.kind == SheetKind::kRegister) {
+    file.lines = read_register_rows(std::move(sheet.table), options.participants, reading);
+  } else if (reading.kind == SheetKind::kStatistics) {
+    file.lines = read_statistics_rows(sheet.table, {options.participants, options.signers, options.event}, reading);
+  } else {
+    file.lines = read_event_sheet(std::move(sheet.table), reading);
+    read_events(file, options.participants, true);
   }
-  TRY_ASSIGN(auto sheet, read_event_sheet(*std::move(table)));
-  file.lines = std::move(sheet.lines);
-  file.unread = std::move(sheet.unread);
-  read_events(file, options.participants, true);
-  if (is_statistics) file.has_expectations = false;  // as_event_sheet() added the `expect` column.
+  file.notices.merge(reading.notices);
+  std::ranges::sort(reading.skipped, {}, &SkippedRow::line);
+  std::ranges::sort(reading.texts, {}, &ListedText::line);
+  const RegisterMap& map = reading.map;
+  if (reading.kind != SheetKind::kEvents || !map.notation.empty() || !map.rounding.empty() || !map.swapped.empty())
+    file.digest = sha256(file.digest.view(), register_map_digest_input(map));
   return {};
 }
 
 }  // namespace
-
-bool RegisterReading::has_blocking_questions() const {
-  return std::ranges::any_of(questions, &Question::blocking);
-}
 
 ImportFormat format_of(std::string_view file_name, std::string_view bytes) {
   const std::string name = to_upper_ascii(file_name);
@@ -189,17 +160,14 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     TRY(read_sheet(file, bytes, options));
   } else {
     TRY_ASSIGN(const auto text, text_of_file(bytes, options.source.encoding, options.source.name));
+    if (count_lines(text) > kRowsMax) return std::unexpected(too_many_rows_error());
     file.lines = read_ndjson(text);
     if (!file.lines.empty() && !has_object_line(text))
       return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson_message(text)));
     read_events(file, options.participants, false);
   }
-  const bool waits = file.register_read && file.register_read->has_blocking_questions();
-  if (file.lines.empty() && !waits)
+  if (file.lines.empty() && !(file.reading && file.reading->has_blocking_questions()))
     return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import. Check that it is the right file.");
-  if (file.lines.size() > kImportLinesMax)
-    return fail(Reason::BAD_REQUEST, "file",
-                "the file has more than " + std::to_string(kImportLinesMax) + " rows. Split it into smaller files.");
   return file;
 }
 

@@ -4,9 +4,16 @@
 
 #include "proto/base/civil_time.h"
 #include "proto/base/text_normalization.h"
+#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
+
+void reject_line(ImportLine& line, Error fault) {
+  if (line.event) line.fields = event_to_json(*line.event);
+  line.event = nullptr;
+  line.fault = std::move(fault);
+}
 
 void read_line_metadata(ImportLine& line) {
   line.actor = to_upper_ascii(trimmed(text_at(line.fields, "actor")));

@@ -35,6 +35,10 @@ struct ImportLine {
   std::optional<Error> fault;
 };
 
+/// Sets the line's fault, and replaces its event with the event's fields, so that reports can still name the
+/// certificate.
+void reject_line(ImportLine& line, Error fault);
+
 /// Reads the actor, action, time and expected outcome from `line.fields`. Stores any error in `line.fault`.
 void read_line_metadata(ImportLine& line);
 

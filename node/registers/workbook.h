@@ -10,8 +10,11 @@
 
 namespace kimberlite::registers {
 
-/// The maximum number of rows and bytes in one file.
+/// The maximum number of columns, as in Excel and LibreOffice.
+inline constexpr std::size_t kColumnsMax = 16'384;
+/// The maximum number of rows, cells and bytes in one file.
 inline constexpr std::size_t kRowsMax = 1'000'000;
+inline constexpr std::size_t kCellsMax = 16 * kRowsMax;
 inline constexpr std::size_t kFileBytesMax = std::size_t{64} * 1024 * 1024;
 
 /// Returns true if the bytes begin like a ZIP archive, the container format of workbooks.

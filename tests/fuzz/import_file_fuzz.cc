@@ -1,4 +1,4 @@
-// Fuzzes import files: NDJSON, event sheets and registers. Every line must be a well-formed event, an error with a
+// Fuzzes import files: NDJSON, event sheets, registers and statistics. Every line must be a well-formed event, an error with a
 // message, or an unknown action. Line numbers must increase, every line must be writable as a failed row, and a
 // register's map must survive a round trip.
 #include "cli/import/import_file.h"
@@ -28,10 +28,18 @@ constexpr const char* kRegister =
     "sep=;\r\nCertificate number;Destination;Carats;Value USD;HS code;Issued\r\n"
     "BW-0002601;IN;1.234,50;500,25;7102.31;31.12.2026\r\n";
 
-void check_map(const registers::RegisterMap& map) {
-  const std::string text = registers::format_register_map(map);
+constexpr const char* kAnnotated =
+    "Values in EUR\nCertificate No,Date of issue,Carats,Value,,Status\n,,,BWP,US$,\n2601,02/11/26,1.234567,5,6,Void\n"
+    "Certificate No,Carats,Date of issue,Value\nCANCELLED BW-0002602,1,,2\n,Signed: the registrar\n";
+constexpr const char* kStatistics =
+    "Country,Year,Quarter,Flow,Partner,HS code,Certificates,Carats,Value\nBW,2026,1,Export,India,710231,1,2.50,30\n"
+    "BW,2026,1,Import,World,,1,2,3\nBW,2026,2,Production,,,,4,50\n";
+
+void check_map(const registers::SheetReading& reading) {
+  const std::string text = registers::format_register_map(reading.map, reading.questions);
   const auto again = registers::parse_register_map(text, "columns.toml");
-  KIMBERLITE_ASSERT(again && again->event == map.event && again->defaults == map.defaults,
+  KIMBERLITE_ASSERT(again && again->event == reading.map.event && again->defaults == reading.map.defaults &&
+                        again->ignored == reading.map.ignored,
                     "a column map survives a round trip");
 }
 
@@ -42,9 +50,8 @@ void check(const std::string& text, const registers::ReadingOptions& options) {
                       "an error has a field and a message");
     return;
   }
-  if (file->register_read)
-    check_map(file->register_read->map);
-  else
+  if (file->reading) check_map(*file->reading);
+  if (!file->reading || file->reading->kind == registers::SheetKind::kEvents)
     KIMBERLITE_ASSERT(file->digest == sha256(text), "the digest of a file is the hash of its bytes");
   std::uint64_t last = 0;
   std::vector<registers::Problem> failed;
@@ -76,6 +83,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check(text, ndjson);
   check(text, {});
   check(fuzz::apply_edits(kRegister, data, size), {.party = "BW"});
+  check(fuzz::apply_edits(kAnnotated, data, size), {.party = "BW"});
+  check(fuzz::apply_edits(kStatistics, data, size), {.signers = {"BW"}});
   const auto map = registers::parse_register_map(text, "columns.toml");
   KIMBERLITE_ASSERT(map || !map.error().message.empty(), "the error for an invalid column map has a message");
   check(fuzz::apply_edits(kNdjson, data, size), ndjson);

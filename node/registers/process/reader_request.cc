@@ -1,13 +1,13 @@
 #include "node/registers/process/reader_request.h"
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/registers/csv.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
-#include "node/registers/map_proposal.h"
+#include "node/registers/mapping/map_proposal.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/json_object.h"
@@ -55,12 +55,10 @@ json::object to_json(const ImportLine& line) {
   return object;
 }
 
-json::object to_json(const Totals& totals, const EventKind& event) {
-  json::object object{{"certificates", totals.certificates}, {"agrees", totals.matching_totals}};
-  for (const auto& [key, sum] : totals.sums) {
-    const auto* field = field_named(*event.type, key);
-    object[key] = shape_of(*field) == Shape::kHundredths ? format_hundredths(sum) : std::to_string(sum);
-  }
+json::object to_json(const Totals& totals) {
+  json::object object{{"certificates", totals.events}, {"agrees", totals.matching_totals}};
+  for (const auto& [key, sum] : totals.sums)
+    object[key] = is_amount_key(key) ? format_hundredths(sum) : std::to_string(sum);
   if (totals.days) {
     object["first_day"] = format_date(totals.days->first);
     object["last_day"] = format_date(totals.days->second);
@@ -75,23 +73,74 @@ json::array list_of(const List& list) {
   return all;
 }
 
-void add_register_details(const RegisterReading& reading, json::object& response) {
-  const EventKind& event = *event_kind_named(reading.map.event);
+json::array columns_to_json(const SheetReading& reading) {
   json::array columns;
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
     const auto& [name, field] = reading.map.columns[at];
     columns.push_back(json::object{{"name", name}, {"field", field}, {"example", reading.examples[at]}});
   }
+  return columns;
+}
+
+void add_reading(const SheetReading& reading, json::object& response) {
   json::array skipped;
   for (const auto& [line, why] : reading.skipped) skipped.push_back(json::object{{"line", line}, {"why", why}});
+  json::array joined;
+  for (const auto& [line, further] : reading.joined)
+    joined.push_back(json::object{{"line", line}, {"further", json::value_from(further)}});
+  json::array texts;
+  for (const auto& [line, text] : reading.texts) texts.push_back(json::object{{"line", line}, {"text", text}});
   response["event"] = reading.map.event;
+  response["layout"] = reading.layout;
   response["map"] = register_map_to_json(reading.map);
-  response["columns"] = std::move(columns);
-  response["fields"] = json::value_from(column_fields(event));
+  response["columns"] = columns_to_json(reading);
+  response["fields"] = json::value_from(column_keys(reading.map.event));
   response["missing"] = json::value_from(reading.map.missing());
   response["questions"] = list_of(reading.questions);
   response["left_out"] = std::move(skipped);
-  response["totals"] = to_json(reading.totals, event);
+  response["joined"] = std::move(joined);
+  response["texts"] = std::move(texts);
+  response["totals"] = to_json(reading.totals);
+  if (reading.kind != SheetKind::kEvents) return;
+  json::array unread;
+  for (const auto& [name, key] : reading.map.columns)
+    if (key.empty()) unread.emplace_back(name);
+  if (!unread.empty()) response["unread"] = std::move(unread);
+}
+
+/// Moves the reports that other participants must sign to the skipped rows. A published table has mostly such rows.
+void skip_reports_of_others(ImportFile& file, const std::string& party) {
+  if (party.empty() || !file.reading || file.reading->kind != SheetKind::kStatistics) return;
+  SheetReading& reading = *file.reading;
+  std::erase_if(file.lines, [&](const ImportLine& line) {
+    if (line.actor.empty() || line.actor == party) return false;
+    reading.skip(line.number, "other_party");
+    if (const auto joined = reading.joined.extract(line.number))
+      for (const std::uint64_t further : joined.mapped()) reading.skip(further, "other_party");
+    return true;
+  });
+  std::ranges::sort(reading.skipped, {}, &SkippedRow::line);
+}
+
+/// Returns the callback for the layouts that the console has stored. An invalid one is left out, so that its questions
+/// are asked again.
+LoadSavedMaps stored_layouts(const json::array& stored) {
+  std::vector<std::pair<std::string, RegisterMap>> layouts;
+  for (const json::value& one : stored) {
+    const json::object* object = one.if_object();
+    auto map = object == nullptr ? std::nullopt : std::optional(register_map_from_json(*object));
+    if (map && *map && layouts.size() <= kLayoutsMax)
+      layouts.emplace_back(text_at(*object, "layout"), **std::move(map));
+  }
+  return [layouts = std::move(layouts)](const std::string& layout) {
+    SavedMaps saved;
+    for (const auto& [id, map] : layouts)
+      if (id == layout)
+        saved.own = map;
+      else
+        saved.others.push_back(map);
+    return saved;
+  };
 }
 
 json::object csv_file(const std::string& name, std::string text) {
@@ -109,10 +158,13 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());
+  if (!options.party.empty()) options.signers = {options.party};
+  if (const auto* stored = request.if_contains("layouts"); stored != nullptr && stored->is_array())
+    options.saved = stored_layouts(stored->get_array());
   if (const auto* known = request.if_contains("map"); known != nullptr && known->is_object()) {
     auto map = register_map_from_json(known->get_object());
     TRY(map);
-    options.known = [map = *std::move(map)](const auto&) { return map; };
+    options.saved = [map = *std::move(map)](const std::string& /*layout*/) { return SavedMaps{map, {}}; };
   }
   return options;
 }
@@ -136,13 +188,13 @@ std::string name_of_rest(const std::string& file) {
 Result<json::object> build_response(const json::object& request, std::string_view bytes) {
   if (request.contains("template")) return csv_file("register.csv", template_text());
   TRY_ASSIGN(const auto options, options_of(request, bytes));
-  TRY_ASSIGN(const auto file, read_import(bytes, options));
+  TRY_ASSIGN(auto file, read_import(bytes, options));
   if (const auto* problems = request.if_contains("problems"); problems != nullptr && problems->is_array())
     return csv_file(name_of_rest(text_at(request, "file")),
                     failed_rows(bytes, options, file, problems_of(problems->get_array())));
   json::object response{{"sheet", file.sheet}, {"sheets", json::value_from(file.sheets)}, {"event", ""}};
-  if (file.register_read) add_register_details(*file.register_read, response);
-  if (!file.unread.empty()) response["unread"] = json::value_from(file.unread);
+  skip_reports_of_others(file, options.party);
+  if (file.reading) add_reading(*file.reading, response);
   response["notices"] = json::value_from(file.notices);
   response["lines"] = list_of(file.lines);
   return response;

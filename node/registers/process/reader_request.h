@@ -25,10 +25,15 @@ namespace kimberlite::registers {
 ///    "empty": {"Exporter": "above"},                                      meaning of empty cells, or "none"
 ///    "totals": {"3,500.00": "differs"}}                                   totals that may differ from the rows
 ///
+/// RegisterMap describes the other sections. Instead of "map", a request may have "layouts": a list of the maps from
+/// earlier responses, newest first, each with the response's "layout" as a further key. The reader then selects the
+/// answers that apply to the file.
+///
 /// The response is a line of JSON:
 ///
 ///   {"sheet": "2026", "sheets": ["2026", "Prices"],
 ///    "event": "cert.issue",                       empty if each row has its own event name
+///    "layout": "3f0c...",                         identifies the file's column headings
 ///    "map": {...},                                the complete map, for the next request
 ///    "columns": [{"name": "KPC No.", "field": "number", "example": "BW-0002601"}, ...],
 ///    "fields": ["number", "issue_date", ...],     the fields that a column can map to
@@ -39,12 +44,14 @@ namespace kimberlite::registers {
 ///              {"line": 6, "last": 7, "event": {...}, "fault": {"reason": "BAD_DATES", "field": "issue_date",
 ///               "text": "31/02/2027", "message": "..."}}, ...],
 ///    "left_out": [{"line": 8, "why": "cancelled"}, ...],
+///    "joined": [{"line": 6, "further": [7]}, ...],     rows that make up one certificate or report
+///    "texts": [{"line": 1, "text": "Exports"}, ...],   titles, notes and comments that are not imported
 ///    "totals": {"certificates": 29, "carats": "25080.46", "usd": "...", "parcels": "40",
 ///               "first_day": "2026-12-01", "last_day": "2026-12-23", "agrees": 1}}
 ///
 /// Nothing may be signed while a question with "must" is open. Other open questions only make some rows fail. The
-/// user's answer goes into map[part][name] of the next request, or into its "sheet" if the part is "sheet". "text" is
-/// the question in English; "why" and "values" let the console translate it.
+/// user's answer goes into map[part][name] of the next request, or into its "sheet" or "event" if that is the part.
+/// "text" is the question in English; "why" and "values" let the console translate it.
 ///
 /// Two other requests return a CSV file, as {"file": NAME, "csv": TEXT}:
 /// - {"template": true} returns an empty register.

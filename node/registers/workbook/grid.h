@@ -16,8 +16,7 @@
 
 namespace kimberlite::registers {
 
-/// The dimensions of a sheet in Excel and LibreOffice.
-inline constexpr std::size_t kColumnsMax = 16'384;
+/// The number of rows of a sheet in Excel and LibreOffice.
 inline constexpr std::uint64_t kLinesMax = 1'048'576;
 /// The maximum number of cell comments in one file.
 inline constexpr std::size_t kCommentsMax = kRowsMax;
@@ -29,7 +28,7 @@ Error too_many_workbook_rows();
 /// budget.
 struct GridBudget {
   std::size_t rows = kRowsMax;
-  std::size_t cells = std::size_t{16} * kRowsMax;
+  std::size_t cells = kCellsMax;
   std::size_t merged_areas = kRowsMax;
   std::size_t text_bytes = std::size_t{256} * 1024 * 1024;
   std::size_t comments = kCommentsMax;

@@ -249,7 +249,8 @@ class FormatReader {
 }  // namespace
 
 void NumberFormat::add_within(int digits_behind, std::string_view sign) {
-  const bool divides = sign.empty() || sign == "," || sign == "'" || is_unicode_space(first_code_point(sign).value);
+  const bool divides =
+      sign.empty() || sign == "," || sign == "." || sign == "'" || is_unicode_space(first_code_point(sign).value);
   if (!divides) within.emplace_back(digits_behind, sign);
 }
 

@@ -37,7 +37,7 @@ struct NumberFormat {
   std::vector<std::pair<int, std::string>> within;
 
   /// Records text that the format prints inside a number, such as the dash in "000-000". `digits_behind` is the number
-  /// of digits that follow the text. Thousands separators are ignored.
+  /// of digits that follow the text. Points and thousands separators are ignored, because they would change an amount.
   void add_within(int digits_behind, std::string_view sign);
 };
 

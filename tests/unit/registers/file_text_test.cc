@@ -1,6 +1,6 @@
 // Tests that unsupported file types are recognized, and that line endings are read as spreadsheets read them. Encodings
 // are tested in spreadsheet_test.cc and register_test.cc.
-#include "node/registers/file_text.h"
+#include "node/registers/sheet/file_text.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/registers/file_kind.h"
+#include "node/registers/sheet/file_kind.h"
 
 namespace kimberlite::registers {
 namespace {

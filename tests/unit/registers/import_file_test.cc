@@ -8,14 +8,17 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/registers/csv.h"
+#include "node/registers/sheet/csv.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::registers {
 namespace {
 
+using ::kimberlite::test::error_of;
+using ::kimberlite::test::must;
+
 TEST(Csv, QuotesAndLineBreaks) {
-  const auto rows = test::must(parse_csv("a,b\r\n\"x, \"\"y\"\"\",\"two\nlines\"\n\nlast,\n"));
+  const auto rows = must(parse_csv("a,b\r\n\"x, \"\"y\"\"\",\"two\nlines\"\n\nlast,\n"));
   ASSERT_EQ(rows->size(), 3U);
   EXPECT_EQ((*rows)[1].cells, (std::vector<std::string>{"x, \"y\"", "two\nlines"}));
   EXPECT_EQ((*rows)[1].line, 2U);
@@ -30,7 +33,7 @@ TEST(Csv, ReportsLineOfBrokenQuote) {
 
 // Only CR LF and LF end a row. A lone CR is text, and must not split a line into two rows.
 TEST(Csv, ALoneCarriageReturnIsText) {
-  const auto rows = test::must(parse_csv("a\rb,c\r\nd\r"));
+  const auto rows = must(parse_csv("a\rb,c\r\nd\r"));
   ASSERT_EQ(rows->size(), 2U);
   EXPECT_EQ((*rows)[0].cells, (std::vector<std::string>{"a\rb", "c"}));
   EXPECT_EQ((*rows)[1].cells, (std::vector<std::string>{"d\r"}));
@@ -39,7 +42,7 @@ TEST(Csv, ALoneCarriageReturnIsText) {
 }
 
 TEST(ImportFile, ReportsCsvThatIsNotUtf8) {
-  const auto file = test::must(read_import("event,number\ncert.ship,BW\xff\ncert.ship,BW-0000001\n", {}));
+  const auto file = must(read_import("event,number\ncert.ship,BW\xff\ncert.ship,BW-0000001\n", {}));
   ASSERT_TRUE(file->lines[0].fault.has_value());
   EXPECT_EQ(file->lines[0].fault->reason, Reason::NOT_UTF8);
   EXPECT_EQ(file->lines[0].fault->field, "number");
@@ -49,7 +52,7 @@ TEST(ImportFile, ReportsCsvThatIsNotUtf8) {
 
 TEST(ImportFile, AByteOrderMarkIsSkipped) {
   const auto file =
-      test::must(read_import("\xEF\xBB\xBF"
+      must(read_import("\xEF\xBB\xBF"
                              "event,number\r\ncert.ship,BW-0000001\r\n",
                              {}));
   ASSERT_EQ(file->lines.size(), 1U);
@@ -80,7 +83,7 @@ TEST(ImportFile, CsvRowsBecomeEvents) {
 
 TEST(ImportFile, ReportsBadCsvRowsAndContinues) {
   const auto file =
-      test::must(read_import("event,actor,number,carats,hs\n"
+      must(read_import("event,actor,number,carats,hs\n"
                              "cert.arrive,EC\n"
                              "cert.issue,BW,BW-0000001,x,\n"
                              "cert.issue,BW,BW-0000001,1.00,710231:1.00\n"
@@ -99,7 +102,7 @@ TEST(ImportFile, ReportsBadCsvRowsAndContinues) {
 
 TEST(ImportFile, ReportsBadNdjsonLines) {
   const auto file =
-      test::must(read_import("{\"action\":\"cert.arrive\",\"number\":\"BW-0000001\",\"actor\":\"EC\"}\n"
+      must(read_import("{\"action\":\"cert.arrive\",\"number\":\"BW-0000001\",\"actor\":\"EC\"}\n"
                              "\n"
                              "not json\n"
                              "[1]\n"
@@ -120,11 +123,11 @@ TEST(ImportFile, ReportsBadNdjsonLines) {
 }
 
 TEST(ImportFile, RejectsDuplicateColumnsAndKeys) {
-  EXPECT_EQ(test::error_of(read_import("event,number,event\ncert.ship,BW-0000001,cert.void\n", {})).message,
+  EXPECT_EQ(error_of(read_import("event,number,event\ncert.ship,BW-0000001,cert.void\n", {})).message,
             "the column \"action\" appears twice. Remove or rename one of the two columns.");
   EXPECT_TRUE(read_import("event,number,,\ncert.ship,BW-0000001,,\n", {})) << "columns without a name";
   const auto ndjson =
-      test::must(read_import("{\"action\":\"cert.ship\",\"number\":\"BW-0000001\",\"number\":\"BW-0000002\"}\n",
+      must(read_import("{\"action\":\"cert.ship\",\"number\":\"BW-0000001\",\"number\":\"BW-0000002\"}\n",
                              {.format = ImportFormat::kNdjson}));
   ASSERT_TRUE(ndjson->lines.front().fault);
   EXPECT_EQ(ndjson->lines.front().fault->message, "the JSON key \"number\" appears twice");
@@ -141,7 +144,7 @@ TEST(ImportFile, ReportsOneErrorForAFileThatIsNotNdjson) {
 }
 
 TEST(ImportFile, HeadingsIgnoreCaseAndSpaces) {
-  const auto file = test::must(read_import("Event , ACTOR,number\ncert.arrive,EC,BW-0000001\n", {}));
+  const auto file = must(read_import("Event , ACTOR,number\ncert.arrive,EC,BW-0000001\n", {}));
   EXPECT_TRUE(file->lines.front().event);
   EXPECT_EQ(file->lines.front().actor, "EC");
 }

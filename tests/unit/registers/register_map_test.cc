@@ -1,5 +1,5 @@
 // Tests that a column mapping from an earlier release still identifies the same import journal.
-#include "node/registers/register_map.h"
+#include "node/registers/mapping/register_map.h"
 
 #include <gtest/gtest.h>
 

@@ -6,18 +6,19 @@
 #include <map>
 #include <string>
 #include <vector>
+#include <optional>
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
-#include "node/registers/map_proposal.h"
-#include "proto/base/civil_time.h"
-#include "proto/base/decimal.h"
+#include "node/registers/mapping/map_proposal.h"
+#include "tests/unit/registers/office.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::registers {
 namespace {
 
+using ::kimberlite::test::must;
 using ::testing::HasSubstr;
 
 const ParticipantNames kParticipantNames{
@@ -26,39 +27,19 @@ const ParticipantNames kParticipantNames{
 /// The header row for most cases. It uses headings like those of the template.
 constexpr std::string_view kNames = "Certificate number,Destination,Country of origin,Carats,Value,Parcels,HS code\n";
 
-std::string words(const v1::CertificateIssue& issue) {
-  std::string text = issue.number() + " " + issue.importer() + " " + format_hundredths(issue.weight_centicarats()) +
-                     "ct $" + format_hundredths(issue.value_cents()) + " " + std::to_string(issue.parcels());
-  for (const auto& goods : issue.hs_lines())
-    text += " " + goods.code() + ":" + format_hundredths(goods.weight_centicarats());
-  if (issue.issue_day() != 0) text += " of " + format_date(issue.issue_day());
-  if (issue.expiry_day() != 0) text += " till " + format_date(issue.expiry_day());
-  if (!issue.exporter_trader().empty()) text += " from " + issue.exporter_trader();
-  if (!issue.importer_trader().empty()) text += " to " + issue.importer_trader();
-  return text;
+/// Reads a register for an office that has given the answers `known`, if any.
+std::string read(std::string_view text, const std::optional<RegisterMap>& known = {}) {
+  test::Office office;
+  std::string result = office.read(text);
+  if (!known) return result;
+  RegisterMap map = *known;
+  map.event = "cert.issue";
+  office.replace_map(format_register_map(map));
+  return office.read(text);
 }
 
-/// Imports a register, and returns one line for each certificate, error ("!"), question ("?", or "??" if it blocks
-/// signing) and skipped row ("-").
-std::string read(std::string_view text, ReadingOptions options = {}) {
-  options.participants = kParticipantNames;
-  const auto file = read_import(text, options);
-  if (!file) return file.error().to_string();
-  std::string all;
-  for (const ImportLine& line : file->lines)
-    all += (line.fault ? "! " + std::to_string(line.number) + " " + line.fault->field
-                       : words(line.event->certificate_issue())) +
-           "\n";
-  for (const Question& question : file->register_read->questions)
-    all += (question.blocking ? "?? " : "? ") + question.part + " " + question.name + ": " + std::string(question.why) +
-           "\n";
-  for (const auto& [line, why] : file->register_read->skipped)
-    all += "- " + std::to_string(line) + " " + std::string(why) + "\n";
-  return all;
-}
-
-std::string read_rows(const std::string& rows, const ReadingOptions& options = {}) {
-  return read(std::string(kNames) + rows, options);
+std::string read_rows(const std::string& rows, const std::optional<RegisterMap>& known = {}) {
+  return read(std::string(kNames) + rows, known);
 }
 
 TEST(Register, HasARowForEachCertificate) {
@@ -92,8 +73,7 @@ TEST(Register, AppliesSavedAnswers) {
   RegisterMap known;
   known.notation["Carats"] = "1234.56";
   known.values["ANTW"] = "EC";
-  const ReadingOptions options{.known = [&](const auto&) { return known; }};
-  EXPECT_EQ(read_rows(rows, options), "BW-0000001 EC 134.52ct $10508.82 1 710231:134.52\n");
+  EXPECT_EQ(read_rows(rows, known), "BW-0000001 EC 134.52ct $10508.82 1 710231:134.52\n");
 }
 
 TEST(Register, OtherUnitsAndEqualColumnsAreAskedAbout) {
@@ -130,18 +110,18 @@ TEST(Register, InfersFieldsFromCells) {
 
 TEST(Register, GoodsOfSeveralKindsTakeSeveralRows) {
   EXPECT_EQ(read_rows("BW-0000001,IN,BW,100,5000,2,710231\n,,,20,500,,710221\n"),
-            "BW-0000001 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n");
+            "BW-0000001 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n+ 2 3\n");
   EXPECT_EQ(read_rows("BW-0000001,IN,BW,100,5000,2,710231\nBW-0000001,IN,BW,20,500,,710221\n"),
-            "BW-0000001 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n");
+            "BW-0000001 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n+ 2 3\n");
   const auto refused = [](const std::string& second) {
     return read_rows("BW-0000001,IN,BW,100,5000,2,710231\n" + second);
   };
-  EXPECT_EQ(refused("BW-0000001,IN,BW,20,500,2,710221\n"), "! 2 parcels\n")
+  EXPECT_EQ(refused("BW-0000001,IN,BW,20,500,2,710221\n"), "! 2 parcels\n+ 2 3\n")
       << "the rows could mean two parcels or four";
-  EXPECT_EQ(refused("BW-0000001,IN,BW,100,5000,,710221\n"), "! 2 hs\n")
+  EXPECT_EQ(refused("BW-0000001,IN,BW,100,5000,,710221\n"), "! 2 hs\n+ 2 3\n")
       << "the weight could be the total or that of one kind";
-  EXPECT_EQ(refused("BW-0000001,AO,BW,20,500,,710221\n"), "! 2 importer\n");
-  EXPECT_EQ(refused("BW-0000001,IN,BW,x,500,,710221\n"), "! 2 carats\n") << "no part of the certificate is sent";
+  EXPECT_EQ(refused("BW-0000001,AO,BW,20,500,,710221\n"), "! 2 importer\n+ 2 3\n");
+  EXPECT_EQ(refused("BW-0000001,IN,BW,x,500,,710221\n"), "! 2 carats\n+ 2 3\n") << "no part of the certificate is sent";
   EXPECT_EQ(refused("BW-0000002,IN,BW,1,5,1,710221\nBW-0000001,IN,BW,20,500,,710221\n"),
             "! 2 number\nBW-0000002 IN 1.00ct $5.00 1 710221:1.00\n! 4 number\n");
 }
@@ -149,14 +129,14 @@ TEST(Register, GoodsOfSeveralKindsTakeSeveralRows) {
 TEST(Register, SkipsHeadingsNotesAndCancelledRows) {
   const std::string first = "BW-0000001,IN,BW,100,5000,2,710231\n";
   EXPECT_EQ(read("Ministry of Minerals\nExports of 2026,,,\n\n" + std::string(kNames) + "1,2,3,4,5,6,7\n" + first +
-                 std::string(kNames) + "BW-0000003,,,,,,\n* corrected on 5 January\n"),
+                 std::string(kNames) + "BW-0000003,,,,,,\nSigned on 5 January\n"),
             "BW-0000001 IN 100.00ct $5000.00 2 710231:100.00\n- 5 heading\n- 7 heading\n- 8 number\n- 9 note\n");
   const std::string names = "Certificate number,Destination,Carats,Value,Parcels,HS code,Status\n";
   const std::string rows = "BW-0000001,IN,1,5,1,710231,issued\nBW-0000002,IN,2,9,1,710231,CANCELLED\n";
   EXPECT_THAT(read(names + rows), HasSubstr("?? columns Status: unread_cancelled"));
   RegisterMap known;
   known.columns = {{"Status", std::string(kCancelledKey)}};
-  EXPECT_EQ(read(names + rows, {.known = [&](const auto&) { return known; }}),
+  EXPECT_EQ(read(names + rows, known),
             "BW-0000001 IN 1.00ct $5.00 1 710231:1.00\n- 3 cancelled\n");
 }
 
@@ -167,9 +147,9 @@ TEST(Register, ComparesTotalsWithRows) {
   EXPECT_EQ(read_rows(rows + "Total,,,120.50,5500,3,\n"), reads + "- 4 total\n");
   EXPECT_EQ(read_rows(rows + ",,,120.50,5500,3,\n"), reads + "- 4 total\n") << "a total row needs no label";
   EXPECT_THAT(read_rows(rows + "Total January,,,220.50,5500,3,\n"), HasSubstr("?? totals 220.50: total_differs"));
-  const auto file = test::must(read_import(std::string(kNames) + rows + "Total,,,120.50,5500,3,\n", {}));
-  const Totals& totals = file->register_read->totals;
-  EXPECT_EQ(totals.certificates, 2U);
+  const auto file = must(read_import(std::string(kNames) + rows + "Total,,,120.50,5500,3,\n", {}));
+  const Totals& totals = file->reading->totals;
+  EXPECT_EQ(totals.events, 2U);
   EXPECT_EQ(totals.matching_totals, 3U);
   EXPECT_EQ(totals.sums, (std::map<std::string, std::int64_t>{{"carats", 12'050}, {"parcels", 3}, {"usd", 550'000}}));
 }
@@ -181,27 +161,27 @@ TEST(Register, EmptyCellsBelowFullOnesAreAskedAbout) {
   EXPECT_THAT(read(text), HasSubstr("?? empty Date of issue: empty_cells"));
   RegisterMap known;
   known.empty["Date of issue"] = "above";
-  EXPECT_THAT(read(text, {.known = [&](const auto&) { return known; }}),
+  EXPECT_THAT(read(text, known),
               HasSubstr("BW-0000002 IN 2.00ct $9.00 1 710231:2.00 of 2026-12-01"));
 }
 
 TEST(Register, ReadsForeignCertificatesAsArrivals) {
   const std::string text = "Certificate,Exporting country,Carats,HS code\nBW-0000001,BW,12.5,710231\n";
-  const auto file = test::must(read_import(text, {.party = "IN", .participants = kParticipantNames}));
-  EXPECT_EQ(file->register_read->map.event, "receipt.confirm");
-  EXPECT_EQ(test::must(read_import(text, {.party = "BW", .participants = kParticipantNames}))->register_read->map.event,
+  const auto file = must(read_import(text, {.party = "IN", .participants = kParticipantNames}));
+  EXPECT_EQ(file->reading->map.event, "receipt.confirm");
+  EXPECT_EQ(must(read_import(text, {.party = "BW", .participants = kParticipantNames}))->reading->map.event,
             "cert.issue");
 }
 
 TEST(Register, CanBeReadAsDifferentEvents) {
   const std::string text =
       "Certificate;Destination;Carats;Seals\nBW-0000001;India;10;S-1, S-2\nBW-0000002;India;20;\nBW-0000003;;;\n";
-  const auto issues = test::must(read_import(text, {}));
+  const auto issues = must(read_import(text, {}));
   EXPECT_EQ(issues->lines.size(), 2U);
-  const auto shipments = test::must(read_import(text, {.event = "cert.ship"}));
+  const auto shipments = must(read_import(text, {.event = "cert.ship"}));
   ASSERT_EQ(shipments->lines.size(), 1U);
   EXPECT_EQ(shipments->lines[0].event->certificate_ship().seals(1), "S-2");
-  EXPECT_EQ(shipments->register_read->skipped.size(), 2U);
+  EXPECT_EQ(shipments->reading->skipped.size(), 2U);
   EXPECT_NE(issues->digest, shipments->digest) << "each event has its own journal";
 }
 
@@ -209,19 +189,19 @@ TEST(Register, FailedRowsIncludeAllRowsOfACertificate) {
   const std::string text =
       std::string(kNames) + "BW-0000001,IN,BW,1,5,1,710231\nBW-0000002,IN,BW,100,5000,2,710231\n,,,20,500,,710221\n";
   const ReadingOptions options;
-  const std::string rest = failed_rows(text, options, *test::must(read_import(text, options)), {{3, "held"}});
+  const std::string rest = failed_rows(text, options, *must(read_import(text, options)), {{3, "held"}});
   EXPECT_THAT(rest, testing::AllOf(HasSubstr("BW-0000002,IN,BW,100,5000,2,710231,held\r\n"),
                                    HasSubstr("\r\n,,,20,500,,710221,\r\n"), testing::Not(HasSubstr("BW-0000001"))));
-  EXPECT_EQ(read(rest), "BW-0000002 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n");
+  EXPECT_EQ(read(rest), "BW-0000002 IN 120.00ct $5500.00 2 710231:100.00 710221:20.00\n+ 2 3\n");
 }
 
 TEST(Register, ReadsTheTemplate) {
   const std::string text =
       template_text() +
       "BW-0000001,2026-12-22,,India,production,BW,12.50,500,1,7102.31,,BW-TRADER-01,IN-TRADER-01,\r\n";
-  const auto file = test::must(read_import(text, {}));
-  EXPECT_TRUE(file->register_read->map.missing().empty());
-  for (const auto& [name, key] : file->register_read->map.columns) EXPECT_NE(key, "") << name;
+  const auto file = must(read_import(text, {}));
+  EXPECT_TRUE(file->reading->map.missing().empty());
+  for (const auto& [name, key] : file->reading->map.columns) EXPECT_NE(key, "") << name;
   EXPECT_EQ(read(text),
             "BW-0000001 IN 12.50ct $500.00 1 710231:12.50 of 2026-12-22 from BW-TRADER-01 to IN-TRADER-01\n");
 }
@@ -261,47 +241,19 @@ TEST(Register, DetectsLegacyEncodings) {
                    "BW-0000001;\xC8\xED\xE4\xE8\xFF;10;9\n"),
               HasSubstr("BW-0000001 IN 10.00ct"));
   EXPECT_THAT(read("Certificate;Destination;Carats;Remark\nBW-0000001;IN;10;caf\xE9\n"), HasSubstr("BW-0000001 IN"))
-      << "the remark column is ignored";
-}
-
-// A spreadsheet with a US locale stored 01/12/2026 as 12 January, and left 23/12/2026 as text.
-TEST(Register, AsksAboutSwappedDayAndMonth) {
-  const Table table{.sheets = {"2026"},
-                    .names = {"Certificate", "Date of issue"},
-                    .rows = {{2, {"BW-0000001", "2026-01-12"}, {false, true}}, {3, {"BW-0000002", "23/12/2026"}}}};
-  RegisterMap map{.event = "cert.issue", .columns = {{"Certificate", "number"}, {"Date of issue", "issue_date"}}};
-  const auto first_day = [&] {
-    const RegisterRows rows = read_register_rows(table, map, {});
-    EXPECT_EQ(rows.questions.size(), map.notation.empty() ? 1U : 0U);
-    return format_date(rows.lines.front().event->certificate_issue().issue_day());
-  };
-  EXPECT_EQ(first_day(), "2026-01-12");
-  map.notation["Date of issue"] = "2026-12-31";
-  EXPECT_EQ(first_day(), "2026-01-12");
-  map.notation["Date of issue"] = "31/12/2026";
-  EXPECT_EQ(first_day(), "2026-12-01");
+      << "the remark column is not read";
 }
 
 // In a workbook, a value that applies to both rows of a certificate is in one merged cell.
 TEST(Register, MergedCellsCountOnce) {
-  Table table{.sheets = {"2026"},
-              .names = {"Certificate", "Parcels", "Carats", "HS code"},
-              .rows = {{2, {"BW-0000001", "2", "100", "710231"}}, {3, {"BW-0000001", "2", "20", "710221"}}}};
-  const RegisterMap map{
-      .event = "cert.issue",
-      .columns = {{"Certificate", "number"}, {"Parcels", "parcels"}, {"Carats", "carats"}, {"HS code", "hs"}}};
-  EXPECT_TRUE(read_register_rows(table, map, {}).lines.front().fault);
-  table.rows[1].merged = {true, true};
-  const RegisterRows rows = read_register_rows(table, map, {});
-  ASSERT_FALSE(rows.lines.front().fault);
-  EXPECT_EQ(rows.lines.front().event->certificate_issue().parcels(), 2U);
-
-  table.rows[1].cells[0] = "BW-0000002";
-  table.rows[1].merged = {false, true};
-  const RegisterRows shared = read_register_rows(table, map, {});
-  ASSERT_EQ(shared.lines.size(), 2U);
-  for (const ImportLine& line : shared.lines)
-    EXPECT_EQ(line.fault->field, "parcels") << "the merged cell cannot be assigned to one certificate";
+  const auto book = [](const std::string& second, const std::string& merges) {
+    return test::workbook_of("Certificate,Parcels,Carats,HS code\nBW-0000001,2,100,710231\n" + second +
+                             ",2,20,710221" + merges);
+  };
+  EXPECT_EQ(read(book("BW-0000001", "")), "! 2 parcels\n+ 2 3\n");
+  EXPECT_THAT(read(book("BW-0000001", "\n#merge A2:A3\n#merge B2:B3")), HasSubstr("120.00ct $0.00 2 "));
+  EXPECT_EQ(read(book("BW-0000002", "\n#merge B2:B3")), "! 2 parcels\n! 3 parcels\n")
+      << "the merged cell cannot be assigned to one certificate";
 }
 
 TEST(Register, RecognizesHeadingsWithUnitOrDateFormat) {
@@ -318,8 +270,11 @@ TEST(RegisterMap, RoundTrips) {
   map.notation["Carats"] = "1234,56";
   map.empty["Exporter"] = "above";
   map.totals["3,500"] = "differs";
-  EXPECT_EQ(*test::must(parse_register_map(format_register_map(map), "columns.toml")), map);
-  EXPECT_EQ(*test::must(register_map_from_json(register_map_to_json(map))), map);
+  map.ignored["Office"] = "always North";
+  map.rounding["Carats"] = "down";
+  map.notes["Line one\nLine two"] = "skip_below";
+  EXPECT_EQ(*must(parse_register_map(format_register_map(map), "columns.toml")), map);
+  EXPECT_EQ(*must(register_map_from_json(register_map_to_json(map))), map);
 }
 
 TEST(RegisterMap, ReportsErrors) {

@@ -14,6 +14,9 @@
 namespace kimberlite::registers {
 namespace {
 
+using ::kimberlite::test::error_of;
+using ::kimberlite::test::must;
+
 /// Expects the file to contain one certificate of 12.50 carats.
 void expect_issue(std::string_view bytes, const std::string& encoding = {}) {
   const auto file = read_import(bytes, {.source = {.encoding = encoding}});
@@ -83,10 +86,10 @@ TEST(Spreadsheet, AcceptsCommonListSeparators) {
 TEST(Spreadsheet, ReportsIgnoredColumnsAndRows) {
   const auto file = read_import("event,number,Remarks,,Office\ncert.arrive,BW-0000001,late,x,y\n", {});
   ASSERT_TRUE(file && file->lines[0].event);
-  EXPECT_EQ(file->unread, (std::vector<std::string>{"Remarks", "Office"}));
-  const Error error = test::error_of(read_import("event,number,casue\ncert.void,BW-0000001,late\n", {}));
+  EXPECT_THAT(file->reading->map.columns, ::testing::ElementsAre(::testing::Pair("Remarks", ""), ::testing::Pair("column D", ""), ::testing::Pair("Office", "")));
+  const Error error = error_of(read_import("event,number,casue\ncert.void,BW-0000001,late\n", {}));
   EXPECT_THAT(error.message, ::testing::HasSubstr("Did you mean \"cause\"?"));
-  EXPECT_EQ(test::error_of(read_import("cert.arrive,BW-0000001,EC\nevent,number,actor\n", {})).field, "line 1");
+  EXPECT_EQ(error_of(read_import("cert.arrive,BW-0000001,EC\nevent,number,actor\n", {})).field, "line 1");
 }
 
 TEST(Spreadsheet, OtherRowsResolveAmbiguousAmounts) {
@@ -102,7 +105,7 @@ TEST(Spreadsheet, OtherRowsResolveAmbiguousAmounts) {
 /// Returns the file of failed rows for this import.
 std::string rest_of(const std::string& text, ImportFormat format, const std::vector<Problem>& problems) {
   const ReadingOptions options{.format = format};
-  return failed_rows(text, options, *test::must(read_import(text, options)), problems);
+  return failed_rows(text, options, *must(read_import(text, options)), problems);
 }
 
 TEST(FailedRows, CanBeImportedAgain) {
@@ -111,12 +114,12 @@ TEST(FailedRows, CanBeImportedAgain) {
   EXPECT_EQ(rows,
             "\xEF\xBB\xBF"
             "event;number;cause;problem\r\n"
-            "cert.void;BW-0000002;'=SUM(A1);\"WRONG_STATE number: no; \"\"held\"\"\"\r\n");
+            "cert.void;BW-0000002;\"'=SUM(A1)\";\"WRONG_STATE number: no; \"\"held\"\"\"\r\n");
   const auto again = read_import(rows, {});
   ASSERT_TRUE(again && again->lines[0].event);
   EXPECT_EQ(again->lines[0].event->certificate_void().cause(), "=SUM(A1)")
       << "the text is not changed by formula escaping";
-  EXPECT_TRUE(again->unread.empty());
+  EXPECT_TRUE(again->reading->map.columns.empty());
   EXPECT_EQ(rest_of(rows, ImportFormat::kSheet, {{2, "WRONG_STATE number: no; \"held\""}}), rows)
       << "the error column is not added twice";
 

@@ -54,7 +54,7 @@ TEST(WorkbookNumber, KeepsUnitsAndLiterals) {
   EXPECT_EQ(in_format("24.9", "0.00\" g\""), "24.90 g");
   EXPECT_EQ(in_format("12.5", "0.000\" ct\""), "12.50 ct") << "12.500 could be read as 12500";
   EXPECT_EQ(in_format("2601", "\"BW-\"0000000"), "BW-0002601");
-  EXPECT_EQ(in_format("710231", "0000\\.00"), "7102.31");
+  EXPECT_EQ(in_format("710231", "0000\\.00"), "710231!") << "a literal point would change an amount";
   EXPECT_EQ(in_format("0.245", "0.0%"), "24.5%");
   EXPECT_EQ(in_format("0", "0%"), "0%");
   EXPECT_EQ(in_format("134.52", "General\\ [$\u20AC-407]"), "134.52 \u20AC");

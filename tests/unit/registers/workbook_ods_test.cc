@@ -78,7 +78,7 @@ TEST(Ods, NumbersHaveTheFormatOfCellRowOrColumn) {
                               R"(</table:table-row><table:table-row table:default-cell-style-name="eur">)" +
                               number("") + "</table:table-row>"),
                         styles)),
-            "[2026]\n1: 5.00 ct|€ 5.00|5.00 ct|F 5|24.5%|7102.31|24.9 g\n2: € 5.00\n");
+            "[2026]\n1: 5.00 ct|€ 5.00|5.00 ct|F 5|24.5%|710231!|24.9 g\n2: € 5.00\n");
 }
 
 TEST(Ods, FormatsNeverChangeAnAmount) {

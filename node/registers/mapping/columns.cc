@@ -1,0 +1,98 @@
+#include "node/registers/mapping/columns.h"
+
+#include <algorithm>
+#include <set>
+
+#include "node/registers/mapping/headings.h"
+#include "proto/schema.h"
+#include "proto/text/message_json.h"
+#include "proto/text/nearest.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::registers {
+namespace {
+
+constexpr std::string_view kAction = "action";
+
+/// Returns every JSON key that an import line may have.
+const std::set<std::string>& known_keys() {
+  static const std::set<std::string> kKeys = [] {
+    std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",
+                               "exporter_name",      "importer_name"};
+    for (const EventKind& kind : event_kinds())
+      for (int index = 0; index < kind.type->field_count(); ++index) keys.insert(json_name(*kind.type->field(index)));
+    return keys;
+  }();
+  return kKeys;
+}
+
+}  // namespace
+
+std::string column_key(std::string_view name) {
+  std::string key(trimmed(name));
+  std::ranges::transform(key, key.begin(), [](char c) {
+    return c == ' ' || c == '-' ? '_' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  });
+  return key == "event" ? std::string(kAction) : key;
+}
+
+bool is_known_heading(std::string_view name) {
+  return known_keys().contains(column_key(name)) || !meaning_of_heading(name).keys.empty() ||
+         !statistics_key_of(name).empty();
+}
+
+bool has_event_column(const std::vector<std::string>& cells) {
+  return std::ranges::any_of(cells, [](const std::string& cell) { return column_key(cell) == kAction; });
+}
+
+std::size_t problem_column(const std::vector<std::string>& names) {
+  return static_cast<std::size_t>(std::ranges::find(names, kProblemKey, column_key) - names.begin());
+}
+
+bool has_place_in_map(const Table& table, std::size_t column) {
+  if (!table.names[column].empty()) return column_key(table.names[column]) != kProblemKey;
+  return std::ranges::any_of(
+      table.rows, [&](const Row& row) { return column < row.cells.size() && !trimmed(row.cells[column]).empty(); });
+}
+
+std::vector<std::string> column_labels(const std::vector<std::string>& names) {
+  constexpr std::size_t kLetters = 26;
+  std::vector<std::string> labels;
+  std::set<std::string> taken;
+  for (std::size_t at = 0; at < names.size(); ++at) {
+    std::string letters;
+    for (std::size_t rest = at + 1; rest > 0; rest = (rest - 1) / kLetters)
+      letters.insert(0, 1, static_cast<char>('A' + (rest - 1) % kLetters));
+    std::string label = names[at].empty() ? "column " + letters : names[at];
+    for (int count = 2; !taken.insert(label).second; ++count)
+      label = (names[at].empty() ? "column " + letters : names[at]) + " (" + std::to_string(count) + ")";
+    labels.push_back(std::move(label));
+  }
+  return labels;
+}
+
+Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names) {
+  std::vector<std::string> keys;
+  for (const std::string& name : names) {
+    const std::string key = column_key(name);
+    if (key == kProblemKey) {
+      keys.emplace_back();
+      continue;
+    }
+    const bool known = known_keys().contains(key);
+    if (known && std::ranges::find(keys, key) != keys.end())
+      return fail(Reason::BAD_REQUEST, "header",
+                  "the column \"" + key + "\" appears twice. Remove or rename one of the two columns.");
+    keys.push_back(known ? key : std::string());
+    if (known || name.empty()) continue;
+    if (const std::string suggestion = nearest_name(key, known_keys()); !suggestion.empty()) {
+      return fail(
+          Reason::BAD_REQUEST, "header",
+          std::string("no event has a field \"").append(name).append("\". Did you mean \"").append(suggestion) +
+              "\"? Correct the heading. If you want the column to be ignored, give it a clearly different name.");
+    }
+  }
+  return keys;
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,72 @@
+// Recognizes column headings, units and key words, in the languages in which offices keep their registers. All
+// comparisons ignore case, accents and punctuation. Thread-safe: constants.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace kimberlite::registers {
+
+/// The content of proto/text/headings.json, embedded by the build.
+extern const std::string_view kHeadingsFile;
+
+/// The event fields and the unit that a column heading refers to.
+struct HeadingMeaning {
+  std::vector<std::string> keys;  ///< JSON keys of the likely fields; empty if the heading is unknown
+  bool states_unit{};             ///< the heading includes the field's unit: "Weight (ct)"
+  std::string other_unit;         ///< a unit in the heading that the ledger does not use, such as "EUR"
+};
+
+/// Looks up the heading of a register's column. A unit or a date format may follow it: "Numéro du certificat", "Weight
+/// (ct)", "Date of issue (dd/mm/yyyy)".
+HeadingMeaning meaning_of_heading(std::string_view name);
+/// Looks up a heading that only tables of statistics have. Returns its key, such as "year" or "partner", or "".
+std::string statistics_key_of(std::string_view name);
+
+/// The lists under "words" in headings.json.
+enum class Word {
+  kTotal,
+  kCancelled,  ///< marks a certificate that must not be issued, such as "void" or "draft"
+  kValid,      ///< marks an ordinary certificate, such as "issued"
+  kYes,
+  kNo,
+  kRowNumber,   ///< the heading of a column that numbers the rows
+  kRecordDate,  ///< the heading of a column with the time at which a database stored the row
+  kUnit,        ///< the heading of a column of currencies or units
+  kWeight,
+  kAmount,     ///< refers to a table's figures in general, as in "all values in ..."
+  kSignature,  ///< begins a signature line
+  kWorld,
+  kProduction,
+  kExports,
+  kImports,
+  kQuarter,
+  kHalfYear,
+  kTitle,  ///< occurs in titles, and never changes the meaning of the rows
+};
+
+/// Returns true if the whole text is a word or phrase of the list.
+bool is_word(Word list, std::string_view text);
+/// Returns true if the text begins with a word or phrase of the list, as "Total January" does.
+bool begins_with_word(Word list, std::string_view text);
+/// Returns true if a word or phrase of the list occurs anywhere in the text.
+bool contains_word(Word list, std::string_view text);
+/// Returns the normalized text without the words and phrases of the list.
+std::string without_words(Word list, std::string_view text);
+
+/// Returns true if the whole text names carats or US dollars.
+bool is_ledger_unit(std::string_view text);
+/// Returns the normalized text without the names of carats and US dollars.
+std::string without_ledger_units(std::string_view text);
+/// Returns the name of a currency, unit or scale in the text that the ledger does not use, such as "EUR", "g" or
+/// "thousands". Returns "" if there is none.
+std::string other_unit_in(std::string_view text);
+
+/// Stands for a letter of a script that the word lists do not cover.
+inline constexpr std::string_view kUnknownLetter = "\uFFFD";
+/// Returns the words of a text in lower case, without accents, and separated by single spaces: "weight ct" for "Weight
+/// (ct)". Letters of unsupported scripts become kUnknownLetter. Returns "" if the text is not UTF-8.
+std::string normalized_words(std::string_view text);
+
+}  // namespace kimberlite::registers

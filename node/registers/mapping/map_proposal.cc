@@ -1,0 +1,388 @@
+#include "node/registers/mapping/map_proposal.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_cells.h"
+#include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/headings.h"
+#include "proto/schema.h"
+#include "proto/text/csv_writer.h"
+#include "proto/text/message_json.h"
+#include "proto/base/digits.h"
+
+namespace kimberlite::registers {
+namespace {
+
+namespace json = boost::json;
+using google::protobuf::FieldDescriptor;
+
+/// The events other than kIssueEvent that a register can hold, the most likely first.
+constexpr std::array<std::string_view, 2> kOtherEvents{kReceiptEvent, "cert.ship"};
+/// The headings of the register template that offices can download. All of them are recognized on import.
+constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
+                                                     "Date of issue",
+                                                     "Date of expiry",
+                                                     "Destination",
+                                                     "Basis",
+                                                     "Country of origin",
+                                                     "Carats",
+                                                     "Value in US dollars",
+                                                     "Parcels",
+                                                     "HS code",
+                                                     "Drawn from",
+                                                     "Exporter",
+                                                     "Importer",
+                                                     "Why entered late"};
+
+/// Returns the fields of the event that a column can map to.
+std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
+  std::vector<const FieldDescriptor*> fields;
+  for (const std::string& key : column_keys(event.name))
+    if (is_value_key(key)) fields.push_back(field_named(*event.type, key));
+  return fields;
+}
+
+struct MapProposal {
+  RegisterMap map;
+  std::vector<Question> questions;
+};
+
+/// How strongly a heading indicates a field, from weakest to strongest:
+/// - kNone: the heading does not match.
+/// - kNameOnly: the heading matches, but the cells do not.
+/// - kSynonym: the heading is a known synonym, and the cells match.
+/// - kStated: the heading is the field's own name or includes its unit, and the cells match.
+enum class NameMatch { kNone, kNameOnly, kSynonym, kStated };
+
+struct ProposedColumn {
+  std::string label;
+  HeadingMeaning meaning;
+  std::string own_key;  ///< the heading, normalized by column_key
+  ColumnCells cells;
+  std::string key;       ///< JSON key of the assigned field
+  bool settled = false;  ///< the column is assigned, ignored, or has an open question
+};
+
+class Proposer {
+ public:
+  Proposer(const Table& table, const MappingHints& hints, const EventKind& event)
+      : table_(table), event_(event), unassigned_(fields_of_event(event)) {
+    const std::vector<std::string> labels = column_labels(table.names);
+    known_ = saved_answers(hints.saved, labels, event.name);
+    for (std::size_t at = 0; at < labels.size(); ++at)
+      columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
+                          ColumnCells(table.rows, at, hints.participants), "", false});
+  }
+
+  MapProposal run() {
+    if (event_.name.starts_with("receipt.")) ask_about_weights();
+    assign_known();
+    // Assign columns with one possible field before those with several. Columns whose cells contradict their heading
+    // come last.
+    for (const NameMatch least : {NameMatch::kSynonym, NameMatch::kNameOnly})
+      for (const bool certain : {true, false}) assign_by_names(least, certain);
+    assign_by_cells();
+    ask_about_units();
+    ask_about_rest();
+    return result();
+  }
+
+ private:
+  void settle(ProposedColumn& column, std::string key) {
+    column.settled = true;
+    column.key = std::move(key);
+    std::erase_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == column.key; });
+  }
+
+  /// Asks which column has the weight that arrived, if a list of receipts has several weights. The declared weight
+  /// would hide a shortage, so neither the headings nor equal cells decide this.
+  void ask_about_weights() {
+    const FieldDescriptor* field = field_named("carats");
+    if (field == nullptr) return;
+    std::vector<ProposedColumn*> weights;
+    for (ProposedColumn& column : columns_) {
+      const std::string key = known_.key_of(column.label);
+      const bool is_open = key.empty() ? !known_.is_dismissed(column.label) : key == kUndecidedKey;
+      const bool is_weight = contains_word(Word::kWeight, column.label) && other_unit_in(column.label).empty() &&
+                             column.cells.may_be(*field);
+      if (key == "carats" || (is_open && is_weight)) weights.push_back(&column);
+    }
+    if (weights.size() < 2) return;
+    // If the user has just chosen one of the columns, ask only about those that are still open.
+    const bool is_chosen =
+        std::ranges::all_of(weights, [&](const ProposedColumn* one) { return !known_.key_of(one->label).empty(); });
+    for (ProposedColumn* column : weights) {
+      if (is_chosen && known_.key_of(column->label) == "carats") continue;
+      ask(*column, "received_weight", {},
+          "Several columns hold weights. Is this the weight that was found on arrival? Answer \"carats\" for that "
+          "column only, and \"\" for the others.",
+          {"carats", ""});
+    }
+    if (!is_chosen || !known_.has_key("carats")) std::erase(unassigned_, field);
+  }
+
+  /// Assigns columns as the user chose earlier. Columns that were left undecided are examined again, because other
+  /// answers may have resolved them.
+  void assign_known() {
+    for (ProposedColumn& column : columns_) {
+      if (column.own_key == kProblemKey) column.settled = true;
+      const std::string key = known_.key_of(column.label);
+      if (column.settled || !known_.has_column(column.label) || key == kUndecidedKey) continue;
+      if (!is_value_key(key) || field_named(key) != nullptr || key == "actor" || key == "t") settle(column, key);
+    }
+  }
+
+  [[nodiscard]] const FieldDescriptor* field_named(std::string_view key) const {
+    const auto found =
+        std::ranges::find_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == key; });
+    return found == unassigned_.end() ? nullptr : *found;
+  }
+
+  [[nodiscard]] static NameMatch fit(const ProposedColumn& column, const FieldDescriptor& field) {
+    const std::string key = json_name(field);
+    const bool is_named = std::ranges::find(column.meaning.keys, key) != column.meaning.keys.end();
+    if ((!is_named && column.own_key != key) || !column.meaning.other_unit.empty()) return NameMatch::kNone;
+    if (!column.cells.may_be(field)) return NameMatch::kNameOnly;
+    return column.own_key == key || column.meaning.states_unit ? NameMatch::kStated : NameMatch::kSynonym;
+  }
+
+  /// Returns the unassigned fields that match the column's heading at least as well as `least`.
+  [[nodiscard]] std::vector<const FieldDescriptor*> possible(const ProposedColumn& column, NameMatch least) const {
+    std::vector<const FieldDescriptor*> fields;
+    // Keep the order of headings.json, which lists the most likely field first.
+    for (const std::string& key : column.meaning.keys)
+      if (const auto* field = field_named(key); field != nullptr && fit(column, *field) >= least)
+        fields.push_back(field);
+    if (const auto* own = field_named(column.own_key);
+        own != nullptr && fit(column, *own) >= least && std::ranges::find(fields, own) == fields.end())
+      fields.insert(fields.begin(), own);
+    return fields;
+  }
+
+  void assign_by_names(NameMatch least, bool certain) {
+    for (std::size_t at = 0; at < columns_.size(); ++at) {
+      if (columns_[at].settled) continue;
+      const auto fields = possible(columns_[at], least);
+      if (fields.empty() || (fields.size() == 1) != certain) continue;
+      const FieldDescriptor& field = *fields.front();
+      std::vector<ProposedColumn*> candidates;
+      NameMatch best = NameMatch::kNone;
+      for (ProposedColumn& column : columns_) {
+        const auto theirs = column.settled ? std::vector<const FieldDescriptor*>() : possible(column, least);
+        if (theirs.empty() || (theirs.size() == 1) != certain || theirs.front() != &field) continue;
+        const NameMatch how = fit(column, field);
+        if (how > best) candidates.clear();
+        if (how >= best) candidates.push_back(&column);
+        best = std::max(best, how);
+      }
+      choose(candidates, field);
+      // If another column got the field, retry this column with its remaining fields.
+      if (!columns_[at].settled) --at;
+    }
+  }
+
+  /// Assigns the field to the first candidate column if all candidate columns have identical cells. Otherwise adds a
+  /// question, so that the user chooses.
+  void choose(const std::vector<ProposedColumn*>& candidates, const FieldDescriptor& field) {
+    const bool same = std::ranges::all_of(
+        candidates, [&](const ProposedColumn* one) { return one->cells.equal(candidates[0]->cells); });
+    const std::string key = json_name(field);
+    if (same) {
+      settle(*candidates[0], key);
+      for (std::size_t at = 1; at < candidates.size(); ++at) settle(*candidates[at], "");
+      return;
+    }
+    for (ProposedColumn* column : candidates)
+      ask(*column, "two_columns", {{"field", key}},
+          "Several columns could be the field \"" + key + "\". Is this column the right one?", {key, ""});
+    std::erase(unassigned_, &field);
+  }
+
+  /// Assigns fields that the format of a column's cells identifies clearly, regardless of its heading.
+  void assign_by_cells() {
+    for (const FieldDescriptor* field : std::vector(unassigned_)) {
+      std::vector<ProposedColumn*> matching;
+      for (ProposedColumn& column : columns_)
+        if (!column.settled && column.meaning.other_unit.empty() && column.cells.clearly_match(*field))
+          matching.push_back(&column);
+      if (!matching.empty()) choose(matching, *field);
+    }
+    assign_traders();
+  }
+
+  /// Assigns columns of trader codes, such as "BW-TRADER-01". Exporters' codes have the same country prefix as the
+  /// certificate numbers, and importers' codes have other prefixes.
+  void assign_traders() {
+    const auto number = std::ranges::find(columns_, kNumberKey, &ProposedColumn::key);
+    if (number == columns_.end()) return;
+    const std::string own = number->cells.certificate().substr(0, 2);
+    for (ProposedColumn& column : columns_) {
+      const auto prefixes = column.settled ? std::vector<std::string>() : column.cells.prefixes();
+      if (prefixes.empty()) continue;
+      const bool is_own = prefixes == std::vector{own};
+      const bool is_others = std::ranges::find(prefixes, own) == prefixes.end();
+      const std::string key = is_own ? "exporter_trader" : "importer_trader";
+      if ((is_own || is_others) && field_named(key) != nullptr) settle(column, key);
+    }
+  }
+
+  void ask(ProposedColumn& column, std::string_view why, json::object values, std::string text,
+           std::vector<std::string> choices) {
+    column.settled = true;
+    column.key = kUndecidedKey;
+    questions_.push_back({"columns", column.label, why, std::move(values), std::move(text), std::move(choices), true});
+  }
+
+  void ask_about_units() {
+    for (ProposedColumn& column : columns_) {
+      if (column.settled || column.meaning.other_unit.empty()) continue;
+      for (const std::string& key : column.meaning.keys) {
+        if (column.settled || field_named(key) == nullptr) continue;
+        ask(column, "other_unit", {{"unit", column.meaning.other_unit}, {"field", key}},
+            "The heading suggests that this column is in " + column.meaning.other_unit + ", but the field \"" + key +
+                "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
+                "unit is already right.",
+            {"", key});
+      }
+    }
+  }
+
+  /// Adds a question for each unassigned column with dates, amounts or countries that fit an unassigned field.
+  void ask_about_rest() {
+    const auto wanted = [&](const ProposedColumn& column, auto is_kind) {
+      std::vector<std::string> keys;
+      for (const FieldDescriptor* field : unassigned_)
+        if (is_kind(*field) && column.cells.may_be(*field)) keys.push_back(json_name(*field));
+      return keys;
+    };
+    const auto is_day = [](const FieldDescriptor& field) { return shape_of(field) == Shape::kDate; };
+    const auto is_amount = [](const FieldDescriptor& field) { return shape_of(field) == Shape::kHundredths; };
+    const auto is_country = [](const FieldDescriptor& field) {
+      return field_option(field).form() == v1::FieldOption::CODE;
+    };
+    for (ProposedColumn& column : columns_) {
+      if (column.settled || column.cells.example().empty()) continue;
+      // "Date cancelled" is no date of issue, and "No" and "US$" are no countries.
+      const std::string& example = column.cells.example();
+      if (contains_word(Word::kCancelled, column.label) || is_word(Word::kUnit, column.label) || is_ledger_unit(example) ||
+          (!only_digits(example) && (is_word(Word::kNo, example) || is_word(Word::kYes, example))))
+        continue;
+      const auto ask_which = [&](std::string_view why, std::string_view what, std::vector<std::string> choices) {
+        if (choices.empty() || column.settled) return;
+        choices.emplace_back("");
+        ask(column, why, {},
+            "This column contains " + std::string(what) +
+                ", but its heading names no field. Which field is it, if any?",
+            std::move(choices));
+      };
+      ask_which("unread_days", "dates", wanted(column, is_day));
+      ask_which("unread_amounts", "amounts", wanted(column, is_amount));
+      ask_which("unread_countries", "countries", wanted(column, is_country));
+    }
+  }
+
+  MapProposal result() {
+    MapProposal proposal;
+    proposal.questions = std::move(questions_);
+    RegisterMap& map = proposal.map;
+    map = known_;
+    map.event = event_.name;
+    map.columns.clear();
+    for (std::size_t at = 0; at < columns_.size(); ++at)
+      if (has_place_in_map(table_, at)) map.columns.emplace_back(columns_[at].label, columns_[at].key);
+    std::erase_if(map.defaults, [&](const auto& one) { return !has_field(one.first); });
+    if (has_field("basis") && !map.defaults.contains("basis")) map.defaults["basis"] = "production";
+    return proposal;
+  }
+
+  [[nodiscard]] bool has_field(std::string_view key) const {
+    if (key == "actor" || key == "t") return true;
+    for (int index = 0; index < event_.type->field_count(); ++index)
+      if (json_name(*event_.type->field(index)) == key) return true;
+    return false;
+  }
+
+  const Table& table_;
+  const EventKind& event_;
+  RegisterMap known_;
+  std::vector<const FieldDescriptor*> unassigned_;
+  std::vector<ProposedColumn> columns_;
+  std::vector<Question> questions_;
+};
+
+std::size_t columns_read(const RegisterMap& map) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(map.columns, [](const auto& column) { return is_value_key(column.second); }));
+}
+
+/// Returns true if the certificates were issued by another participant than `hints.party`, as in a register of
+/// arrivals.
+bool has_foreign_certificates(const std::vector<Row>& rows, const RegisterMap& map,
+                              const std::vector<std::string>& labels, const MappingHints& hints) {
+  if (hints.party.empty()) return false;
+  const auto number = std::ranges::find(labels, [&] {
+    const auto column = std::ranges::find(map.columns, kNumberKey, [](const auto& one) { return one.second; });
+    return column == map.columns.end() ? std::string() : column->first;
+  }());
+  if (number == labels.end()) return false;
+  const std::string example =
+      ColumnCells(rows, static_cast<std::size_t>(number - labels.begin()), hints.participants).certificate();
+  const auto exporter = country_of(example.substr(0, 2), hints.participants);
+  return exporter && exporter->code != hints.party;
+}
+
+/// Asks for the value of each required field that has no default, and that no column supplies or may yet supply.
+void ask_about_missing_fields(SheetReading& reading) {
+  const EventKind& event = *event_kind_named(reading.map.event);
+  for (const std::string& key : reading.map.missing()) {
+    const FieldDescriptor& field = *field_named(*event.type, key);
+    const bool is_offered = std::ranges::any_of(
+        reading.questions, [&](const Question& question) { return std::ranges::count(question.choices, key) > 0; });
+    if (is_offered || field_option(field).optional() || !describe_default(field).empty()) continue;
+    reading.ask({"default",
+                 key,
+                 "missing_field",
+                 {{"field", key}},
+                 "No column has " + field_option(field).help() + ". Add such a column, or give the value for all rows.",
+                 {},
+                 false});
+  }
+}
+
+}  // namespace
+
+Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading) {
+  const auto proposal_for = [&](std::string_view event) {
+    return Proposer(table, hints, *event_kind_named(event)).run();
+  };
+  MapProposal best = proposal_for(hints.event.empty() ? kIssueEvent : std::string_view(hints.event));
+  if (hints.event.empty() && has_foreign_certificates(table.rows, best.map, column_labels(table.names), hints)) {
+    best = proposal_for(kReceiptEvent);
+  } else if (hints.event.empty()) {
+    for (const std::string_view event : kOtherEvents)
+      if (MapProposal next = proposal_for(event); columns_read(next.map) > columns_read(best.map))
+        best = std::move(next);
+  }
+  const bool asked = std::ranges::any_of(
+      best.questions, [](const Question& question) { return std::ranges::count(question.choices, kNumberKey) > 0; });
+  if (!best.map.has_key(kNumberKey) && !asked) {
+    return fail(Reason::BAD_REQUEST, "header",
+                "the sheet has neither an \"event\" column nor a column of certificate numbers, such as BW-0002601, "
+                "and it has no column of periods, as statistics do. Run `kimberlite help import` to see the columns, "
+                "or `kimberlite import --template FILE` to create an empty register.");
+  }
+  reading.map = std::move(best.map);
+  for (Question& question : best.questions) reading.ask(std::move(question));
+  ask_about_missing_fields(reading);
+  return {};
+}
+
+std::string template_text() {
+  // The "sep=" line makes Excel split at commas in every locale. Excel removes the line when it saves the sheet.
+  return "sep=,\r\n" + csv_row(std::vector<std::string>(kTemplate.begin(), kTemplate.end()), ',');
+}
+
+}  // namespace kimberlite::registers

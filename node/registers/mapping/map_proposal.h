@@ -1,0 +1,36 @@
+// Proposes a mapping from a register's columns to event fields, based on headings and cell contents. An ambiguous
+// column is never guessed: it becomes a question for the user. Thread-safe: pure.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "node/registers/mapping/saved_maps.h"
+#include "node/registers/reading.h"
+#include "node/registers/sheet/table.h"
+#include "proto/base/error.h"
+#include "proto/text/countries.h"
+
+namespace kimberlite::registers {
+
+inline constexpr std::string_view kIssueEvent = "cert.issue";
+inline constexpr std::string_view kReceiptEvent = "receipt.confirm";
+
+/// The context for mapping a register's columns.
+struct MappingHints {
+  const std::string& event;              ///< the event that each row becomes; empty: inferred from the columns
+  const SavedMaps& saved;                ///< the user's earlier answers
+  const ParticipantNames& participants;  ///< empty if unknown
+  /// The participant whose office keeps the register, or empty if unknown. If the register lists certificates of other
+  /// participants, its rows are read as receipts (receipt.confirm) instead of newly issued certificates.
+  const std::string& party;
+};
+
+/// Sets `reading.map`, and adds questions about ambiguous columns and missing fields. Columns that supply no field get
+/// an empty key. Fails with BAD_REQUEST if no column holds certificate numbers.
+Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading);
+
+/// Returns an empty register as CSV, which an office fills in with one row per certificate.
+std::string template_text();
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,239 @@
+#include "node/registers/mapping/unread_columns.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_cells.h"
+#include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/sheet/row_content.h"
+#include "node/registers/statistics/statistics_keys.h"
+#include "proto/base/digits.h"
+#include "proto/base/printable.h"
+#include "proto/schema.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// The reasons in RegisterMap::ignored. Stored maps contain these texts.
+constexpr std::string_view kEmptyColumn = "empty";
+constexpr std::string_view kRowNumbers = "row numbers";
+constexpr std::string_view kRecordDates = "dates of entry";
+constexpr std::string_view kAlways = "always ";
+constexpr std::string_view kCopyOf = "copy of ";
+
+/// The maximum number of distinct texts per column that are searched for cancellations and units. A column with more
+/// is searched for cancellations only at the start of its cells.
+constexpr std::size_t kDistinctTextsMax = 2'000;
+
+/// The content of one column, without the rows of totals.
+struct ColumnContent {
+  std::set<std::string> texts;  ///< at most kDistinctTextsMax
+  std::string first;
+  std::size_t filled{};
+  bool only_whole_numbers = true;
+  std::string cancellation;  ///< the first cell that mentions one
+  std::string other_unit;    ///< the first cell that names a unit that the ledger does not use
+};
+
+class UnreadColumns {
+ public:
+  UnreadColumns(const Table& table, const ParticipantNames& participants, SheetReading& reading)
+      : table_(table), participants_(participants), reading_(reading), labels_(column_labels(table.names)) {
+    const std::size_t event = place_of_key("action");
+    const std::size_t number = place_of_key(kNumberKey);
+    for (const Row& row : table.rows) {
+      if (reading.kind == SheetKind::kEvents ? !has_amounts(cell_text(row, event)) : is_total_row(row)) continue;
+      rows_.push_back(&row);
+      const bool continues = number < labels_.size() && (cell_text(row, number).empty() || row.is_merged(number));
+      records_ += continues || filled_cells(row) < 2 ? 0 : 1;
+    }
+  }
+
+  /// Reviews one column. `before` is the reason for which it was ignored earlier, or empty. Returns its new key.
+  std::string review(const std::string& label, std::string_view before) {
+    const auto column = static_cast<std::size_t>(std::ranges::find(labels_, label) - labels_.begin());
+    const ColumnContent content = content_of(column);
+    const std::vector<std::string> reasons = reasons_to_ignore(column, content, !before.empty());
+    std::optional<Question> question;
+    if (content.filled > 0 && std::ranges::count(reasons, before) == 0) {
+      question = alarm_about(column, content);
+      if (!question && before != kAnyText && (reasons.empty() || !before.empty()))
+        question = question_about(column, content, before);
+    }
+    if (question) {
+      reading_.ask(*std::move(question));
+      return std::string(kUndecidedKey);
+    }
+    reading_.map.ignored[label] = before.empty() ? reasons.front() : std::string(before);
+    return {};
+  }
+
+ private:
+  /// Returns true if the event has a weight or value. In an event sheet, a remark can change the meaning only of these.
+  static bool has_amounts(const std::string& event) {
+    const EventKind* kind = event_kind_named(event);
+    return kind != nullptr &&
+           (field_named(*kind->type, "carats") != nullptr || field_named(*kind->type, "usd") != nullptr);
+  }
+
+  [[nodiscard]] std::size_t place_of_key(std::string_view key) const {
+    const auto found = std::ranges::find_if(labels_, [&](const std::string& label) {
+      return (reading_.kind == SheetKind::kEvents ? column_key(label) : reading_.map.key_of(label)) == key;
+    });
+    return static_cast<std::size_t>(found - labels_.begin());
+  }
+
+  [[nodiscard]] ColumnContent content_of(std::size_t column) const {
+    ColumnContent content;
+    const bool holds_units = is_word(Word::kUnit, labels_[column]);
+    for (const Row* row : rows_) {
+      const std::string cell = cell_text(*row, column);
+      if (cell.empty()) continue;
+      if (content.filled++ == 0) content.first = cell;
+      content.only_whole_numbers = content.only_whole_numbers && only_digits(cell);
+      if (content.texts.contains(cell)) continue;
+      if (content.texts.size() < kDistinctTextsMax) content.texts.insert(cell);
+      if (content.cancellation.empty() && contains_word(Word::kCancelled, cell)) content.cancellation = cell;
+      if (content.other_unit.empty() && content.texts.size() < kDistinctTextsMax && names_other_unit(cell, holds_units))
+        content.other_unit = cell;
+    }
+    return content;
+  }
+
+  /// A sentence or a name may contain a word that is also a unit, so only short texts count.
+  static bool names_other_unit(const std::string& cell, bool holds_units) {
+    constexpr std::ptrdiff_t kSpacesMax = 2;
+    if (holds_units) return !is_ledger_unit(cell);
+    return std::ranges::count(cell, ' ') <= kSpacesMax && std::ranges::none_of(cell, is_decimal_digit) &&
+           !other_unit_in(cell).empty() && !is_word(Word::kNo, cell) && !country_of(cell, {});
+  }
+
+  [[nodiscard]] bool is_copy(std::size_t column, std::size_t other) const {
+    return std::ranges::all_of(rows_, [&](const Row* row) {
+      const std::string cell = cell_text(*row, column);
+      const std::string original = cell_text(*row, other);
+      if (cell == original) return true;
+      const auto country = country_of(cell, participants_);
+      return (country && country == country_of(original, participants_)) ||
+             (!flow_named(cell).empty() && flow_named(cell) == flow_named(original));
+    });
+  }
+
+  /// Returns every reason for which the column adds nothing. `is_known` is true if it was ignored before.
+  [[nodiscard]] std::vector<std::string> reasons_to_ignore(std::size_t column, const ColumnContent& content,
+                                                           bool is_known) const {
+    if (content.filled == 0) return {std::string(kEmptyColumn)};
+    std::vector<std::string> reasons;
+    const std::string& name = table_.names[column];
+    const bool numbers_rows = is_word(Word::kRowNumber, name) || (normalized_words(name).empty() && column == 0);
+    if (content.only_whole_numbers && numbers_rows) reasons.emplace_back(kRowNumbers);
+    if (reading_.kind == SheetKind::kStatistics && is_word(Word::kRecordDate, name)) reasons.emplace_back(kRecordDates);
+    const std::string& text = content.first;
+    // One row does not show that a column is constant. A figure or a yes may matter even if every row has it.
+    const bool is_plain = std::ranges::none_of(text, is_decimal_digit) && !is_word(Word::kYes, text) &&
+                          !is_word(Word::kNo, text) && other_unit_in(text).empty();
+    const bool is_harmless = is_word(Word::kValid, text) || is_ledger_unit(text) || (is_plain && content.filled > 1);
+    if (content.texts.size() == 1 && content.filled >= records_ && (is_harmless || is_known))
+      reasons.push_back(std::string(kAlways) + excerpt_of(text));
+    for (std::size_t other = 0; other < labels_.size(); ++other) {
+      const std::string key = reading_.map.key_of(labels_[other]);
+      // A second weight in a list of receipts may be the one that was found, even while it equals the first.
+      const bool is_received_weight = key == "carats" && reading_.map.event.starts_with("receipt.");
+      if (is_value_key(key) && !is_received_weight && is_copy(column, other))
+        reasons.push_back(std::string(kCopyOf) + labels_[other]);
+    }
+    return reasons;
+  }
+
+  /// Returns a question if the column mentions a cancellation or another unit.
+  [[nodiscard]] std::optional<Question> alarm_about(std::size_t column, const ColumnContent& content) const {
+    const std::string& label = labels_[column];
+    const bool is_answer = std::ranges::any_of(
+        content.texts, [](const std::string& text) { return text != "-" && !is_word(Word::kNo, text); });
+    if (!content.cancellation.empty() || (is_answer && contains_word(Word::kCancelled, label))) {
+      const std::string example = excerpt_of(content.cancellation.empty() ? content.first : content.cancellation);
+      return Question{"columns",
+                      label,
+                      "unread_cancelled",
+                      {{"text", example}},
+                      "This column may mark rows as cancelled, with cells such as \"" + example +
+                          "\". Answer \"cancelled\" to skip such rows, or \"\" to import them.",
+                      {std::string(kCancelledKey), ""},
+                      true};
+    }
+    if (content.other_unit.empty()) return std::nullopt;
+    const std::string example = excerpt_of(content.other_unit);
+    return Question{"columns",
+                    label,
+                    "unread_unit",
+                    {{"text", example}},
+                    "This column names the unit \"" + example +
+                        "\", but amounts are read as carats and US dollars. Answer \"unit\" to reject the rows in "
+                        "other units, or \"\" if the column does not refer to the imported amounts.",
+                    {std::string(kUnitKey), ""},
+                    true};
+  }
+
+  /// Returns the answers that fit the column: to ignore it, or a key whose format its cells have.
+  [[nodiscard]] std::vector<std::string> choices_for(std::size_t column, const ColumnContent& content) const {
+    std::vector<std::string> choices{""};
+    const ColumnCells cells(table_.rows, column, participants_);
+    const bool is_statistics = reading_.kind == SheetKind::kStatistics;
+    for (const std::string& key : column_keys(reading_.map.event)) {
+      if (!is_value_key(key)) continue;
+      const auto* field =
+          is_statistics ? statistics_field(key) : field_named(*event_kind_named(reading_.map.event)->type, key);
+      // The column may be the right one for an amount that another column has.
+      const bool is_free = !reading_.map.has_key(key) || is_amount_key(key);
+      if (is_free && (field == nullptr || cells.may_be(*field))) choices.push_back(key);
+    }
+    if (!content.only_whole_numbers) choices.emplace_back(kCancelledKey);
+    return choices;
+  }
+
+  [[nodiscard]] Question question_about(std::size_t column, const ColumnContent& content,
+                                        std::string_view before) const {
+    const auto differs = std::ranges::find_if(
+        content.texts, [&](const std::string& text) { return std::string(kAlways) + excerpt_of(text) != before; });
+    const std::string example = excerpt_of(before.empty() || differs == content.texts.end() ? content.first : *differs);
+    return {"columns",
+            labels_[column],
+            before.empty() ? "unread_column" : "changed_column",
+            {{"text", example}},
+            (before.empty() ? "This column would not be imported. It has cells such as \""
+                            : "This column was ignored (" + printable(before) + "), but now it has cells such as \"") +
+                example + "\". Answer \"\" to ignore it from now on, or choose what it holds.",
+            choices_for(column, content),
+            true};
+  }
+
+  const Table& table_;
+  const ParticipantNames& participants_;
+  SheetReading& reading_;
+  std::vector<std::string> labels_;
+  std::vector<const Row*> rows_;
+  std::size_t records_{};  ///< number of rows that begin a certificate or other record
+};
+
+}  // namespace
+
+void review_unread_columns(const Table& table, const RegisterMap& known, const ParticipantNames& participants,
+                           SheetReading& reading) {
+  RegisterMap& map = reading.map;
+  map.ignored.clear();
+  const auto is_unread = [&](const auto& one) { return one.second.empty() && !known.is_dismissed(one.first); };
+  if (std::ranges::none_of(map.columns, is_unread)) return;
+  UnreadColumns columns(table, participants, reading);
+  for (auto& column : map.columns)
+    if (is_unread(column)) column.second = columns.review(column.first, answer_in(known.ignored, column.first));
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,146 @@
+#include "node/registers/prepared_sheet.h"
+
+#include <algorithm>
+#include <utility>
+#include <set>
+
+#include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/map_proposal.h"
+#include "node/registers/mapping/unread_columns.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/number_prefix.h"
+#include "node/registers/sheet/heading_rows.h"
+#include "node/registers/sheet/side_text.h"
+#include "node/registers/statistics/statistics_keys.h"
+#include "node/registers/statistics/statistics_map.h"
+#include "node/registers/sheet/row_content.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// Sets `reading.layout`, and loads its saved maps. Content to the right of the header does not change the layout.
+Result<SavedMaps> load_layout(const Table& table, const ReadingOptions& options, SheetReading& reading) {
+  std::vector<std::string> labels = column_labels(table.names);
+  const auto width = [](const Row& row) { return row.cells.size(); };
+  labels.resize(std::min(labels.size(), width(std::ranges::max(table.header, {}, width))));
+  reading.event_of_layout = options.event;
+  reading.layout = layout_id(labels, options.event);
+  return options.saved ? options.saved(reading.layout) : SavedMaps();
+}
+
+/// Joins a header of several rows, unless the user has already imported this sheet by its main row of headings.
+Result<SavedMaps> settle_header(Table& table, const ReadingOptions& options, SheetReading& reading) {
+  TRY_ASSIGN(auto saved, load_layout(table, options, reading));
+  const std::vector<std::string> labels = column_labels(table.names);
+  const auto is_here = [&](const auto& column) { return std::ranges::count(labels, column.first) > 0; };
+  if (saved.own && !saved.own->event.empty() && std::ranges::all_of(saved.own->columns, is_here)) return saved;
+  join_heading_rows(table);
+  return table.header.size() == 1 ? saved : load_layout(table, options, reading);
+}
+
+/// Returns the event that the table needs instead of `saved_event`, or "". An office may list both its own certificates
+/// and its arrivals under the same headings.
+std::string opposite_event(const Table& table, const std::string& saved_event, const ReadingOptions& options) {
+  if (options.party.empty() || (saved_event != kIssueEvent && saved_event != kReceiptEvent)) return {};
+  const auto row = std::ranges::find_if(table.rows, has_certificate);
+  std::set<std::string> exporters;
+  for (std::size_t at = 0; row != table.rows.end() && at < row->cells.size(); ++at)
+    if (const auto country = country_of(number_in_cell(cell_text(*row, at)).substr(0, 2), options.participants))
+      exporters.insert(country->code);
+  if (exporters.size() != 1 || !options.participants.contains(*exporters.begin())) return {};
+  const std::string_view event = exporters.contains(options.party) ? kIssueEvent : kReceiptEvent;
+  return event == saved_event ? std::string() : std::string(event);
+}
+
+SheetKind kind_of_sheet(const Table& table, const std::string& event) {
+  if (has_event_column(table.names)) return SheetKind::kEvents;
+  const bool has_statistics = event.empty() ? is_statistics(table) : is_statistics_event(event);
+  return has_statistics ? SheetKind::kStatistics : SheetKind::kRegister;
+}
+
+/// Maps the columns of an event sheet that name no field. The headings of such a sheet are a fixed format, so these
+/// columns need no answer unless they mention a cancellation or a unit.
+Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReading& reading) {
+  TRY_ASSIGN(const auto keys, event_columns(table.names));
+  const std::vector<std::string> labels = column_labels(table.names);
+  reading.map = known;
+  reading.map.event.clear();
+  reading.map.columns.clear();
+  reading.map.defaults.clear();
+  for (std::size_t at = 0; at < labels.size(); ++at) {
+    if (!keys[at].empty() || !has_place_in_map(table, at)) continue;
+    const std::string key = known.key_of(labels[at]);
+    reading.map.columns.emplace_back(labels[at], key == kCancelledKey || key == kUnitKey ? key : "");
+    if (!known.is_dismissed(labels[at])) known.ignored[labels[at]] = kAnyText;
+  }
+  return {};
+}
+
+/// Sets `reading.map`. Returns the earlier answers that were applied.
+Result<RegisterMap> map_columns(Table& table, const SavedMaps& saved, const RegisterMap& answers,
+                                const ReadingOptions& options, SheetReading& reading) {
+  const std::vector<std::string> labels = column_labels(table.names);
+  if (reading.kind == SheetKind::kRegister) {
+    add_number_prefixes(table, answers, options.participants, reading);
+    const std::string& event =
+        options.event.empty() && !is_statistics_event(answers.event) ? answers.event : options.event;
+    TRY(propose_register_map(table, {event, saved, options.participants, options.party}, reading));
+    return saved_answers(saved, labels, reading.map.event);
+  }
+  RegisterMap known = saved_answers(saved, labels, reading.kind == SheetKind::kEvents ? "" : kProductionEvent);
+  known.notes = answers.notes;
+  if (reading.kind == SheetKind::kEvents) {
+    TRY(map_event_sheet(table, known, reading));
+    return known;
+  }
+  if (has_fixed_headings(table)) add_fixed_answers(table, known);
+  TRY(check_statistics_shape(table, known, options.event));
+  map_statistics(table, known, options.event, reading);
+  return known;
+}
+
+void add_examples(const Table& table, SheetReading& reading) {
+  const std::vector<std::string> labels = column_labels(table.names);
+  for (const auto& [label, key] : reading.map.columns) {
+    const auto column = static_cast<std::size_t>(std::ranges::find(labels, label) - labels.begin());
+    const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
+    reading.examples.push_back(row == table.rows.end() ? "" : excerpt_of(cell_text(*row, column)));
+  }
+}
+
+}  // namespace
+
+Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions options) {
+  TRY_ASSIGN(Table table, read_table(bytes, options.source));
+  SheetReading reading;
+  TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
+  const std::vector<std::string> labels = column_labels(table.names);
+  if (options.event.empty() && !has_event_column(table.names)) {
+    options.event = opposite_event(table, sheet_answers(saved, labels).event, options);
+    if (!options.event.empty()) {
+      TRY_ASSIGN(saved, load_layout(table, options, reading));
+    }
+  }
+  RegisterMap answers = sheet_answers(saved, labels);
+  const bool is_saved_register = saved.own && !saved.own->event.empty() && !is_statistics_event(saved.own->event);
+  reading.kind = kind_of_sheet(table, options.event.empty() && is_saved_register ? saved.own->event : options.event);
+  const bool has_fixed_format =
+      reading.kind == SheetKind::kEvents || (reading.kind == SheetKind::kStatistics && has_fixed_headings(table));
+  if (has_fixed_format) {
+    answers.notes.emplace(kEveryName, kIgnore);
+    answers.sheets.emplace(kEveryName, kIgnore);
+  }
+  review_other_sheets(table, !options.source.sheet.empty(), answers, reading);
+  SideText(answers, reading).separate(table);
+  TRY_ASSIGN(const RegisterMap known, map_columns(table, saved, answers, options, reading));
+  reading.is_reviewed = has_fixed_format || saved.own || std::ranges::all_of(reading.map.columns, [&](const auto& one) {
+                          return known.has_column(one.first);
+                        });
+  review_unread_columns(table, known, options.participants, reading);
+  add_examples(table, reading);
+  if (!table.encoding.empty())
+    reading.notices.insert("The file is not UTF-8, so it was read with the encoding " + table.encoding);
+  return PreparedSheet{std::move(table), std::move(reading)};
+}
+
+}  // namespace kimberlite::registers

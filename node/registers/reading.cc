@@ -1,0 +1,37 @@
+#include "node/registers/reading.h"
+
+#include <algorithm>
+
+#include "proto/base/printable.h"
+#include "proto/digest.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::registers {
+
+void SheetReading::ask(Question question, std::size_t limit) {
+  std::size_t alike = 0;
+  for (const Question& open : questions) {
+    if (open.part == question.part && open.name == question.name) return;
+    alike += open.why == question.why ? 1 : 0;
+  }
+  if (alike < limit) questions.push_back(std::move(question));
+}
+
+bool SheetReading::has_blocking_questions() const {
+  return std::ranges::any_of(questions, &Question::blocking);
+}
+
+bool is_amount_key(std::string_view key) {
+  return key.ends_with("carats") || key.ends_with("usd");
+}
+
+std::string excerpt_of(std::string_view text) {
+  constexpr std::size_t kBytesMax = 200;
+  constexpr std::size_t kHashDigits = 8;
+  std::string line(trimmed(text));
+  std::ranges::replace_if(line, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
+  if (line.size() <= kBytesMax) return printable(line);
+  return printable(utf8_prefix(line, kBytesMax)) + "... (" + sha256(line).hex().substr(0, kHashDigits) + ")";
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,89 @@
+// Everything that the user reviews before a sheet is imported: the column mapping, the open questions, and the rows
+// and texts that produce no event. Thread-safe: plain values.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "node/registers/mapping/register_map.h"
+#include "node/registers/question.h"
+
+namespace kimberlite::registers {
+
+/// The maximum number of open questions of one kind. Further questions appear once these are answered.
+inline constexpr std::size_t kQuestionsMax = 100;
+/// The maximum number of titles and notes that are listed for review.
+inline constexpr std::size_t kListedTextsMax = 100;
+
+enum class SheetKind {
+  kRegister,    ///< one row for each certificate
+  kStatistics,  ///< production or trade by period
+  kEvents,      ///< each row names its own event
+};
+
+/// A row that produces no event. `why` is one of:
+/// - "cancelled": the row is marked as cancelled, or belongs to a cancelled certificate.
+/// - "total", "heading" (repeated headings or column numbers) or "note".
+/// - "number": the row has a certificate number and no other data.
+/// - "section": the row is below a heading or note whose rows the user chose to skip.
+/// - "no_figures", "other_event" or "other_party": a row of statistics that is empty, belongs to the event that the
+///   user did not choose, or must be signed by another participant.
+struct SkippedRow {
+  std::uint64_t line{};
+  std::string_view why;
+};
+
+/// A title, note or cell comment that is not imported.
+struct ListedText {
+  std::uint64_t line{};
+  std::string text;
+};
+
+/// A summary of the parsed events, which the user checks before signing.
+struct Totals {
+  std::uint64_t events{};  ///< number of certificates or reports
+  /// by key of the column mapping: total carats and dollars, in hundredths, and total parcels
+  std::map<std::string, std::int64_t> sums;
+  /// The earliest and latest value of the events' first date field, such as the issue date, in days since 1970.
+  std::optional<std::pair<std::int32_t, std::int32_t>> days;
+  std::uint64_t matching_totals{};  ///< number of totals written in the sheet that equal the sum of its rows
+};
+
+struct SheetReading {
+  SheetKind kind{};
+  std::string layout;  ///< identifies the sheet's column headings; see layout_id()
+  std::string event_of_layout;  ///< the event that is part of `layout`; usually empty
+  RegisterMap map;
+  /// True if the user has seen every column before, or if the sheet's format has fixed headings.
+  bool is_reviewed{};
+  std::vector<std::string> examples;  ///< a sample cell for each column of `map`
+  std::vector<Question> questions;
+  std::vector<SkippedRow> skipped;
+  /// For each event that several rows make up: the line number of its first row, and those of its other rows.
+  std::map<std::uint64_t, std::vector<std::uint64_t>> joined;
+  std::vector<ListedText> texts;
+  std::set<std::string> notices;
+  Totals totals;
+
+  /// Adds a question, unless it is already open or `limit` questions of its kind are.
+  void ask(Question question, std::size_t limit = kQuestionsMax);
+  void skip(std::uint64_t line, std::string_view why) { skipped.push_back({line, why}); }
+  /// Returns true if the user must answer a question before anything may be signed.
+  [[nodiscard]] bool has_blocking_questions() const;
+};
+
+/// Returns true if a key of Totals::sums holds hundredths, and false if it holds a count.
+bool is_amount_key(std::string_view key);
+
+/// Prepares a cell's text for use in a question or as the key of an answer. The result is one line of printable UTF-8.
+/// A long text is shortened, and ends in a hash of the whole text.
+std::string excerpt_of(std::string_view text);
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,25 @@
+// The options for reading an import file. Thread-safe: plain values.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "node/registers/mapping/saved_maps.h"
+#include "node/registers/sheet/table.h"
+#include "proto/text/countries.h"
+
+namespace kimberlite::registers {
+
+enum class ImportFormat { kNdjson, kSheet };
+
+struct ReadingOptions {
+  ImportFormat format = ImportFormat::kSheet;
+  TableSource source;             ///< the file name and encoding in it also apply to NDJSON
+  std::string event;              ///< the event that each row becomes; empty: inferred from the columns
+  std::string party;              ///< code of the participant whose office keeps the register; empty if unknown
+  std::set<std::string> signers;  ///< codes of all participants that the user can sign for; empty if unknown
+  ParticipantNames participants;  ///< empty if unknown
+  LoadSavedMaps saved;            ///< may be empty
+};
+
+}  // namespace kimberlite::registers

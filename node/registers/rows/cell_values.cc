@@ -1,0 +1,137 @@
+#include "node/registers/rows/cell_values.h"
+
+#include <google/protobuf/message.h>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/headings.h"
+#include "proto/base/digits.h"
+#include "proto/base/formats.h"
+#include "proto/event.h"
+#include "proto/schema.h"
+#include "proto/text/csv_writer.h"
+#include "proto/text/message_json.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::registers {
+namespace {
+
+namespace json = boost::json;
+using google::protobuf::FieldDescriptor;
+
+/// Returns true if `text`, which follows a comma, begins with a new list entry. Only such a comma separates entries.
+/// Other commas are decimal separators, as in "710231:12,50:500,25", or belong to a sentence.
+bool begins_entry(const FieldDescriptor& list, std::string_view text) {
+  const std::size_t colon = text.find(':');
+  if (list.message_type() == nullptr || colon == std::string_view::npos) return false;
+  const v1::FieldOption& first = field_option(*list.message_type()->field(0));
+  const std::string code = normalize_code(first, text.substr(0, colon));
+  return first.form() == v1::FieldOption::HS_CODE ? is_hs_code(code) : is_holder_code(code);
+}
+
+std::vector<std::string_view> entries_of(const FieldDescriptor& list, std::string_view cell) {
+  std::vector<std::string_view> entries;
+  std::size_t begin = 0;
+  for (std::size_t at = 0; at <= cell.size(); ++at) {
+    const bool ends = at == cell.size() || cell[at] == ';' || cell[at] == '\n' ||
+                      (cell[at] == ',' && begins_entry(list, cell.substr(at + 1)));
+    if (!ends) continue;
+    const std::string_view entry = trimmed(cell.substr(begin, at - begin));
+    if (!entry.empty()) entries.push_back(entry);
+    begin = at + 1;
+  }
+  return entries;
+}
+
+/// Copies the event's totals into each list that has a single entry without amounts.
+void complete_goods(google::protobuf::Message& event) {
+  const auto& type = *event.GetDescriptor();
+  const auto& reflection = *event.GetReflection();
+  for (int index = 0; index < type.field_count(); ++index) {
+    const FieldDescriptor* list = type.field(index);
+    if (!list->is_repeated() || list->message_type() == nullptr || reflection.FieldSize(event, list) != 1) continue;
+    auto& entry = *reflection.MutableRepeatedMessage(&event, list, 0);
+    const auto& parts = *entry.GetDescriptor();
+    for (int part = 1; part < parts.field_count(); ++part) {
+      const FieldDescriptor* own = parts.field(part);
+      const FieldDescriptor* whole = type.FindFieldByName(own->name());
+      const bool is_amount = own->cpp_type() == FieldDescriptor::CPPTYPE_INT64;
+      if (whole == nullptr || !is_amount || entry.GetReflection()->HasField(entry, own)) continue;
+      entry.GetReflection()->SetInt64(&entry, own, reflection.GetInt64(event, whole));
+    }
+  }
+}
+
+/// Returns the position and the normalized form of the certificate number at the end of a cell, or 0 and "".
+std::pair<std::size_t, std::string> find_number(std::string_view cell) {
+  constexpr std::size_t kBytesMax = 64;
+  if (cell.size() > kBytesMax || std::ranges::none_of(cell, [](char c) {
+        return is_decimal_digit(c) || (static_cast<unsigned char>(c) & 0x80U) != 0;
+      }))
+    return {};
+  for (std::size_t at = 0; at < cell.size(); at = std::min(cell.find(' ', at), cell.size()) + 1)
+    if (std::string number = parse_typed_number(cell.substr(at)).number; !number.empty())
+      return {at, std::move(number)};
+  return {};
+}
+
+}  // namespace
+
+std::string cell_text(const Row& row, std::size_t column) {
+  constexpr std::size_t kThousand = 3;
+  if (column >= row.cells.size()) return {};
+  std::string_view cell = trimmed(row.cells[column]);
+  if (cell.size() > 1 && cell[0] == '\'' && is_decimal_digit(cell[1])) cell.remove_prefix(1);
+  std::string text = without_formula_guards(cell);
+  if (text.starts_with("=\"") && text.find('"', 2) == text.size() - 1) text = text.substr(2, text.size() - 3);
+  // Write "134.525" as "134.5250", or a column that uses the point as a thousands separator would misread it.
+  const std::size_t point = text.find('.');
+  if (row.is_exact(column) && point != std::string::npos && text.size() - point - 1 == kThousand) text += '0';
+  return text;
+}
+
+std::string number_in_cell(std::string_view cell) {
+  return find_number(cell).second;
+}
+
+std::string_view words_before_number(std::string_view cell) {
+  return trimmed(cell.substr(0, find_number(cell).first));
+}
+
+bool has_only_label_before_number(std::string_view cell) {
+  if (!cell.contains(' ')) return true;
+  const std::string_view words = words_before_number(cell);
+  return normalized_words(words).empty() || is_word(Word::kRowNumber, words) ||
+         meaning_of_heading(words).keys == std::vector<std::string>{"number"} ||
+         without_words(Word::kTitle, words).empty();
+}
+
+Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view cell) {
+  if (field == nullptr || !field->is_repeated()) return json::value(cell);
+  if (is_list_of_codes(*field)) return json::array{json::value(cell)};
+  const auto entries = entries_of(*field, cell);
+  if (field->message_type() != nullptr && entries.size() == 1 && entries[0].find(':') == std::string_view::npos)
+    return json::array{json::object{{json_name(*field->message_type()->field(0)), entries[0]}}};
+  json::array list;
+  for (const auto entry : entries) {
+    auto value = entry_from_text(*field, entry);
+    if (!value) return value;
+    list.push_back(std::move(*value));
+  }
+  return list;
+}
+
+v1::Event with_complete_goods(const v1::Event& event) {
+  const auto content = open_event(event);
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  complete_goods(*message);
+  return make_event(*message);
+}
+
+}  // namespace kimberlite::registers

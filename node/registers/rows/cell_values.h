@@ -1,0 +1,44 @@
+// Converts spreadsheet cells to the values of event fields. This includes lists, and goods that are given only by their
+// HS code. Thread-safe: pure.
+#pragma once
+
+#include <google/protobuf/descriptor.h>
+
+#include <boost/json.hpp>
+#include <string>
+#include <string_view>
+
+#include "node/registers/grid.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::v1 {
+class Event;
+}
+
+namespace kimberlite::registers {
+
+/// Returns the text of a cell, trimmed and without the signs that mark it as text in a spreadsheet: a leading
+/// apostrophe, or ="...". If the workbook stores the cell as a number with three decimals, a zero is appended
+/// ("134.5250"), so that the point cannot be read as a thousands separator.
+std::string cell_text(const Row& row, std::size_t column);
+
+/// Returns the certificate number in a cell, such as "BW-0000101" for "KPC No. bw 0000101", or an empty string.
+std::string number_in_cell(std::string_view cell);
+/// Returns the words that precede the certificate number in a cell, such as "KPC No.", or an empty string.
+std::string_view words_before_number(std::string_view cell);
+/// Returns true if nothing but a label such as "KPC No." precedes the certificate number in a cell.
+bool has_only_label_before_number(std::string_view cell);
+
+/// Converts a cell to the JSON value that event_from_json expects for `field`. `field` is null if the column is not an
+/// event field, such as "actor".
+///
+/// List entries are separated by semicolons, commas or line breaks, and their parts by colons. For example,
+/// "710231:12,50:500,25; 710221:3:90" lists two kinds of goods as HS code, carats and dollars. A single HS code without
+/// amounts applies to all the goods. Fails with BAD_REQUEST if an entry has the wrong number of parts.
+Result<boost::json::value> value_of_cell(const google::protobuf::FieldDescriptor* field, std::string_view cell);
+
+/// Returns a copy of the event. If its goods are a single HS code without amounts, that entry gets the event's total
+/// carats and dollars.
+v1::Event with_complete_goods(const v1::Event& event);
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,60 @@
+#include "node/registers/rows/number_prefix.h"
+
+#include <algorithm>
+
+#include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/sheet/row_content.h"
+#include "proto/base/digits.h"
+#include "proto/base/formats.h"
+#include "proto/base/text_normalization.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// Returns the index of the column that the user or its heading assigns to `key`, or the number of columns.
+std::size_t column_with_key(const std::vector<std::string>& labels, const RegisterMap& answers, std::string_view key) {
+  const auto found = std::ranges::find_if(labels, [&](const std::string& label) {
+    if (answers.has_key(key) || answers.is_dismissed(label)) return answers.key_of(label) == key;
+    return meaning_of_heading(label).keys == std::vector{std::string(key)};
+  });
+  return static_cast<std::size_t>(found - labels.begin());
+}
+
+}  // namespace
+
+void add_number_prefixes(Table& table, const RegisterMap& answers, const ParticipantNames& participants,
+                         SheetReading& reading) {
+  // Among complete numbers, fewer digits are a count in a row of totals or a typing error.
+  constexpr std::size_t kDigitsAmongComplete = 5;
+  const std::vector<std::string> labels = column_labels(table.names);
+  const std::size_t column = column_with_key(labels, answers, kNumberKey);
+  if (column == labels.size()) return;
+  const std::size_t exporter = column_with_key(labels, answers, "exporter");
+  const std::string answer = to_upper_ascii(answer_in(answers.prefix, labels[column]));
+  const bool has_complete =
+      std::ranges::any_of(table.rows, [&](const Row& row) { return !number_in_cell(cell_text(row, column)).empty(); });
+  for (Row& row : table.rows) {
+    std::string digits = cell_text(row, column);
+    if (!only_digits(digits) || digits.size() > kNumberDigitsMax || filled_cells(row) < 2) continue;
+    if ((has_complete && digits.size() < kDigitsAmongComplete) || is_total_row(row)) continue;
+    digits.insert(0, kNumberDigits - std::min(kNumberDigits, digits.size()), '0');
+    const auto country = country_of(exporter < labels.size() ? cell_text(row, exporter) : answer, participants);
+    if (country) {
+      row.cells[column] = country->code + "-" + digits;
+    } else if (exporter == labels.size()) {
+      reading.ask({"prefix",
+                   labels[column],
+                   "no_prefix",
+                   {{"digits", digits}},
+                   "The certificate number " + digits + " on line " + std::to_string(row.line) +
+                       " has no prefix. Which two letters precede such numbers on the certificates, as in BW-" +
+                       digits + "?",
+                   {},
+                   false});
+    }
+  }
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,268 @@
+#include "node/registers/rows/register_rows.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/columns.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/register_columns.h"
+#include "node/registers/rows/register_sums.h"
+#include "node/registers/rows/row_kind.h"
+#include "node/registers/rows/row_marks.h"
+#include "node/registers/rows/same_certificate.h"
+#include "node/registers/sheet/side_text.h"
+#include "proto/base/decimal.h"
+#include "proto/base/formats.h"
+#include "proto/base/utf8.h"
+#include "proto/event.h"
+#include "proto/schema.h"
+#include "proto/text/event_countries.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::registers {
+namespace {
+
+using google::protobuf::FieldDescriptor;
+
+/// Returns true if the event occurs at most once per certificate. Notes and events with an `id` field may repeat.
+bool occurs_once(const EventKind& event) {
+  const bool is_note = !event.option->on().empty() && event.option->to_size() == 0;
+  return !is_note && event.type->FindFieldByName("id") == nullptr;
+}
+
+void add_to_totals(const v1::Event& event, Totals& totals) {
+  const auto content = open_event(event);
+  const auto& type = *content->kind->type;
+  const auto& reflection = *content->message->GetReflection();
+  ++totals.events;
+  bool dated = false;
+  for (int index = 0; index < type.field_count(); ++index) {
+    const FieldDescriptor* field = type.field(index);
+    if (can_sum(field)) {
+      std::int64_t& sum = totals.sums[json_name(*field)];
+      const bool is_count = field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
+      sum = checked_add(sum, is_count ? reflection.GetUInt32(*content->message, field)
+                                      : reflection.GetInt64(*content->message, field))
+                .value_or(sum);
+    } else if (!dated && shape_of(*field) == Shape::kDate && reflection.HasField(*content->message, field)) {
+      const std::int32_t day = reflection.GetInt32(*content->message, field);
+      const auto [first, last] = totals.days.value_or(std::pair(day, day));
+      totals.days = {std::min(first, day), std::max(last, day)};
+      dated = true;
+    }
+  }
+}
+
+class RegisterReader {
+ public:
+  RegisterReader(Table& table, const ParticipantNames& participants, SheetReading& reading)
+      : table_(table),
+        participants_(participants),
+        reading_(reading),
+        event_(*event_kind_named(reading.map.event)),
+        columns_(table, reading),
+        sums_(columns_),
+        side_text_(reading.map, reading),
+        problem_column_(problem_column(table.names)) {}
+
+  std::vector<ImportLine> run() {
+    for (Row& row : table_.rows) process_row(std::move(row));
+    if (occurs_once(event_)) reject_duplicate_numbers(lines_);
+    for (const ImportLine& line : lines_)
+      if (line.event) add_to_totals(*line.event, reading_.totals);
+    return std::move(lines_);
+  }
+
+ private:
+  /// What the last row with a certificate number was. It decides what a row without a number belongs to.
+  enum class Above { kNothing, kCertificate, kCancelled };
+
+  /// Adds a question for each empty cell below a filled one, because the two cells may have been merged. The question
+  /// blocks the import for fields whose absence would go unnoticed: dates that have a default, and optional fields that
+  /// users normally fill in.
+  void ask_about_empty_cells(const Row& row) {
+    if (row.cells.size() < table_.names.size() || problem_column_ < table_.names.size()) return;
+    has_values_.resize(columns_.all().size());
+    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
+      const auto& [label, key, field] = columns_.all()[at];
+      if (field == nullptr) continue;
+      const bool is_empty = cell_text(row, at).empty();
+      has_values_[at] = has_values_[at] || !is_empty;
+      if (!is_empty || !has_values_[at] || reading_.map.empty.contains(label)) continue;
+      const v1::FieldOption& option = field_option(*field);
+      const bool goes_unnoticed = option.default_() == v1::FieldOption::OFFICE_DAY ||
+                                  option.default_() == v1::FieldOption::VALIDITY ||
+                                  (option.optional() && option.asked());
+      const bool is_required_country =
+          option.form() == v1::FieldOption::CODE && !option.optional() && !reading_.map.defaults.contains(key);
+      if (goes_unnoticed || is_required_country) ask_about_empty_column(label, goes_unnoticed, reading_);
+    }
+  }
+
+  void process_row(Row row) {
+    const RowKind kind = kind_of_row(row, columns_);
+    const bool is_sum = kind == RowKind::kContinued && has_only_sums(row, columns_) && sums_.is_sum(row);
+    if (kind == RowKind::kTotal || is_sum) {
+      sums_.compare(row, reading_);
+      return side_text_.review_total(row);
+    }
+    if (kind == RowKind::kNote) return side_text_.review_note(row);
+    std::string number = number_in_cell(cell_text(row, columns_.number()));
+    // In a file of failed rows, the first row of each certificate has its error.
+    const bool continues = (kind == RowKind::kContinued || (!number.empty() && number == last_number_)) &&
+                           cell_text(row, problem_column_).empty();
+    // A cancelled number may be followed by a valid row with the same number, unless both rows share one cell.
+    const bool follows_cancelled =
+        above_ == Above::kCancelled && continues && (number.empty() || row.is_merged(columns_.number()));
+    if (follows_cancelled || is_cancelled_row(row, columns_, reading_)) {
+      sums_.add(row, false);
+      if (!continues) begin(Above::kCancelled, std::move(number), row);
+      return reading_.skip(row.line, "cancelled");
+    }
+    if (kind == RowKind::kNumberOnly) {
+      if (!continues) begin(Above::kNothing, {}, row);
+      return reading_.skip(row.line, "number");
+    }
+    if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
+      return join(std::move(row));
+    if (kind == RowKind::kCertificate) ask_about_empty_cells(row);
+    begin(Above::kCertificate, std::move(number), row);
+    add(std::move(row));
+  }
+
+  void begin(Above kind, std::string number, const Row& row) {
+    above_ = kind;
+    last_number_ = std::move(number);
+    filled_above_ = filled_columns(row, columns_);
+  }
+
+  /// Returns true if a row without a number belongs to the certificate above it. Asks if it could be a certificate of
+  /// its own.
+  bool may_join(const Row& row) {
+    if (!is_complete_certificate(filled_columns(row, columns_), filled_above_, columns_)) return true;
+    const std::string_view answer = answer_in(reading_.map.rows, kRowsWithoutNumber);
+    if (!answer.empty()) return answer == kJoin;
+    reading_.ask({"rows",
+                  std::string(kRowsWithoutNumber),
+                  "row_without_number",
+                  {{"line", row.line}},
+                  "Line " + std::to_string(row.line) +
+                      " has everything that a certificate needs, except a number. Should such rows be rejected, or "
+                      "joined to the certificate above them as further goods?",
+                  {std::string(kReject), std::string(kJoin)},
+                  true});
+    return false;
+  }
+
+  void join(Row row) {
+    // A cell that is merged across the rows of one certificate must count only once.
+    for (std::size_t at = 0; at < row.cells.size(); ++at)
+      if (row.is_merged(at) && at != columns_.number()) row.cells[at].clear();
+    sums_.add(row, true);
+    reading_.joined[lines_.back().number].push_back(row.line);
+    join_rows(lines_.back(), line_of(std::move(row), true), event_, field_sets_);
+  }
+
+  void add(Row row) {
+    std::string shared;  // the key of an amount whose cell is merged with that of the certificate above
+    for (std::size_t at = 0; at < columns_.all().size(); ++at)
+      if (shared.empty() && can_sum(columns_.all()[at].field) && row.is_merged(at)) shared = columns_.all()[at].key;
+    sums_.add(row, true);
+    ImportLine line = line_of(std::move(row), false);
+    if (!shared.empty()) {
+      const Error fault{
+          Reason::BAD_AMOUNT, shared,
+          "one cell is merged across several certificates. Unmerge it and enter each certificate's own amount."};
+      reject_line(line, fault);
+      if (!lines_.empty()) reject_line(lines_.back(), fault);
+    }
+    lines_.push_back(std::move(line));
+  }
+
+  ImportLine line_of(Row row, bool continues) {
+    ImportLine line;
+    line.number = line.last = row.line;
+    line.fields["action"] = reading_.map.event;
+    line.fault = check_row_width(row, table_.names.size());
+    if (!line.fault) line.fault = mark_fault(row, columns_);
+    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
+      const ReadColumn& column = columns_.all()[at];
+      if (!is_value_key(column.key)) continue;
+      const std::string cell = columns_.value_or_above(row, at);
+      if (cell.empty()) continue;
+      auto value = is_utf8(cell) ? value_of_cell(column.field, cell) : std::unexpected(not_utf8_error(column.key));
+      std::optional<Error> fault = value ? code_fault(column, cell) : std::optional(value.error());
+      if (value) line.fields[column.key] = std::move(*value);
+      if (fault && !line.fault) line.fault = std::move(fault);
+    }
+    for (const auto& [key, value] : reading_.map.defaults) {
+      auto parsed = line.fields.contains(key) ? std::nullopt
+                                              : std::optional(value_of_cell(field_named(*event_.type, key), value));
+      if (parsed) line.fields[key] = *parsed ? std::move(**parsed) : boost::json::value(value);
+    }
+    if (!line.fault && !line.fields.contains(kNumberKey) && !continues)
+      line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
+                         "the row has no certificate number. Enter the number, such as BW-0002601."};
+    read_line_metadata(line);
+    if (!line.fault) read_event(line);
+    return line;
+  }
+
+  void read_event(ImportLine& line) {
+    auto event = event_from_json(line.fields, columns_.notations());
+    if (!event) {
+      line.fault = event.error();
+      return;
+    }
+    line.event = std::make_shared<v1::Event>(with_complete_goods(*event));
+    field_sets_.record_names(line);
+    if (std::string notice = normalize_countries(participants_, *line.event); !notice.empty())
+      reading_.notices.insert(std::move(notice));
+  }
+
+  /// Returns an error if the cell is not a valid certificate number, country or trader code. For a country or trader
+  /// code, it also adds a question about what the text means.
+  std::optional<Error> code_fault(const ReadColumn& column, const std::string& cell) {
+    if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
+    const v1::FieldOption& option = field_option(*column.field);
+    if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && !is_certificate_number(cell)) {
+      const std::string_view words = words_before_number(cell);
+      return Error{Reason::MALFORMED_NUMBER, column.key,
+                   words.empty() ? invalid_number_message(cell)
+                                 : quoted_excerpt(words) + " precedes the certificate number. Remove that text."};
+    }
+    if (option.form() == v1::FieldOption::CODE && !country_of(cell, participants_))
+      return unknown_value(column, cell, "unknown_country", reading_);
+    if (option.form() == v1::FieldOption::HOLDER && !is_holder_code(normalize_code(option, cell)))
+      return unknown_value(column, cell, "unknown_code", reading_);
+    return std::nullopt;
+  }
+
+  Table& table_;
+  const ParticipantNames& participants_;
+  SheetReading& reading_;
+  const EventKind& event_;
+  RegisterColumns columns_;
+  RegisterSums sums_;
+  SideText side_text_;
+  std::size_t problem_column_;
+  FilledFieldSets field_sets_;
+  std::vector<ImportLine> lines_;
+  std::vector<bool> has_values_;  ///< for each column, whether a certificate so far had a value in it
+  Above above_ = Above::kNothing;
+  std::string last_number_;
+  FilledColumns filled_above_;
+};
+
+}  // namespace
+
+std::vector<ImportLine> read_register_rows(Table table, const ParticipantNames& participants, SheetReading& reading) {
+  return RegisterReader(table, participants, reading).run();
+}
+
+}  // namespace kimberlite::registers

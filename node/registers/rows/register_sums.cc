@@ -1,0 +1,72 @@
+#include "node/registers/rows/register_sums.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <array>
+
+#include "node/registers/rows/cell_values.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::registers {
+
+RegisterSums::RegisterSums(const RegisterColumns& columns) : columns_(columns) {
+  for (std::size_t at = 0; at < columns.all().size(); ++at)
+    if (can_sum(columns.all()[at].field)) sums_.push_back({.column = at});
+}
+
+void RegisterSums::add(const Row& row, bool is_sent) {
+  for (Sums& sums : sums_) {
+    if (!sums.readable || cell_text(row, sums.column).empty()) continue;
+    const auto read = columns_.amount(row, sums.column);
+    sums.readable = read && checked_add(sums.all.written, *read);
+    if (!sums.readable) continue;
+    for (Sum* sum : {&sums.all, &sums.since_last}) {
+      sum->written += *read;
+      sum->sent += is_sent ? *read : 0;
+    }
+  }
+}
+
+bool RegisterSums::is_one_of(std::int64_t amount, const Sums& sums) {
+  const std::array known{sums.all.sent, sums.all.written, sums.since_last.sent, sums.since_last.written};
+  return std::ranges::find(known, amount) != known.end();
+}
+
+bool RegisterSums::is_sum(const Row& row) const {
+  bool any = false;
+  for (const Sums& sums : sums_) {
+    if (!sums.readable || cell_text(row, sums.column).empty()) continue;
+    const auto read = columns_.amount(row, sums.column);
+    if (!read || !is_one_of(*read, sums)) return false;
+    any = true;
+  }
+  return any;
+}
+
+void RegisterSums::compare(const Row& row, SheetReading& reading) {
+  for (Sums& sums : sums_) {
+    const auto read = columns_.amount(row, sums.column);
+    if (read && sums.readable && is_one_of(*read, sums))
+      ++reading.totals.matching_totals;
+    else if (read && sums.readable)
+      ask_about_total(row.line, columns_.all()[sums.column].key, cell_text(row, sums.column), sums.all.sent, reading);
+    sums.since_last = {};
+  }
+}
+
+void ask_about_total(std::uint64_t line, const std::string& key, const std::string& total, std::int64_t sum,
+                     SheetReading& reading) {
+  if (reading.map.totals.contains(total)) return;
+  const std::string shown = is_amount_key(key) ? format_hundredths(sum) : std::to_string(sum);
+  reading.ask({"totals",
+               total,
+               "total_differs",
+               {{"line", line}, {"field", key}, {"total", total}, {"sum", shown}},
+               absl::StrCat("The total of ", key, " on line ", line, " is ", total, ", but its rows add up to ", shown,
+                            ". Look for a missing or wrong row, or answer \"differs\" to import anyway."),
+               {"differs"},
+               true});
+}
+
+}  // namespace kimberlite::registers

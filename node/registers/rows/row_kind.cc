@@ -1,0 +1,63 @@
+#include "node/registers/rows/row_kind.h"
+
+#include <algorithm>
+
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/sheet/row_content.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// Returns true for amounts, counts and lists, which a further row of a certificate adds to.
+bool holds_goods(const ReadColumn& column) {
+  return can_sum(column.field) || (column.field != nullptr && column.field->is_repeated());
+}
+
+}  // namespace
+
+RowKind kind_of_row(const Row& row, const RegisterColumns& columns) {
+  std::size_t read = 0;
+  std::size_t full = 0;
+  for (std::size_t at = 0; at < columns.all().size(); ++at) {
+    if (at == columns.number() || !is_value_key(columns.all()[at].key)) continue;
+    ++read;
+    full += cell_text(row, at).empty() ? 0 : 1;
+  }
+  const std::string number = cell_text(row, columns.number());
+  if (!number_in_cell(number).empty()) return full > 0 ? RowKind::kCertificate : RowKind::kNumberOnly;
+  if (is_total_row(row)) return RowKind::kTotal;
+  // A mostly empty row with words in the number column is a note, such as the name of a month beside its sum.
+  const bool has_digits = number.find_first_of("0123456789") != std::string::npos;
+  if (full == 0 || (!number.empty() && !has_digits && 2 * full < read)) return RowKind::kNote;
+  if (!number.empty()) return RowKind::kCertificate;
+  for (std::size_t at = 0; at < columns.all().size(); ++at)
+    if (holds_goods(columns.all()[at]) && is_figure(cell_text(row, at))) return RowKind::kContinued;
+  return RowKind::kNote;
+}
+
+bool has_only_sums(const Row& row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < columns.all().size(); ++at) {
+    const auto& [label, key, field] = columns.all()[at];
+    if (!can_sum(field) && is_value_key(key) && !cell_text(row, at).empty()) return false;
+  }
+  return true;
+}
+
+FilledColumns filled_columns(const Row& row, const RegisterColumns& columns) {
+  FilledColumns filled(columns.all().size());
+  for (std::size_t at = 0; at < filled.size(); ++at)
+    filled[at] = at != columns.number() && is_value_key(columns.all()[at].key) && !row.is_merged(at) &&
+                 !cell_text(row, at).empty();
+  return filled;
+}
+
+bool is_complete_certificate(const FilledColumns& row, const FilledColumns& above, const RegisterColumns& columns) {
+  bool has_details = false;
+  for (std::size_t at = 0; at < above.size(); ++at) {
+    if (above[at] && !row[at]) return false;
+    has_details = has_details || (row[at] && !holds_goods(columns.all()[at]));
+  }
+  return has_details;
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,30 @@
+// Classifies the rows of a register before their values are parsed. Thread-safe: pure.
+#pragma once
+
+#include "node/registers/grid.h"
+#include "node/registers/rows/register_columns.h"
+
+namespace kimberlite::registers {
+
+enum class RowKind {
+  kCertificate,
+  kContinued,   ///< has no number, and adds goods or list entries to the certificate above it
+  kTotal,       ///< has a cell that begins with a word for "total"
+  kNote,        ///< has figures, but none that an event could use
+  kNumberOnly,  ///< has a certificate number and no other data
+};
+
+RowKind kind_of_row(const Row& row, const RegisterColumns& columns);
+
+/// Returns true if the row has no data other than amounts and counts. A row of totals that lacks a label looks like
+/// this.
+bool has_only_sums(const Row& row, const RegisterColumns& columns);
+
+/// For each column, whether a row has a value of its own in it. A cell that is merged with the one above has none.
+using FilledColumns = std::vector<bool>;
+FilledColumns filled_columns(const Row& row, const RegisterColumns& columns);
+/// Returns true if a row without a number has every value that the certificate above it has, including details other
+/// than goods. It may then be another certificate, whose number was forgotten.
+bool is_complete_certificate(const FilledColumns& row, const FilledColumns& above, const RegisterColumns& columns);
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,116 @@
+#include "node/registers/rows/row_marks.h"
+
+#include <string>
+
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/short_dates.h"
+#include "proto/base/formats.h"
+#include "proto/base/utf8.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// The maximum number of questions about unknown codes. More than that suggests that the column is mapped wrongly.
+constexpr std::size_t kUnknownCodesMax = 20;
+
+bool has_cancelled_status(const Row& row, const std::string& label, const std::string& cell, SheetReading& reading) {
+  const std::string text = excerpt_of(cell);
+  const std::string name = label + ": " + text;
+  if (const std::string_view answer = answer_in(reading.map.status, name); !answer.empty()) return answer == kSkip;
+  if (begins_with_word(Word::kCancelled, cell)) return true;
+  if (cell == "-" || is_word(Word::kValid, cell)) return false;
+  // Under a heading such as "Cancelled" or "Date cancelled", the cells answer that heading.
+  const bool names_cancellation = contains_word(Word::kCancelled, label);
+  const bool is_date = parse_typed_date(cell, {0, 'd'}) || is_short_date(cell);
+  if (names_cancellation && (is_word(Word::kYes, cell) || is_date)) return true;
+  if (names_cancellation && is_word(Word::kNo, cell)) return false;
+  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !contains_word(Word::kCancelled, cell))
+    return false;
+  reading.ask({"status",
+               name,
+               "unknown_status",
+               {{"column", label}, {"text", text}, {"line", row.line}},
+               "Line " + std::to_string(row.line) + " has the status \"" + text +
+                   "\". Should rows with this status be skipped or imported?",
+               {std::string(kSkip), std::string(kImport)},
+               true});
+  return true;
+}
+
+bool is_skipped_as_struck(const Row& row, SheetReading& reading) {
+  const std::string_view answer = answer_in(reading.map.rows, kStruckRows);
+  if (!answer.empty()) return answer != kImport;
+  reading.ask({"rows",
+               std::string(kStruckRows),
+               "struck_rows",
+               {{"line", row.line}},
+               "Text on line " + std::to_string(row.line) +
+                   " is struck through. Should rows with such text be skipped as cancelled, or imported as they are?",
+               {std::string(kSkip), std::string(kImport)},
+               true});
+  return true;
+}
+
+}  // namespace
+
+bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
+  for (std::size_t at = 0; at < columns.all().size(); ++at) {
+    if (columns.all()[at].key != kCancelledKey) continue;
+    const std::string cell = cell_text(row, at);
+    if (!cell.empty() && has_cancelled_status(row, columns.all()[at].label, cell, reading)) return true;
+  }
+  const std::string number = cell_text(row, columns.number());
+  if (number.contains(' ') && is_word(Word::kCancelled, words_before_number(number))) return true;
+  return row.struck && is_skipped_as_struck(row, reading);
+}
+
+std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < columns.all().size(); ++at) {
+    const auto& [label, key, field] = columns.all()[at];
+    const bool is_figure = can_sum(field) || (field != nullptr && shape_of(*field) == Shape::kDate);
+    if (key != kUnitKey && !is_figure) continue;
+    const std::string cell = cell_text(row, at);
+    if (is_figure && cell.starts_with('=')) {
+      return Error{Reason::BAD_REQUEST, key.empty() ? label : key,
+                   "the file has the formula " + quoted_excerpt(cell) +
+                       ", but not its result. Open the file in a spreadsheet program, and save it again."};
+    }
+    if (is_figure || cell.empty() || is_ledger_unit(columns.value(row, at))) continue;
+    return Error{Reason::BAD_AMOUNT, label,
+                 "the row's unit is " + quoted_excerpt(cell) +
+                     ", but the ledger records carats and US dollars. Convert the amounts, and enter ct or USD here."};
+  }
+  return std::nullopt;
+}
+
+void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading) {
+  reading.ask({"empty",
+               label,
+               "empty_cells",
+               {},
+               "Some cells in this column are empty. Do they repeat the value above, or have no value?",
+               {"above", "none"},
+               blocking});
+}
+
+Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading) {
+  if (is_utf8(cell)) {
+    reading.ask(
+        {"values",
+         cell,
+         what,
+         {{"field", column.key}},
+         "\"" + excerpt_of(cell) + "\" is not a valid value for " + column.key + ". Which code does it stand for?",
+         {},
+         false},
+        kUnknownCodesMax);
+  }
+  return {Reason::FIELD_OUT_OF_RANGE, column.key,
+          quoted_excerpt(cell) +
+              (what == "unknown_country"
+                   ? " is not a known country name or code. Use a name such as Botswana or a code such as BW."
+                   : " is not a valid code. Use capital letters, digits and hyphens, as in BW-TRADER-01.")};
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,28 @@
+// Reads the marks that exclude a row from an import: a cancellation, a line through the row, or a unit that the ledger
+// does not use. Not thread-safe.
+#pragma once
+
+#include <optional>
+
+#include "node/registers/grid.h"
+#include "node/registers/reading.h"
+#include "node/registers/rows/register_columns.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::registers {
+
+/// Returns true if the row is struck through, or is marked as cancelled in a status column or before its certificate
+/// number. If the meaning of a mark is unknown, adds a question to `reading` and returns true.
+bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading);
+
+/// Returns an error if a column of units names another unit than carats or US dollars for this row, or if a value is a
+/// formula whose result the workbook does not hold.
+std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
+
+/// Asks whether the empty cells of a column repeat the value above them.
+void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading);
+/// Adds a question about what the text of a cell stands for, and returns the error for its row. `what` is
+/// "unknown_country" or "unknown_code".
+Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading);
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,176 @@
+#include "node/registers/rows/same_certificate.h"
+
+#include <google/protobuf/message.h>
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "kimberlite/v1/event.pb.h"
+#include "proto/event.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::registers {
+namespace {
+
+using google::protobuf::FieldDescriptor;
+using google::protobuf::Message;
+
+std::string lines_of(const ImportLine& first, const ImportLine& next) {
+  return "lines " + std::to_string(first.number) + " and " + std::to_string(next.number);
+}
+
+/// Returns the event's list of goods, whose entries have their own carats and dollars, or null if it has none.
+const FieldDescriptor* goods_of(const EventKind& event) {
+  for (int index = 0; index < event.type->field_count(); ++index) {
+    const FieldDescriptor* field = event.type->field(index);
+    const bool is_list = field->is_repeated() && field->message_type() != nullptr;
+    if (is_list && field->message_type()->FindFieldByName("value_cents") != nullptr) return field;
+  }
+  return nullptr;
+}
+
+class RowJoiner {
+ public:
+  RowJoiner(Message& into, const Message& more, const FieldDescriptor* goods)
+      : into_(into), more_(more), goods_(goods) {}
+
+  /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
+  std::optional<std::pair<std::string, std::string>> run() {
+    const auto& type = *into_.GetDescriptor();
+    if (goods_ != nullptr && entries(more_) == 0)
+      return std::pair(json_name(*goods_), std::string("lists no goods. If that row is a total, write Total in it."));
+    if (has_same_amounts())
+      return std::pair(json_name(*goods_),
+                       std::string("repeats the carats and value, which could be the total or the amount for each HS "
+                                   "code. Put all goods in one row, each as CODE:CARATS:USD."));
+    for (int index = 0; index < type.field_count(); ++index) {
+      const FieldDescriptor* field = type.field(index);
+      if (field->is_repeated() || !has(more_, *field)) continue;
+      if (!has(into_, *field)) continue;
+      const bool same = number(into_, *field) == number(more_, *field) &&
+                        message_to_json(into_)[json_name(*field)] == message_to_json(more_)[json_name(*field)];
+      if (is_count(*field) && same)
+        return std::pair(
+            json_name(*field),
+            std::string("repeats the number of parcels, which could mean the same parcels or additional ones. Enter "
+                        "the total in the first row, and leave the cell in the second row empty."));
+      if (!same && !is_count(*field) && !is_amount(*field))
+        return std::pair(json_name(*field),
+                         std::string("has a different value in this field. Use the same value in both rows."));
+    }
+    add_all(type);
+    return std::nullopt;
+  }
+
+ private:
+  static bool has(const Message& message, const FieldDescriptor& field) {
+    return message.GetReflection()->HasField(message, &field);
+  }
+  static std::int64_t number(const Message& message, const FieldDescriptor& field) {
+    if (field.cpp_type() == FieldDescriptor::CPPTYPE_INT64) return message.GetReflection()->GetInt64(message, &field);
+    if (field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32) return message.GetReflection()->GetUInt32(message, &field);
+    return 0;
+  }
+  [[nodiscard]] int entries(const Message& message) const {
+    return message.GetReflection()->FieldSize(message, goods_);
+  }
+  [[nodiscard]] bool is_count(const FieldDescriptor& field) const {
+    return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
+  }
+  /// Returns true if the field is the event's total carats or dollars. Each entry in the list of goods has a field of
+  /// the same name.
+  [[nodiscard]] bool is_amount(const FieldDescriptor& field) const {
+    return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_INT64 &&
+           goods_->message_type()->FindFieldByName(field.name()) != nullptr;
+  }
+
+  [[nodiscard]] bool has_same_amounts() const {
+    if (goods_ == nullptr) return false;
+    const auto& type = *into_.GetDescriptor();
+    for (int index = 0; index < type.field_count(); ++index)
+      if (is_amount(*type.field(index)) && number(into_, *type.field(index)) != number(more_, *type.field(index)))
+        return false;
+    return true;
+  }
+
+  /// Adds the last entry of the goods to an earlier one with the same HS code. Several national codes share one.
+  void join_equal_goods() {
+    const auto& reflection = *into_.GetReflection();
+    const int last = entries(into_) - 1;
+    const Message& added = reflection.GetRepeatedMessage(into_, goods_, last);
+    const auto& type = *goods_->message_type();
+    const auto code = [&](const Message& entry) { return entry.GetReflection()->GetString(entry, type.field(0)); };
+    for (int at = 0; at < last; ++at) {
+      Message& entry = *reflection.MutableRepeatedMessage(&into_, goods_, at);
+      if (code(entry) != code(added)) continue;
+      for (int part = 1; part < type.field_count(); ++part)
+        entry.GetReflection()->SetInt64(&entry, type.field(part),
+                                        number(entry, *type.field(part)) + number(added, *type.field(part)));
+      return reflection.RemoveLast(&into_, goods_);
+    }
+  }
+
+  void add_all(const google::protobuf::Descriptor& type) {
+    std::map<const FieldDescriptor*, std::int64_t> sums;
+    for (int index = 0; index < type.field_count(); ++index) {
+      const FieldDescriptor* field = type.field(index);
+      if (!field->is_repeated() && (is_amount(*field) || is_count(*field)))
+        sums[field] = number(into_, *field) + number(more_, *field);
+    }
+    // MergeFrom fills in the fields that the first row omitted, and appends to its lists.
+    Message* const into = &into_;
+    into->MergeFrom(more_);
+    if (goods_ != nullptr) join_equal_goods();
+    for (const auto& [field, sum] : sums)
+      if (field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32)
+        into->GetReflection()->SetUInt32(into, field, static_cast<std::uint32_t>(sum));
+      else
+        into->GetReflection()->SetInt64(into, field, sum);
+  }
+
+  Message& into_;
+  const Message& more_;
+  const FieldDescriptor* goods_;
+};
+
+}  // namespace
+
+void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets) {
+  first.last = next.last;
+  if (first.fault) return;
+  if (next.fault) {
+    next.fault->message =
+        "line " + std::to_string(next.number) + " (part of the same certificate): " + next.fault->message;
+    return reject_line(first, *std::move(next.fault));
+  }
+  const auto content = open_event(*first.event);
+  const auto more = open_event(*next.event);
+  const std::unique_ptr<Message> joined(content->message->New());
+  joined->CopyFrom(*content->message);
+  if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event)).run()) {
+    return reject_line(first,
+                       {Reason::BAD_REQUEST, contradiction->first,
+                        lines_of(first, next) + " belong to one certificate, but the second " + contradiction->second});
+  }
+  first.event = std::make_shared<v1::Event>(make_event(*joined));
+  field_sets.join(first, next);
+}
+
+void reject_duplicate_numbers(std::vector<ImportLine>& lines) {
+  std::map<std::string, ImportLine*> seen;
+  for (ImportLine& line : lines) {
+    const std::string number = line.event ? event_certificate_number(*line.event) : std::string();
+    const auto [before, is_new] = seen.emplace(number, &line);
+    if (number.empty() || is_new) continue;
+    const Error fault{
+        Reason::BAD_REQUEST, "number",
+        lines_of(*before->second, line) + " have the same certificate number. Correct or remove one of them."};
+    reject_line(*before->second, fault);
+    reject_line(line, fault);
+  }
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,116 @@
+#include "node/registers/sheet/file_kind.h"
+
+#include <absl/strings/ascii.h>
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include "proto/base/utf8.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::registers {
+namespace {
+
+constexpr std::string_view kPicture =
+    "this file is a picture or a scan, not a spreadsheet. Use the original spreadsheet file.";
+constexpr std::string_view kPacked = "this file is a compressed archive. Extract it and use the file inside.";
+constexpr std::string_view kDatabase = "this file is a database. Export the table as .xlsx or CSV.";
+constexpr std::string_view kLockFile =
+    "this is the lock file of a spreadsheet that is open in another program. Choose the file without \"~\" in its "
+    "name.";
+
+struct MagicBytes {
+  std::size_t at;
+  std::string_view bytes;
+  std::string_view message;
+};
+
+constexpr std::array kMagicBytes{
+    MagicBytes{0, "%PDF-", "this file is a PDF, not a spreadsheet. Use the original spreadsheet file."},
+    MagicBytes{0, "{\\rtf", "this file is a word processor document (.rtf). Copy its table into a spreadsheet."},
+    MagicBytes{0, "\xFF\xD8\xFF", kPicture},
+    MagicBytes{0, "\x89PNG", kPicture},
+    MagicBytes{0, "GIF8", kPicture},
+    MagicBytes{0, std::string_view("II*\0", 4), kPicture},
+    MagicBytes{0, std::string_view("MM\0*", 4), kPicture},
+    MagicBytes{4, "ftyphei", kPicture},
+    MagicBytes{4, "ftypmif1", kPicture},
+    MagicBytes{8, "WEBPVP8", kPicture},
+    MagicBytes{0, "\x1F\x8B\x08", kPacked},
+    MagicBytes{0, "7z\xBC\xAF\x27\x1C", kPacked},
+    MagicBytes{0, "Rar!\x1A\x07", kPacked},
+    MagicBytes{0, "\xFD\x37zXZ", kPacked},
+    MagicBytes{0, "BZh91AY&SY", kPacked},
+    MagicBytes{4, "Standard Jet DB", kDatabase},
+    MagicBytes{4, "Standard ACE DB", kDatabase},
+    MagicBytes{0, "SQLite format 3", kDatabase},
+};
+
+/// The first bytes of an OLE compound file. Microsoft Office used this format before 2007, and Excel still uses it for
+/// password-protected workbooks.
+constexpr std::string_view kCompoundFileMagic = "\xD0\xCF\x11\xE0";
+
+/// Returns true if the compound file contains this stream name. Stream names are stored in UTF-16.
+bool has_part(std::string_view container, std::string_view name) {
+  std::string wide;
+  for (const char letter : name) wide.append({letter, '\0'});
+  return container.contains(wide);
+}
+
+std::string_view compound_file_message(std::string_view container) {
+  if (has_part(container, "EncryptedPackage"))
+    return "this workbook is protected by a password. Open it, remove the password (File > Info > Protect Workbook) "
+           "and save it again.";
+  if (has_part(container, "WordDocument"))
+    return "this file is a Word document (.doc). Copy its table into a spreadsheet.";
+  return "this workbook is in the old Excel 97-2003 format (.xls). Open it and save it as .xlsx.";
+}
+
+/// Returns an error message if the file is HTML or XML, and an empty string otherwise.
+std::string_view markup_message(std::string_view bytes) {
+  constexpr std::size_t kLookedAtBytes = 4096;
+  const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kLookedAtBytes)));
+  const std::string begin = absl::AsciiStrToLower({text.data(), text.size()});
+  if (!begin.starts_with('<')) return {};
+  if (begin.contains("schemas-microsoft-com:office:spreadsheet") && begin.starts_with("<?xml"))
+    return "this workbook is in the Excel 2003 XML format. Open it and save it as .xlsx.";
+  if (begin.contains("opendocument"))
+    return "this workbook is in the flat OpenDocument XML format (.fods). Open it and save it as .ods.";
+  for (const std::string_view tag : {"<html", "<!doctype html", "<table", "<head", "<meta", "<style", "<div"})
+    if (begin.contains(tag))
+      return "this file is a web page (HTML), even if its name ends in .xls. Open it in Excel or LibreOffice and save "
+             "it as .xlsx.";
+  return begin.starts_with("<?xml") ? "this file is XML, not a spreadsheet. Use an .xlsx, .ods or CSV file." : "";
+}
+
+bool is_lock_file(std::string_view bytes, std::string_view name) {
+  name.remove_prefix(name.find_last_of("/\\") + 1);
+  if (name.starts_with("~$") || name.starts_with(".~lock.")) return true;
+  // Excel's lock file holds the same name twice, each time preceded by its length. The first copy uses single bytes,
+  // and the second uses UTF-16 and starts at byte 55.
+  constexpr std::size_t kBytes = 165;
+  constexpr std::size_t kWideName = 55;
+  return bytes.size() == kBytes && bytes[0] != '\0' && bytes[0] == bytes[kWideName] && bytes[kWideName + 1] == '\0';
+}
+
+}  // namespace
+
+std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_view name) {
+  std::string_view message;
+  const auto kind = std::ranges::find_if(kMagicBytes, [&](const MagicBytes& one) {
+    return bytes.size() > one.at && bytes.substr(one.at).starts_with(one.bytes);
+  });
+  if (is_lock_file(bytes, name))
+    message = kLockFile;
+  else if (bytes.starts_with(kCompoundFileMagic))
+    message = compound_file_message(bytes);
+  else if (kind != kMagicBytes.end())
+    message = kind->message;
+  else
+    message = markup_message(bytes);
+  if (message.empty()) return std::nullopt;
+  return Error{Reason::BAD_REQUEST, "file", std::string(message)};
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,46 @@
+// Reviews the content around a table: titles, notes, cell comments, further tables and other sheets. Such content can
+// change what the rows mean, as "values in EUR" does. So it is ignored only if every word of it is known to be
+// harmless, or if the user dismissed it. Not thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "node/registers/mapping/register_map.h"
+#include "node/registers/reading.h"
+#include "node/registers/sheet/table.h"
+
+namespace kimberlite::registers {
+
+class SideText {
+ public:
+  /// `answers` holds the user's answers about notes. REQUIRES: `reading` outlives this object.
+  SideText(const RegisterMap& answers, SheetReading& reading);
+
+  /// Reviews the sheet's name, titles and comments, and removes notes and repeated headings from `table.rows`. Rows
+  /// below the table's own headings in another order are reordered. Rows below other headings are removed, unless the
+  /// user answered that they have the same columns.
+  void separate(Table& table);
+  /// Reviews a row that has figures but produces no event.
+  void review_note(const Row& row);
+  /// Reviews the label of a total, which may name a unit.
+  void review_total(const Row& row);
+
+ private:
+  /// Lists the text, or asks about it. Returns true if the rows below it must be skipped.
+  bool review(std::uint64_t line, const std::string& text, std::string_view why, bool may_head_rows);
+  bool take_data_row(Row& row, const Table& table);
+
+  SheetReading& reading_;
+  std::map<std::string, std::string> answers_;  ///< by text, with its dates masked
+  bool ignores_all_{};
+  bool skips_rows_{};
+  std::vector<std::size_t> order_;
+};
+
+/// Asks about the workbook's other sheets. If the user chose the sheet (`is_chosen`), they are only listed.
+void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& answers, SheetReading& reading);
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,360 @@
+#include "node/registers/statistics/statistics_rows.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <memory>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/row_marks.h"
+#include "node/registers/sheet/row_content.h"
+#include "node/registers/sheet/side_text.h"
+#include "node/registers/statistics/report_figures.h"
+#include "node/registers/statistics/row_periods.h"
+#include "proto/base/decimal.h"
+#include "proto/base/formats.h"
+#include "proto/base/utf8.h"
+#include "proto/schema.h"
+#include "proto/text/event_json.h"
+#include "proto/event.h"
+#include "kimberlite/v1/reports.pb.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// The HS subheadings of rough diamonds.
+constexpr std::array<std::string_view, 3> kRoughCodes{"710210", "710221", "710231"};
+
+bool is_world_or_total(const std::string& text) {
+  return is_word(Word::kWorld, text) || begins_with_word(Word::kTotal, text);
+}
+
+struct Report {
+  std::uint64_t line{};
+  std::string actor;
+  std::string_view event;
+  std::string period;
+  std::vector<std::uint64_t> further_lines;
+  ReportFigures figures;
+  std::string source;
+  std::string cause;
+  std::optional<Error> fault;
+};
+
+class StatisticsReader {
+ public:
+  StatisticsReader(const Table& table, const StatisticsOptions& options, SheetReading& reading)
+      : table_(table),
+        options_(options),
+        reading_(reading),
+        columns_(table, reading),
+        periods_(table, columns_, reading),
+        side_text_(reading.map, reading) {}
+
+  std::vector<ImportLine> run() {
+    for (const Row& row : table_.rows) process_row(row);
+    ask_about_absent_flows();
+    std::vector<ImportLine> lines;
+    for (Report& report : reports_) {
+      ImportLine line = line_of(report);
+      if (line.fault && !is_own(report.actor)) {
+        reading_.skip(report.line, "other_party");
+        for (const std::uint64_t further : report.further_lines) reading_.skip(further, "other_party");
+        continue;
+      }
+      if (!report.further_lines.empty()) reading_.joined[report.line] = std::move(report.further_lines);
+      lines.push_back(std::move(line));
+    }
+    return lines;
+  }
+
+ private:
+  [[nodiscard]] bool is_own(const std::string& actor) const {
+    return actor.empty() || options_.signers.empty() || options_.signers.contains(actor);
+  }
+  [[nodiscard]] bool has(std::string_view key) const { return columns_.find(key) < columns_.all().size(); }
+  [[nodiscard]] std::string text_of(const Row& row, std::string_view key) const {
+    std::string cell = columns_.value(row, columns_.find(key));
+    return cell.empty() ? std::string(answer_in(reading_.map.defaults, key)) : cell;
+  }
+
+  /// Returns the columns of a flow's figures. `flow` is empty for the columns that the flow column applies to.
+  [[nodiscard]] std::array<std::size_t, kFigures.size()> figure_columns(std::string_view flow) const {
+    std::array<std::size_t, kFigures.size()> places{};
+    for (std::size_t at = 0; at < places.size(); ++at)
+      places.at(at) = columns_.find(flow.empty() ? std::string(kFigures.at(at)) : figure_key(flow, kFigures.at(at)));
+    return places;
+  }
+
+  [[nodiscard]] bool has_figures(const Row& row, std::string_view flow) const {
+    return std::ranges::any_of(figure_columns(flow), [&](std::size_t at) { return !columns_.value(row, at).empty(); });
+  }
+
+  /// Returns a copy of the row in which the user's answer "above" has been applied.
+  Row with_values_above(Row row) {
+    row.cells.resize(std::max(row.cells.size(), table_.names.size()));
+    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
+      const auto& [label, key, field] = columns_.all()[at];
+      if (!is_value_key(key) || can_sum(field)) continue;
+      std::string cell = columns_.value_or_above(row, at);
+      if (cell_text(row, at).empty()) row.cells[at] = std::move(cell);
+    }
+    return row;
+  }
+
+  void process_row(const Row& written) {
+    if (is_cancelled_row(written, columns_, reading_)) return reading_.skip(written.line, "cancelled");
+    const std::string actor = text_of(written, "actor");
+    const bool is_partner_total = is_world_or_total(text_of(written, "partner"));
+    if (is_world_or_total(actor) || (!is_partner_total && is_total_row(written)))
+      return side_text_.review_total(written);
+    const Row row = with_values_above(written);
+    // The columns of single flows are read only for the map's event, because a row yields at most one event.
+    std::vector<std::string_view> parts;
+    for (const std::string_view flow : kFlows)
+      if (event_of_flow(flow) == reading_.map.event && has_figures(row, flow)) parts.push_back(flow);
+    if (parts.empty() && has_figures(row, "")) parts.emplace_back();
+    if (parts.empty() && !periods_.period_of(row, true)) return side_text_.review_note(row);
+    if (parts.empty()) return reading_.skip(row.line, "no_figures");
+    const std::string_view flow = parts[0].empty() ? flow_of_row(row, columns_, reading_.map) : parts[0];
+    if (!flow.empty() && !options_.event.empty() && event_of_flow(flow) != options_.event)
+      return reading_.skip(row.line, "other_event");
+    Report& report = report_of(row, flow);
+    if (report.fault) return;
+    auto added = add_row(written, row, parts, report);
+    if (added) return;
+    if (row.line != report.line) added.error().message.insert(0, "line " + std::to_string(row.line) + ": ");
+    report.fault = added.error();
+  }
+
+  Result<std::string> actor_of(const Row& row) {
+    const std::string text = text_of(row, "actor");
+    if (!has("actor") && text.empty()) return text;
+    if (text.empty()) return empty_cell("actor", true, "the row names no country. Enter one, such as Botswana.");
+    const auto country = country_of(text, options_.participants);
+    if (!country) return std::unexpected(unknown_value({"", "actor"}, text, "unknown_country", reading_));
+    // A member state's own figures are not those of the participant that represents it, so it keeps its own code.
+    return country->member_state.empty() ? country->code : country->member_state;
+  }
+
+  /// Asks what the empty cells of a column mean, and returns the error for the row.
+  std::unexpected<Error> empty_cell(std::string_view key, bool may_repeat, std::string message) {
+    const std::string& label = columns_.all()[columns_.find(key)].label;
+    const bool is_open = !reading_.map.empty.contains(label);
+    if (is_open && may_repeat) ask_about_empty_column(label, false, reading_);
+    if (is_open && !may_repeat) {
+      reading_.ask({"empty",
+                    label,
+                    "empty_figures",
+                    {},
+                    "Some cells in this column are empty. Answer \"none\" to report zero for them.",
+                    {"none"},
+                    false});
+    }
+    return fail(Reason::BAD_REQUEST, std::string(key), std::move(message));
+  }
+
+  /// Returns the report that the row belongs to. If that is unclear, returns a new report with the error.
+  Report& report_of(const Row& row, std::string_view flow) {
+    const auto actor = actor_of(row);
+    auto period = periods_.period_of(row, flow == kProduction);
+    if (!period && has("year") && text_of(row, "year").empty())
+      period = empty_cell("year", true, period.error().message);
+    Report next{.line = row.line,
+                .actor = actor.value_or(""),
+                .event = flow.empty() ? reading_.map.event : event_of_flow(flow)};
+    if (!actor || !period) {
+      next.fault = actor ? period.error() : actor.error();
+    } else if (flow.empty()) {
+      next.fault = Error{Reason::BAD_REQUEST, "flow",
+                         quoted_excerpt(text_of(row, "flow")) + " is not a flow. Write Production, Export or Import."};
+    } else if (flow != kProduction && period->kind != WrittenPeriod::Kind::kQuarter) {
+      next.fault = Error{Reason::BAD_DATES, "period",
+                         "trade is reported by quarter, so figures for " + period_name(*period) +
+                             " cannot be imported. Use one row for each quarter."};
+    }
+    if (next.fault) return reports_.emplace_back(std::move(next));
+    if (flow == kProduction && period->kind == WrittenPeriod::Kind::kQuarter)
+      *period = {period->year, WrittenPeriod::Kind::kHalfYear, (period->number + 1) / 2};
+    next.period = period_name(*period);
+    const auto [place, is_new] = places_.emplace(std::pair(next.actor, next.period), reports_.size());
+    if (is_new) return reports_.emplace_back(std::move(next));
+    reports_[place->second].further_lines.push_back(row.line);
+    return reports_[place->second];
+  }
+
+  Result<Figures> figures_of(const Row& row, std::string_view part, const Report& report) {
+    Figures figures{};
+    const auto places = figure_columns(part);
+    for (std::size_t at = 0; at < figures.size(); ++at) {
+      if (places.at(at) == columns_.all().size() || (at == 0 && report.event == kProductionEvent)) continue;
+      const auto& [label, key, field] = columns_.all()[places.at(at)];
+      if (row.is_merged(places.at(at)))
+        return fail(Reason::BAD_AMOUNT, key, "one cell is merged across several rows. Enter each row's own figure.");
+      if (columns_.value(row, places.at(at)).empty()) {
+        if (answer_in(reading_.map.empty, label) == "none") continue;
+        if (!is_own(report.actor)) return fail(Reason::BAD_AMOUNT, key, "the cell is empty");
+        return empty_cell(key, false, "the cell is empty. Enter the figure, or 0.");
+      }
+      const auto amount = columns_.amount(row, places.at(at));
+      if (!amount) return fail(amount.error().reason, key, amount.error().message);
+      figures.at(at) = *amount;
+    }
+    return figures;
+  }
+
+  Result<void> read_partner(const Row& row, FigureRow& figures) {
+    const std::string code = text_of(row, "hs");
+    const std::string partner = text_of(row, "partner");
+    figures.is_total = is_world_or_total(partner);
+    figures.hs = is_world_or_total(code) ? "" : normalize_code(field_option(*statistics_field("hs")), code);
+    figures.details.append(figures.is_total ? "" : partner).append("\n").append(code);
+    const bool needs_code = has("partner") ? !figures.is_total : has("hs");
+    if ((needs_code || !figures.hs.empty()) && std::ranges::count(kRoughCodes, figures.hs) == 0)
+      return fail(Reason::FIELD_OUT_OF_RANGE, "hs",
+                  quoted_excerpt(code) + " is not an HS code of rough diamonds. Use 710210, 710221 or 710231.");
+    if (!has("partner") || figures.is_total) return {};
+    if (partner.empty())
+      return empty_cell("partner", true, "the row names no trading partner. Enter one, such as India.");
+    const auto country = country_of(partner, options_.participants);
+    if (!country) return std::unexpected(unknown_value({"", "partner"}, partner, "unknown_country", reading_));
+    if (std::string notice = representation_notice(*country, options_.participants); !notice.empty())
+      reading_.notices.insert(std::move(notice));
+    figures.partner = country->code;
+    return {};
+  }
+
+  Result<void> add_row(Row written, const Row& row, const std::vector<std::string_view>& parts, Report& report) {
+    if (auto fault = check_row_width(written, table_.names.size())) return std::unexpected(*std::move(fault));
+    if (auto fault = mark_fault(row, columns_)) return std::unexpected(*std::move(fault));
+    for (const std::string_view part : parts) {
+      FigureRow figures{.line = row.line, .flow = part.empty() ? flow_of_row(row, columns_, reading_.map) : part};
+      const WrittenPeriod period = *periods_.period_of(row, figures.flow == kProduction);
+      if (figures.flow == kProduction && period.kind == WrittenPeriod::Kind::kQuarter) figures.quarter = period.number;
+      figures.details = text_of(row, "category");
+      if (figures.flow != kProduction) TRY(read_partner(row, figures));
+      TRY_ASSIGN(figures.figures, figures_of(row, part, report));
+      TRY_ASSIGN(const bool is_new, report.figures.add(figures));
+      if (!is_new) TRY(check_repeated_row(row, report));
+      flows_.insert(figures.flow);
+    }
+    for (auto [key, text] : {std::pair{"source", &report.source}, {"cause", &report.cause}}) {
+      if (text->empty()) *text = text_of(row, key);
+      if (!is_utf8(*text)) return std::unexpected(not_utf8_error(key));
+    }
+    return {};
+  }
+
+  /// A second row for the same period may add to the first, correct it, or be a copy of it.
+  Result<void> check_repeated_row(const Row& row, const Report& report) {
+    const std::string_view answer = answer_in(reading_.map.rows, kRepeatedPeriods);
+    if (answer == kJoin) return {};
+    if (answer.empty() && is_own(report.actor)) {
+      reading_.ask({"rows",
+                    std::string(kRepeatedPeriods),
+                    "repeated_period",
+                    {{"line", row.line}, {"period", report.period}},
+                    "Line " + std::to_string(row.line) + " has further figures for " + report.period +
+                        ", and nothing distinguishes it from an earlier row. Should such rows be added up (\"join\") "
+                        "or rejected?",
+                    {std::string(kJoin), std::string(kReject)},
+                    false});
+    }
+    return fail(Reason::BAD_REQUEST, "period",
+                "an earlier row has figures for the same period. Keep one of the rows, or add them up.");
+  }
+
+  /// A report of trade states both exports and imports, so a table with only one of them would report zero for the
+  /// other.
+  void ask_about_absent_flows() {
+    const bool has_exports = flows_.contains(kExports);
+    if (has_exports == flows_.contains(kImports)) return;
+    const std::string absent(has_exports ? kImports : kExports);
+    if (reading_.map.rows.contains("no " + absent)) return;
+    reading_.ask({"rows",
+                  "no " + absent,
+                  has_exports ? "no_imports" : "no_exports",
+                  {},
+                  "A quarter's report states both exports and imports, but the table has no " + absent +
+                      ". Add them to the table, or answer \"zero\" if there were none.",
+                  {"zero"},
+                  true});
+  }
+
+  void add_to_totals(const Report& report) {
+    ++reading_.totals.events;
+    for (const std::string_view flow : kFlows) {
+      if (event_of_flow(flow) != report.event) continue;
+      const Figures sums = report.figures.sums(flow);
+      for (std::size_t at = 1; at < sums.size(); ++at) {
+        std::int64_t& total = reading_.totals.sums[figure_key(flow, kFigures.at(at))];
+        total = checked_add(total, sums.at(at)).value_or(total);
+      }
+    }
+  }
+
+  Result<v1::Event> event_of(const Report& report) {
+    if (report.fault) return std::unexpected(*report.fault);
+    const bool is_year = report.period.size() == 4;
+    if (!is_year && !report.source.empty())
+      reading_.notices.insert("The ledger records a source only for whole years, so it is left out of other reports");
+    if (report.event == kTradeEvent) {
+      v1::StatsTrade trade = report.figures.trade(report.period);
+      trade.set_cause(report.cause);
+      return make_event(trade);
+    }
+    TRY_ASSIGN(auto production, report.figures.production(report.period));
+    production.set_cause(report.cause);
+    if (is_year) production.set_source(report.source);
+    return make_event(production);
+  }
+
+  ImportLine line_of(const Report& report) {
+    ImportLine line{
+        .number = report.line, .last = report.line, .actor = report.actor, .action = std::string(report.event)};
+    // With an expected result, an import skips the line if it has no key for the actor.
+    if (!report.actor.empty()) line.expect = "accepted";
+    auto event = event_of(report);
+    if (!event) {
+      line.fields = {{"action", line.action}, {"period", report.period}};
+      line.fault = event.error();
+      return line;
+    }
+    if (is_own(report.actor)) {
+      report.figures.compare_totals(reading_);
+      add_to_totals(report);
+    }
+    line.fields = event_to_json(*event);
+    line.event = std::make_shared<v1::Event>(*std::move(event));
+    field_sets_.record_names(line);
+    return line;
+  }
+
+  const Table& table_;
+  const StatisticsOptions& options_;
+  SheetReading& reading_;
+  RegisterColumns columns_;
+  RowPeriods periods_;
+  SideText side_text_;
+  FilledFieldSets field_sets_;
+  std::vector<Report> reports_;
+  std::map<std::pair<std::string, std::string>, std::size_t> places_;  ///< index in `reports_` by actor and period
+  std::set<std::string_view> flows_;
+};
+
+}  // namespace
+
+std::vector<ImportLine> read_statistics_rows(const Table& table, const StatisticsOptions& options,
+                                             SheetReading& reading) {
+  return StatisticsReader(table, options, reading).run();
+}
+
+}  // namespace kimberlite::registers

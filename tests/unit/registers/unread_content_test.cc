@@ -1,0 +1,274 @@
+// Tests that everything with content in a register is read, or is dismissed by the user: columns, titles, notes, further
+// heading rows, tables and sheets, and marks on rows.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "tests/unit/registers/office.h"
+
+namespace kimberlite::registers::test {
+namespace {
+
+using ::testing::AllOf;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+const std::string kHead = "Certificate No,Destination,Carats,Value,Parcels,HS code";
+const std::string kFirstRow = "BW-0000001,IN,134.52,10508.82,1,710231";
+const std::string kSecondRow = "BW-0000002,IN,264.20,21649.38,1,710231";
+const std::string kFirstEvent = "BW-0000001 IN 134.52ct $10508.82 1 710231:134.52\n";
+const std::string kSecondEvent = "BW-0000002 IN 264.20ct $21649.38 1 710231:264.20\n";
+const std::string kTable = kHead + "\n" + kFirstRow + "\n" + kSecondRow + "\n";
+const std::string kEvents = kFirstEvent + kSecondEvent;
+
+/// Returns the register with one more column.
+std::string with_column(const std::string& name, const std::string& first, const std::string& second) {
+  return kHead + "," + name + "\n" + kFirstRow + "," + first + "\n" + kSecondRow + "," + second + "\n";
+}
+
+TEST(UnreadColumns, AreAskedAboutOnceAndStayDismissed) {
+  Office office;
+  EXPECT_EQ(office.read(with_column("Remarks", "urgent", "")), kEvents + "?? columns Remarks: unread_column\n");
+  EXPECT_THAT(office.read(with_column("Remarks", "urgent", "")), HasSubstr("??")) << "reading again is no answer";
+  office.answer("columns", "Remarks", "");
+  EXPECT_EQ(office.read(with_column("Remarks", "cancelled", "EUR")), kEvents);
+  EXPECT_EQ(office.read("Officer," + kHead + ",Remarks\nA," + kFirstRow + ",x\nB," + kSecondRow + ",y\n"),
+            kEvents + "?? columns Officer: unread_column\n")
+      << "the answer also holds for another layout";
+}
+
+TEST(UnreadColumns, ThatAddNothingNeedNoQuestion) {
+  for (const std::string& text :
+       {with_column("Remarks", "", ""), with_column("Status", "Issued", "Issued"), with_column("Office", "North", "North"),
+        with_column("Currency", "USD", "USD"), with_column("S/N", "1", "2"), with_column("Gross", "134.52", "264.20")})
+    EXPECT_EQ(Office().read(text), kEvents) << text;
+}
+
+TEST(UnreadColumns, AreAskedAboutWhenTheyChange) {
+  const auto next_month = [](const std::string& before, const std::string& first, const std::string& second) {
+    Office office;
+    EXPECT_EQ(office.read(with_column("Status", before, before)), kEvents);
+    return office.read(with_column("Status", first, second));
+  };
+  EXPECT_EQ(next_month("Issued", "Issued", "Issued"), kEvents);
+  EXPECT_EQ(next_month("Issued", "", ""), kEvents);
+  EXPECT_THAT(next_month("Issued", "Issued", "Cancelled"), HasSubstr("?? columns Status: unread_cancelled"));
+  EXPECT_THAT(next_month("Issued", "Issued", "On hold"), HasSubstr("?? columns Status: changed_column"));
+  EXPECT_THAT(next_month("Issued", "On hold", "On hold"), HasSubstr("?? columns Status: changed_column"));
+  EXPECT_THAT(next_month("Issued", "Issued", ""), HasSubstr("?? columns Status: changed_column"));
+  EXPECT_THAT(next_month("", "", "short"), HasSubstr("?? columns Status: changed_column"));
+}
+
+TEST(UnreadColumns, AConstantThatMayMatterIsAskedAbout) {
+  for (const std::string value : {"EUR", "g", "Draft", "Yes", "1345.20", "in thousands"})
+    EXPECT_THAT(Office().read(with_column("Other", value, value)), HasSubstr("?? columns Other")) << value;
+  EXPECT_THAT(Office().read(with_column("Currency", "Local", "Local")), HasSubstr("?? columns Currency: unread_unit"));
+  EXPECT_THAT(Office().read(kHead + ",Remarks\n" + kFirstRow + ",short on arrival\n"), HasSubstr("?? columns Remarks"))
+      << "one row does not show that a column is constant";
+  EXPECT_THAT(Office().read(workbook_of(kHead + "\n" + kFirstRow + ",,see below")), HasSubstr("?? columns column H"));
+}
+
+TEST(UnreadColumns, AColumnOfUnitsRejectsRowsInOtherUnits) {
+  Office office;
+  const std::string text = with_column("Currency", "US$", "EUR");
+  EXPECT_THAT(office.read(text), HasSubstr("?? columns Currency: unread_unit"));
+  office.answer("columns", "Currency", "unit");
+  EXPECT_EQ(office.read(text), kFirstEvent + "! 3 Currency\n");
+}
+
+TEST(UnreadColumns, MapsOfEarlierReleasesKeepWorkingExceptForWrongResults) {
+  const std::string released =
+      "event = \"cert.issue\"\n[columns]\n\"Certificate No\" = \"number\"\nDestination = \"importer\"\n"
+      "Carats = \"carats\"\nValue = \"usd\"\nParcels = \"parcels\"\n\"HS code\" = \"hs\"\nRemarks = \"\"\n[default]\n";
+  Office office;
+  office.read(with_column("Remarks", "", ""));
+  office.replace_map(released);
+  EXPECT_EQ(office.read("Northern sorting house\n" + with_column("Remarks", "urgent", "by air")), kEvents);
+  EXPECT_EQ(office.read(with_column("Remarks", "late", "")), kEvents) << "also after the map was written again";
+  EXPECT_THAT(office.read("Values in EUR\n" + with_column("Remarks", "", "Certificate cancelled")),
+              AllOf(HasSubstr("?? notes Values in EUR: note_unit"), HasSubstr("?? columns Remarks: unread_cancelled")));
+}
+
+TEST(ReceivedWeight, ASecondWeightIsAlwaysAQuestion) {
+  for (const std::string other : {"Carats found", "Weight on arrival", "Verified weight", "Poids constaté"})
+    for (const std::string found : {"120.10", "134.52", ""}) {
+      Office office;
+      office.options.party = "IN";
+      const std::string text = "Certificate,Carats declared," + other + "\nBW-0000001,134.52," + found + "\n";
+      EXPECT_THAT(office.read(text), AllOf(HasSubstr("?? columns Carats declared: received_weight"),
+                                           HasSubstr("?? columns " + other + ": received_weight")));
+      if (found.empty()) continue;
+      office.answer("columns", other, "carats");
+      EXPECT_THAT(office.read(text), Not(HasSubstr("columns " + other))) << "an answer is not asked for again";
+      office.answer("columns", "Carats declared", "");
+      EXPECT_EQ(office.read(text), "[receipt.confirm BW-0000001 " + found + "]\n");
+    }
+}
+
+TEST(ReceivedWeight, AnOfficesOwnRegisterDoesNotMakeArrivalsIssues) {
+  Office office;
+  office.read(kTable);
+  EXPECT_EQ(office.read("Certificate No,Exporting country,Carats\nIN-0000001,IN,12.50\n"),
+            "[receipt.confirm IN-0000001 12.50 IN]\n");
+  const std::string head = "Certificate No,Carats\n";
+  for (int month = 0; month < 2; ++month) {
+    EXPECT_EQ(office.read(head + "BW-0000001,1\n"), "BW-0000001  1.00ct $0.00 0\n");
+    EXPECT_EQ(office.read(head + "IN-0000001,1\n"), "[receipt.confirm IN-0000001 1.00]\n") << "the headings are the same";
+  }
+}
+
+TEST(Cancellations, AreRecognizedInManyForms) {
+  for (const auto& [name, first, second] : {std::tuple{"Cancelled", "No", "Yes"},
+                                            {"Cancelled", "", "X"},
+                                            {"Date cancelled", "", "2026-12-01"},
+                                            {"Status", "Issued", "Draft"}}) {
+    Office office;
+    EXPECT_THAT(office.read(with_column(name, first, second)), HasSubstr(": unread_cancelled")) << name;
+    office.answer("columns", name, "cancelled");
+    EXPECT_EQ(office.read(with_column(name, first, second)), kFirstEvent + "- 3 cancelled\n");
+  }
+  EXPECT_EQ(Office().read(kHead + "\nKPC No. " + kFirstRow + "\nCANCELLED " + kSecondRow), kFirstEvent + "- 3 cancelled\n");
+  EXPECT_EQ(Office().read(kHead + "\nreplaces " + kFirstRow), "! 2 number\n");
+  EXPECT_THAT(Office().read(kTable + "Cancelled: BW-0000002\n"), HasSubstr("?? notes Cancelled: BW-0000002"));
+}
+
+TEST(Cancellations, AnUnknownStatusIsAskedAbout) {
+  Office office;
+  const std::string text = with_column("Status", "On hold", "Void");
+  office.read(text);
+  office.answer("columns", "Status", "cancelled");
+  EXPECT_EQ(office.read(text), "?? status Status: On hold: unknown_status\n- 2 cancelled\n- 3 cancelled\n");
+  office.answer("status", "Status: On hold", "import");
+  EXPECT_EQ(office.read(text), kFirstEvent + "- 3 cancelled\n");
+}
+
+TEST(Cancellations, StruckRowsAreAskedAbout) {
+  const std::string book = workbook_of(kHead + "\n" + kFirstRow + "\n~" + kSecondRow);
+  Office office;
+  EXPECT_EQ(office.read(book), kFirstEvent + "?? rows struck through: struck_rows\n- 3 cancelled\n");
+  office.answer("rows", "struck through", "skip");
+  EXPECT_EQ(office.read(book), kFirstEvent + "- 3 cancelled\n");
+  office.answer("rows", "struck through", "import");
+  EXPECT_EQ(office.read(book), kEvents);
+}
+
+TEST(Cancellations, FurtherGoodsAreNotAddedToTheWrongCertificate) {
+  const std::string start = kHead + "\n" + kFirstRow + "\n";
+  EXPECT_EQ(Office().read(start + "VOID " + kSecondRow + "\n,,20,500,,710221\n"),
+            kFirstEvent + "- 3 cancelled\n- 4 cancelled\n");
+  EXPECT_EQ(Office().read(start + "BW-0000002,,,,,\n,,20,500,,710221\n"), kFirstEvent + "! 4 number\n- 3 number\n");
+}
+
+TEST(Cancellations, ASectionCanBeSkipped) {
+  Office office;
+  const std::string text = kHead + "\n" + kFirstRow + "\nCancelled certificates,,,,,\nJanuary,,,,,\n" + kSecondRow + "\n";
+  EXPECT_THAT(office.read(text), HasSubstr("?? notes Cancelled certificates: note_cancelled"));
+  office.answer("notes", "Cancelled certificates", "skip_below");
+  EXPECT_EQ(office.read(text), kFirstEvent + "- 3 note\n- 4 section\n- 5 section\n");
+}
+
+TEST(Titles, OrdinaryOnesNeedNoQuestion) {
+  for (const std::string title :
+       {"Republic of Botswana", "Ministry of Mines of Sierra Leone", "Exports of rough diamonds: January 2027", "Week 51",
+        "Values in US dollars; weights in carats", "Registre des exportations", "Реестр сертификатов за 2026 год",
+        "2026年毛坯钻石出口登记表", "Page 1 of 3", "1st quarter 2026"})
+    EXPECT_EQ(Office().read(title + "\n" + kTable), kEvents) << title;
+}
+
+TEST(Titles, OthersAreAskedAbout) {
+  for (const std::string title : {"(value in thousands of US dollars)", "Values in EUR", "R$", "Weights in g",
+                                  "Values in Namibia dollars", "US$ '000"})
+    EXPECT_THAT(Office().read(title + "\n" + kTable), HasSubstr("?? notes " + title + ": note_unit"));
+  for (const std::string title : {"Amounts in local money", "All figures x 1000", "Re-exports", "ערכים באירו", "Not yet final"})
+    EXPECT_THAT(Office().read(title + "\n" + kTable), HasSubstr("?? notes " + title + ": note\n"));
+  EXPECT_THAT(Office().read(workbook_of("#Values in EUR\n" + kTable)), HasSubstr("?? notes Values in EUR: note_unit"));
+  EXPECT_THAT(Office().read(kTable + "Total (EUR),,398.72,32158.20,2,\n"), HasSubstr("?? notes Total (EUR): note_unit"));
+}
+
+TEST(Titles, AnAnswerHoldsForOtherMonths) {
+  Office office;
+  office.read("Northern sorting house: January 2027\n" + kTable);
+  office.answer("notes", "Northern sorting house: January 2027", "ignore");
+  EXPECT_EQ(office.read("Northern sorting house: February 2027\n" + kTable), kEvents);
+  EXPECT_EQ(office.file().reading->texts.at(0).text, "Northern sorting house: February 2027");
+  EXPECT_THAT(office.read("Northern sorting house: February 2027 (€)\n" + kTable), HasSubstr("note_unit"));
+}
+
+TEST(Notes, ASignatureLineIsNoFurtherRowOfTheLastCertificate) {
+  for (const std::string line : {",Signed: the registrar,,,,", ",,Prepared by A. Clerk,,Date:,2026-12-20", "Signature,,,,,"})
+    EXPECT_EQ(Office().read(kTable + ",,,,,\n" + line + "\n"), kEvents + "- 5 note\n") << line;
+  EXPECT_THAT(Office().read(kTable + ",Signed; values in pula,,,,\n"), HasSubstr("note_unit"));
+}
+
+TEST(HeadingRows, ASecondRowIsPartOfTheHeadings) {
+  const std::string text =
+      "Certificate No,Destination,Carats,Value,,Parcels,HS code\n,,,BWP,US$,,\nBW-0000001,IN,134.52,141869.07,10508.82,1,710231\n";
+  EXPECT_EQ(Office().read(text), kFirstEvent + "?? columns Value BWP: unread_column\n");
+  EXPECT_THAT(Office().read(kHead + "\n,,g,EUR,,\n" + kFirstRow),
+              AllOf(HasSubstr("?? columns Carats g: other_unit"), HasSubstr("?? columns Value EUR: other_unit")));
+  EXPECT_EQ(Office().read(kHead + "\n,,ct,US$,,\n" + kFirstRow), kFirstEvent);
+  EXPECT_EQ(Office().read(kHead + "\nCertificat,Pays de destination,Poids,Valeur,Colis,Code SH\n" + kFirstRow), kFirstEvent);
+}
+
+TEST(SecondTable, IsReadByItsOwnHeadings) {
+  const std::string first = kHead + "\n" + kFirstRow + "\n\n";
+  EXPECT_EQ(Office().read(first + "Certificate No,Destination,Value,Carats,Parcels,HS code\n"
+                                  "BW-0000002,IN,21649.38,264.20,1,710231\n"),
+            kEvents + "- 4 heading\n");
+  Office office;
+  const std::string headings = "Certificate No,Destination,Carats,Value (EUR),Parcels,HS code";
+  const std::string name = "Certificate No Destination Carats Value (EUR) Parcels HS code";
+  EXPECT_EQ(office.read(first + headings + "\n" + kSecondRow),
+            kFirstEvent + "?? notes " + name + ": second_table\n- 4 heading\n- 5 section\n");
+  office.answer("notes", name, "skip_below");
+  EXPECT_EQ(office.read(first + headings + "\n" + kSecondRow), kFirstEvent + "- 4 heading\n- 5 section\n");
+}
+
+TEST(OtherSheets, AreChosenOrDismissed) {
+  const std::string events = "event,number\ncert.arrive,BW-0000001\n";
+  EXPECT_THAT(Office().read(workbook_of("#January\n" + events + "#February\n" + events)), HasSubstr("several_sheets"));
+  Office office;
+  const std::string book = workbook_of("#hidden Old\n" + kTable + "#Register\n" + kTable + "#Empty\n#Notes\nSee file");
+  EXPECT_EQ(office.read(book), kEvents + "?? sheets Old: other_sheet\n?? sheets Notes: other_sheet\n");
+  EXPECT_EQ(office.file().sheet, "Register");
+  office.answer("sheets", "Old", "ignore");
+  office.answer("sheets", "Notes", "ignore");
+  EXPECT_EQ(office.read(book), kEvents);
+  Office chooser;
+  chooser.options.source.sheet = "Register";
+  EXPECT_EQ(chooser.read(book), kEvents);
+  EXPECT_THAT(chooser.file().notices, testing::ElementsAre(HasSubstr("\"Old\", \"Notes\"")));
+}
+
+TEST(JoinedRows, ARowThatLacksOnlyItsNumberIsAskedAbout) {
+  Office office;
+  const std::string text = kHead + "\n" + kFirstRow + "\n,IN,264.20,21649.38,2,710221\n";
+  EXPECT_EQ(office.read(text), kFirstEvent + "! 3 number\n?? rows without a number: row_without_number\n");
+  office.answer("rows", "without a number", "join");
+  EXPECT_EQ(office.read(text), "BW-0000001 IN 398.72ct $32158.20 3 710231:134.52 710221:264.20\n+ 2 3\n");
+}
+
+TEST(EventSheets, AreAskedAboutOnlyIfAColumnOrTitleMayChangeTheirMeaning) {
+  const std::string head = "event,number,carats,usd,";
+  const std::string row = "\nreceipt.confirm,BW-0000001,1.00,5.00,";
+  EXPECT_EQ(Office().read("Northern port\n" + head + "Remarks" + row + "late"), "[receipt.confirm BW-0000001 1.00 5.00]\n");
+  EXPECT_THAT(Office().read("Values in EUR\n" + head + "Remarks" + row), HasSubstr("note_unit"));
+  Office office;
+  EXPECT_THAT(office.read(head + "Money" + row + "EUR"), HasSubstr("?? columns Money: unread_unit"));
+  office.answer("columns", "Money", "unit");
+  EXPECT_EQ(office.read(head + "Money" + row + "EUR"), "! 2 Money\n");
+}
+
+TEST(Questions, AreAskedAllAtOnce) {
+  Office office;
+  office.lists_missing_fields = true;
+  EXPECT_THAT(
+      office.read(workbook_of("#Register\nNorthern house\nCertificate No,Destination,Carats,Value,HS code,Remarks\n"
+                              "BW-0000001,ANTW,134.526,5,710231,late\n~BW-0000002,IN,1,5,710231,\n#Notes\nSee file")),
+      AllOf(HasSubstr("other_sheet"), HasSubstr(": note\n"), HasSubstr("unread_column"), HasSubstr("long_amount"),
+            HasSubstr("unknown_country"), HasSubstr("struck_rows"), HasSubstr("? default parcels: missing_field")));
+}
+
+}  // namespace
+}  // namespace kimberlite::registers::test
