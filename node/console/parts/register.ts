@@ -1,13 +1,13 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
 import {EventKind} from '../proof/wire';
-import {actionLabel, amount, count, translate, translateMessage} from '../words/words';
+import {actionLabel, amount, count, TextKey, translate, translateMessage} from '../words/words';
 
 import {append, h, replace} from './dom';
 import {Ledger} from './ledger';
-import {answered, storeCorrections, storedMap} from './register_corrections';
-import {columnMapping, FieldsByName, neededFields, questionForm, refusedFields} from './register_questions';
-import {Answer, emptyRegister, Reading, Register, RegisterReading, Request, SavedFile} from './register_reading';
+import {answered, storedLayouts, storeLayout} from './register_corrections';
+import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
+import {Answer, emptyRegister, isStatistics, Layout, Reading, Register, Request, SavedFile, TableReading} from './register_reading';
 import {dryRunRows, linksOf, openRows, Row, rowTable, sumOf} from './register_rows';
 import {signRows} from './register_signing';
 import {saveFile} from './save_file';
@@ -44,7 +44,8 @@ function save({file, csv}: SavedFile): void {
 
 /// The import of one register: parsing, corrections and signing.
 class RegisterImport {
-  private request: Request = {map: storedMap()};
+  private options: Omit<Request, 'layouts'> = {};
+  private layout: Layout|undefined;
   private readonly rows = h('div');
   private begun = 0;
 
@@ -53,6 +54,14 @@ class RegisterImport {
       private readonly ledger: Ledger, private readonly place: HTMLElement, private readonly register: Register,
       private readonly participants: string[]) {
     replace(place, this.rows);
+  }
+
+  private get party(): string {
+    return this.ledger.key?.party ?? '';
+  }
+
+  private get request(): Request {
+    return {...this.options, layouts: storedLayouts(this.party)};
   }
 
   /// Parses the register and shows the result. If the calls overlap, only the latest one updates the page.
@@ -64,17 +73,17 @@ class RegisterImport {
       const reading = await this.register.read(this.request);
       const {events, messages} = await this.ledger.schema();
       if (!isLast()) return;
-      const kind = events.find(({name}) => name === reading.register?.event);
+      const kind = events.find(({name}) => name === reading.table?.event);
       const fields: FieldsByName = new Map((messages[kind?.message ?? ''] ?? []).map((field) => [field.json, field]));
       this.showFile(reading, kind);
-      if (reading.register && this.showColumns(reading.register, fields, columnsShown)) return replace(this.rows);
+      if (reading.table && this.showColumns(reading.table, fields, columnsShown)) return replace(this.rows);
       const {lines} = reading;
       const onProgress =
           showProgress(this.rows, translate('register_judging', {count: count(lines.length)}), lines.length);
       const rows = await dryRunRows(this.ledger, lines, onProgress);
       if (!isLast()) return;
       this.showRows(reading, rows);
-      const needed = reading.register ? refusedFields(reading.register, rows) : [];
+      const needed = reading.table?.event && !isStatistics(reading.table.event) ? refusedFields(reading.table, rows) : [];
       const questions = questionForm([], needed, fields, this.participants, (answers) => this.correct(answers));
       if (questions) this.rows.prepend(questions);
     } catch (error) {
@@ -83,8 +92,12 @@ class RegisterImport {
   }
 
   private correct(answers: Answer[], columnsShown = false): void {
-    storeCorrections(answers);
-    this.request = answers.reduce(answered, this.request);
+    for (const answer of answers)
+      if (answer.part === 'sheet' || answer.part === 'event')
+        this.options = {...this.options, [answer.part]: answer.value};
+      else if (this.layout)
+        this.layout = answered(this.layout, answer);
+    if (this.layout) storeLayout(this.party, this.layout);
     void this.read(columnsShown);
   }
 
@@ -103,18 +116,19 @@ class RegisterImport {
   }
 
   /// Shows the column mapping and any questions. Returns true if the user must answer a question before signing.
-  private showColumns(register: RegisterReading, fields: FieldsByName, shown: boolean): boolean {
-    this.request = {...this.request, map: register.map};
-    const needed = neededFields(register, fields);
-    const questions =
-        questionForm(register.questions, needed, fields, this.participants, (answers) => this.correct(answers));
+  private showColumns(table: TableReading, fields: FieldsByName, shown: boolean): boolean {
+    this.layout = {...table.map, layout: table.layout};
+    storeLayout(this.party, this.layout);
+    const questions = questionForm(table.questions, [], fields, this.participants, (answers) => this.correct(answers));
     if (questions) this.rows.before(questions);
-    this.rows.before(
-        columnMapping(register, fields, this.participants, shown, (answers) => this.correct(answers, true)));
-    return needed.length > 0 || register.questions.some(({must}) => must);
+    if (table.columns.length > 0)
+      this.rows.before(columnMapping(table, fields, this.participants, shown, (answers) => this.correct(answers, true)));
+    // Without a required field, every row would fail.
+    return table.questions.some(({must, why}) => must || why === 'missing_field');
   }
 
-  private showRows({register, notices}: Reading, rows: Row[]): void {
+  private showRows({table, notices}: Reading, rows: Row[]): void {
+    const isReport = isStatistics(table?.event);
     const open = openRows(rows);
     const known = rows.filter(({onLedger}) => onLedger).length;
     const progress = h('div');
@@ -125,25 +139,26 @@ class RegisterImport {
       this.showSigned(rows, open);
     };
     replace(
-        this.rows, register ? totalsOf(register) : null, notices.map((notice) => h('p', {class: 'help'}, notice)),
-        register ? leftOut(register) : null,
+        this.rows, table?.event && !isReport ? totalsOf(table) : null,
+        notices.map((notice) => h('p', {class: 'help'}, notice)), table ? [notImported(table), leftOut(table)] : null,
         known > 0 ? h('p', {}, translate('register_known', {count: count(known)})) : null, this.faults(rows),
         rowTable(rows));
     if (open.length === 0) return;
     append(this.rows, [
-      h('h3', {}, translate('preview')), sumOf(open), h('p', {class: 'help'}, translate('preview_text')), progress,
-      workButton({}, translate('register_sign', {count: open.length}), sign)
+      h('h3', {}, translate('preview')), isReport ? null : sumOf(open), h('p', {class: 'help'}, translate('preview_text')), progress,
+      workButton({}, translate(isReport ? 'register_sign_reports' : 'register_sign', {count: open.length}), sign)
     ]);
   }
 
   private showSigned(rows: Row[], signed: Row[]): void {
     const taken = signed.filter(({onLedger}) => onLedger);
     const refused = signed.filter(({fault}) => fault);
+    const isReport = isStatistics(rows[0]?.event['action']);
     const done =
         h('p', {class: 'verdict good'}, translate('sent'), ' ',
-          translate('register_signed', {count: count(taken.length)}));
+          translate(isReport ? 'register_signed_reports' : 'register_signed', {count: count(taken.length)}));
     replace(
-        this.place, taken.length > 0 ? [done, linksOf(taken)] : null, this.faults(rows),
+        this.place, taken.length > 0 ? [done, isReport ? null : linksOf(taken)] : null, this.faults(rows),
         refused.length > 0 ? rowTable(refused) : null);
   }
 
@@ -160,7 +175,7 @@ class RegisterImport {
 }
 
 /// Renders the file's totals, for comparison with the office's register.
-function totalsOf({totals}: RegisterReading): HTMLElement {
+function totalsOf({totals}: TableReading): HTMLElement {
   const amounts = ['carats', 'usd'].map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
   const found = translate('register_found', {...Object.fromEntries(amounts), count: count(totals['certificates'])});
   return h(
@@ -168,8 +183,21 @@ function totalsOf({totals}: RegisterReading): HTMLElement {
       totals['agrees'] ? h('span', {class: 'checked'}, translate('register_agrees')) : '');
 }
 
+/// Lists the joined rows, the ignored columns and the ignored texts. They are never folded away, because each may change
+/// what the user is about to sign.
+function notImported({joined, columns, texts}: TableReading): HTMLElement[] {
+  const groups = joined.map(({line, further}) => [line, ...further].join('+'));
+  const ignored = columns.filter(({field}) => field === '').map(({name}) => name);
+  const line = (key: TextKey, items: string[]) =>
+      items.length > 0 ? [h('p', {class: 'help'}, translate(key), ' ', h('bdi', {}, items.join(' · ')))] : [];
+  return [
+    ...line('register_joined', groups), ...line('register_ignored_columns', ignored),
+    ...line('register_ignored_texts', texts.map(({text}) => text))
+  ];
+}
+
 /// Lists the rows that the parser skipped, grouped by reason.
-function leftOut({left_out: all}: RegisterReading): HTMLElement|null {
+function leftOut({left_out: all}: TableReading): HTMLElement|null {
   const lines: Record<string, number[]> = {};
   for (const {line, why} of all) (lines[why] ??= []).push(line);
   if (all.length === 0) return null;

@@ -1,53 +1,54 @@
-// Keeps the user's answers to the spreadsheet parser's questions, and the user's corrections, in browser storage. Each
-// is keyed by a column heading or cell text, so that it still applies when a later register has additional columns.
+// Keeps the column mappings of the user's spreadsheets in browser storage, with the answers to the parser's questions.
+// The parser selects the answers that apply to a file, in the same way as for `kimberlite import`.
 import {Fields} from '../proof/wire';
 
-import {Answer, Request} from './register_reading';
+import {Answer, Layout} from './register_reading';
 
 type Corrections = Record<string, Record<string, string>>;
 
-const storageKey = 'kimberlite-register';
-/// Prefix of the localStorage keys that an earlier release wrote. The rest of such a key lists all column headings,
+/// The maximum number of layouts that are kept for one participant.
+const layoutsMax = 100;
+const layoutsKey = (party: string) => `kimberlite-layouts ${party}`;
+/// The localStorage key under which earlier releases kept the answers for all layouts together.
+const correctionsKey = 'kimberlite-register';
+/// Prefix of the localStorage keys that the first release wrote. The rest of such a key lists all column headings,
 /// separated by commas.
 const legacyKeyPrefix = 'kimberlite-columns ';
-/// The sections of the column mapping whose answers are stored for later files. Answers in other sections apply to one
-/// file only.
-const storedParts = ['columns', 'values', 'notation', 'empty', 'default'];
 
-function corrections(): Corrections {
-  const all = JSON.parse(localStorage.getItem(storageKey) ?? '{}') as Corrections;
+/// Returns the answers that earlier releases stored. Omits default values, because those could differ per file.
+function earlierAnswers(): Layout {
+  const {default: _, ...all} = JSON.parse(localStorage.getItem(correctionsKey) ?? '{}') as Corrections;
   for (const place of Object.keys(localStorage).filter((name) => name.startsWith(legacyKeyPrefix))) {
     const names = place.slice(legacyKeyPrefix.length).split(',');
     const fields = JSON.parse(localStorage.getItem(place) ?? '[]') as string[];
     const known = names.length === fields.length ? names.map((name, at) => [name, fields[at]]) : [];
     all['columns'] = {...Object.fromEntries(known.filter(([, field]) => field)), ...all['columns']};
-    localStorage.removeItem(place);
-    localStorage.setItem(storageKey, JSON.stringify(all));
   }
-  return all;
+  return {...all, layout: ''};
 }
 
-export function storeCorrections(answers: Answer[]): void {
-  const all = corrections();
-  for (const {part, name, value} of answers)
-    if (storedParts.includes(part)) all[part] = {...all[part], [name]: value};
-  localStorage.setItem(storageKey, JSON.stringify(all));
+const ownLayouts = (party: string) => JSON.parse(localStorage.getItem(layoutsKey(party)) ?? '[]') as Layout[];
+
+/// Returns all stored layouts of a participant, newest first.
+export function storedLayouts(party: string): Layout[] {
+  return [...ownLayouts(party), earlierAnswers()];
 }
 
-/// Returns the stored answers as the initial mapping for a register. Omits default values, because those can differ per
-/// file.
-export function storedMap(): Fields {
-  const {default: _, ...map} = corrections();
-  return map;
+export function storeLayout(party: string, layout: Layout): void {
+  const others = ownLayouts(party).filter((one) => one.layout !== layout.layout);
+  localStorage.setItem(layoutsKey(party), JSON.stringify([layout, ...others].slice(0, layoutsMax)));
 }
 
-/// Returns the parser request with one more answer applied. Selecting another sheet resets the mapping.
-export function answered(request: Request, {part, name, value}: Answer): Request {
-  if (part === 'sheet') return {sheet: value, map: storedMap()};
-  return {...request, map: {...request.map, [part]: {...request.map[part] as Fields, [name]: value}}};
-}
+/// The keys that several columns can have.
+const sharedKeys = ['', 'cancelled', 'unit'];
 
-/// Returns the default value that the user last gave for a field that had no column, or an empty string.
-export function storedDefault(field: string): string {
-  return corrections()['default']?.[field] ?? '';
+/// Returns the layout with one more answer applied.
+export function answered(layout: Layout, {part, name, value}: Answer): Layout {
+  const section: Fields = {...layout[part] as Fields};
+  if (part !== 'columns') return {...layout, [part]: {...section, [name]: value}};
+  // A field can have only one column, so the user's choice dismisses any other column that had it.
+  for (const [other, field] of Object.entries(section))
+    if (field === value && !sharedKeys.includes(value)) section[other] = '';
+  const {[name]: _, ...ignored} = layout['ignored'] as Fields;
+  return {...layout, columns: {...section, [name]: value}, ignored};
 }

@@ -3,8 +3,7 @@ import {Field, Fields} from '../proof/wire';
 import {translate, translateMessage, translateName} from '../words/words';
 
 import {h} from './dom';
-import {storedDefault} from './register_corrections';
-import {Answer, Question, RegisterReading} from './register_reading';
+import {Answer, Question, TableReading} from './register_reading';
 
 /// The fields of the register's event type, by JSON name.
 export type FieldsByName = Map<string, Field>;
@@ -12,8 +11,12 @@ export type FieldsByName = Map<string, Field>;
 /// The parser's marker for a column whose meaning the user has yet to choose.
 const open = '?';
 
-const nameOf = (choice: string) =>
-    choice ? translateMessage('choice', choice, translateName(choice)) : translate('register_unread');
+/// Returns the label of an answer or a column's key. A key such as "exports_carats" names a flow and a figure.
+function nameOf(choice: string): string {
+  const [, flow, figure] = /^(production|exports|imports)_(.*)/.exec(choice) ?? [];
+  if (flow && figure) return `${nameOf(flow)}: ${nameOf(figure)}`;
+  return choice ? translateMessage('choice', choice.replace('.', '_'), translateName(choice)) : translate('register_unread');
+}
 
 /// An input control. read() returns undefined while it is empty.
 interface Control {
@@ -63,24 +66,22 @@ function asked(part: string, name: string, text: string, {element, read}: Contro
 function questionOf(
     {part, name, why, values, text, choices, must}: Question, fields: FieldsByName, participants: string[]): Asked {
   const {field = ''} = values;
-  const control = choices.length > 0 ? pickList(choices, must) : valueControl(fields.get(field), participants, must);
-  return asked(part, name, translateMessage('why', why, text, {...values, name, field: translateName(field)}), control);
+  const required = must || why === 'missing_field';
+  // A country may be typed by name, also where it is no field of the event, as in statistics.
+  const kind = fields.get(field) ?? (why === 'unknown_country' ? {form: 'code'} as Field : undefined);
+  const control = choices.length > 0 ? pickList(choices, required) : valueControl(kind, participants, required);
+  return asked(part, name, translateMessage('why', why, text, {...values, name, field: nameOf(field)}), control);
 }
 
 /// Returns the fields that no column supplies. Omits fields that have a default, and fields that an open question may
 /// still assign to a column.
-function lacking({missing, questions}: RegisterReading, fields: FieldsByName): string[] {
+function lacking({missing, questions}: TableReading, fields: FieldsByName): string[] {
   return missing.filter((name) => !fields.get(name)?.default && !questions.some(({choices}) => choices.includes(name)));
-}
-
-/// Returns the required fields that have no column.
-export function neededFields(register: RegisterReading, fields: FieldsByName): string[] {
-  return lacking(register, fields).filter((name) => !fields.get(name)?.optional);
 }
 
 /// Returns the fields that caused the ledger to refuse some of `rows`, and that have neither a column nor a default
 /// value.
-export function refusedFields({columns, fields, map}: RegisterReading, rows: {field: string}[]): string[] {
+export function refusedFields({columns, fields, map}: TableReading, rows: {field: string}[]): string[] {
   const known = [...columns.map(({field}) => field), ...Object.keys(map['default'] as Fields)];
   return fields.filter((name) => !known.includes(name) && rows.some(({field}) => field === name));
 }
@@ -94,8 +95,8 @@ export function questionForm(
     ...questions.map((question) => questionOf(question, fields, participants)),
     ...needed.map(
         (name) => asked(
-            'default', name, translate('register_missing', {field: translateName(name)}),
-            valueControl(fields.get(name), participants, true, storedDefault(name))))
+            'default', name, translate('why_missing_field', {field: translateName(name)}),
+            valueControl(fields.get(name), participants, true)))
   ];
   if (all.length === 0) return null;
   const submit = (event: Event) => {
@@ -110,16 +111,11 @@ export function questionForm(
 /// Renders the editable column mapping, with an example per column, and the default values. The section starts expanded
 /// if the flag `shown` is true.
 export function columnMapping(
-    register: RegisterReading, fields: FieldsByName, participants: string[], shown: boolean,
+    register: TableReading, fields: FieldsByName, participants: string[], shown: boolean,
     done: (answers: Answer[]) => void): HTMLElement {
   const {columns, fields: known, map} = register;
-  const columnRow = ({name, field, example}: RegisterReading['columns'][0]) => {
-    const choose = () => {
-      // A field can have only one column, so unmap any other column that had it.
-      const others = columns.filter((one) => one.name !== name && one.field && one.field === select.value);
-      done([{name, value: select.value}, ...others.map((one) => ({name: one.name, value: ''}))].map(
-          (one) => ({part: 'columns', ...one})));
-    };
+  const columnRow = ({name, field, example}: TableReading['columns'][0]) => {
+    const choose = () => done([{part: 'columns', name, value: select.value}]);
     const select: HTMLSelectElement =
         h('select', {'aria-label': name, change: choose}, field === open ? h('option', {value: open}, '…') : null,
           ['', ...known].map((one) => h('option', {value: one, selected: one === field}, nameOf(one))));
@@ -135,9 +131,7 @@ export function columnMapping(
     ...Object.fromEntries(lacking(register, fields).map((name) => [name, ''])),
     ...map['default'] as Record<string, string>
   };
-  const unread = columns.filter(({field}) => field === '').map(({name}) => name);
   return h(
       'details', {open: shown}, h('summary', {}, translate('register_read')), h('table', {}, columns.map(columnRow)),
-      h('div', {class: 'asked'}, h('h3', {}, translate('register_defaults')), Object.entries(defaults).map(defaultRow)),
-      unread.length > 0 ? h('p', {class: 'help'}, translate('register_unread'), ': ', unread.join(', ')) : null);
+      h('div', {class: 'asked'}, h('h3', {}, translate('register_defaults')), Object.entries(defaults).map(defaultRow)));
 }

@@ -9,7 +9,7 @@ const parseTimeoutMs = 180_000;
 
 /// An ambiguity in the file that the user must resolve.
 export interface Question {
-  /// the section of the column mapping in which the answer is stored, or "sheet" if the answer is a sheet
+  /// the section of the column mapping in which the answer is stored, or "sheet" or "event" for those options of a request
   part: string;
   name: string;  ///< the answer's key within the section `part`, such as a column label
   why: string;
@@ -38,19 +38,27 @@ export interface Reading {
   sheets: string[];
   lines: Line[];
   notices: string[];
-  register?: RegisterReading;  ///< absent if each row names its own event type
+  table?: TableReading;  ///< absent if the file is NDJSON
 }
 
-export interface RegisterReading {
-  event: string;
+export interface TableReading {
+  event: string;  ///< empty if each row names its own event type
+  layout: string;
   map: Fields;
   columns: {name: string, field: string, example: string}[];
   fields: string[];   ///< the fields that a column can be mapped to
   missing: string[];  ///< required fields that have neither a column nor a default
   questions: Question[];
   left_out: {line: number, why: string}[];
+  joined: {line: number, further: number[]}[];
+  texts: {line: number, text: string}[];  ///< titles, notes and comments that are not imported
   totals: Record<string, string|number>;
 }
+
+/// A column mapping with the user's answers, and the id of the column headings that it belongs to.
+export type Layout = Fields&{layout: string};
+
+export const isStatistics = (event: unknown) => event === 'stats.production' || event === 'stats.trade';
 
 /// A generated CSV file for download.
 export interface SavedFile {
@@ -58,10 +66,11 @@ export interface SavedFile {
   csv: string;
 }
 
-/// The parser's options: the sheet to read and the column mapping.
+/// The parser's options: the sheet and event that the user chose, and the stored column mappings.
 export interface Request {
   sheet?: string;
-  map: Fields;
+  event?: string;
+  layouts: Layout[];
 }
 
 /// An uploaded register. It holds a copy of the bytes, so later edits to the file have no effect.
@@ -77,8 +86,8 @@ export class Register {
 
   /// Parses the register. Throws Refusal if the file as a whole is unreadable.
   async read(request: Request): Promise<Reading> {
-    const response = await this.post({...request}) as Reading & RegisterReading;
-    return response.event ? {...response, register: response} : response;
+    const response = await this.post({...request}) as Reading & TableReading;
+    return response.layout ? {...response, table: response} : response;
   }
 
   /// Returns a CSV file with the failed rows and their errors, which the user can correct and upload again.

@@ -1,14 +1,14 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
 // review.
 import {Fields, hundredths} from '../proof/wire';
-import {amount, count, day, translate, translateName} from '../words/words';
+import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
 import {batches, forEachConcurrently} from './batches';
 import {certificateLink, papersLink} from './certificate_link';
 import {complete} from './completion';
 import {append, h} from './dom';
 import {Ledger, refusalMessage} from './ledger';
-import {Line} from './register_reading';
+import {isStatistics, Line} from './register_reading';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.
@@ -99,12 +99,39 @@ function cellsOf({event}: Row): HTMLElement[] {
   ];
 }
 
+const reportFlows = ['production', 'exports', 'imports'];
+
+/// Renders the cells of a report of statistics: its period, and the weight and value of each flow.
+function reportCells({event}: Row): HTMLElement[] {
+  const isProduction = event['action'] === 'stats.production' && 'period' in event;
+  const figures = (flow: string) => (flow === 'production' ? isProduction && event : event[flow]) as Fields | undefined;
+  const shown = (flow: string, name: string) => figures(flow) ? amount(Number(hundredths(String(figures(flow)?.[name] ?? '0')))) : '';
+  return [
+    h('td', {class: 'whole'}, String(event['period'] ?? '')),
+    ...reportFlows.flatMap((flow) => ['carats', 'usd'].map((name) => h('td', {class: 'number'}, shown(flow, name))))
+  ];
+}
+
+/// Returns the headings of the table, each with whether its column holds numbers.
+function headingsOf(isReport: boolean): [string, boolean][] {
+  const text = (name: string): [string, boolean] => [translateName(name), false];
+  const figures = [translate('carats'), translate('usd')];
+  if (!isReport) {
+    return [
+      text('number'), text('importer'), ...[...figures, translate('a_carat')].map((name): [string, boolean] => [name, true]),
+      text('issue_date'), text('expiry_date')
+    ];
+  }
+  const ofFlow = (flow: string) => figures.map((name): [string, boolean] => [`${translateMessage('choice', flow, flow)}: ${name}`, true]);
+  return [text('period'), ...reportFlows.flatMap(ofFlow)];
+}
+
 function rowOf(row: Row): HTMLElement[] {
   const {fault, warnings, onLedger, line} = row;
   const notes = fault ? [h('p', {class: 'fault'}, translate('register_line', {line}), ' ', h('bdi', {}, fault))] :
       onLedger        ? [h('p', {class: 'help'}, translate('register_on_ledger'))] :
                         warnings.map((warning) => h('p', {class: 'doubt'}, warning));
-  const cells = cellsOf(row);
+  const cells = isStatistics(row.event['action']) ? reportCells(row) : cellsOf(row);
   const note = notes.length > 0 ? [h('tr', {class: 'note'}, h('td', {colspan: cells.length}, notes))] : [];
   return [h('tr', {class: notes.length > 0 ? 'noted' : ''}, cells), ...note];
 }
@@ -113,10 +140,7 @@ function rowOf(row: Row): HTMLElement[] {
 export function rowTable(rows: Row[]): HTMLElement {
   const sorted = [...rows].sort((one, other) => rankOf(one) - rankOf(other));
   const body = h('tbody', {}, sorted.slice(0, shownMax).map(rowOf));
-  const names = [
-    translateName('number'), translateName('importer'), translate('carats'), translate('usd'), translate('a_carat'),
-    translateName('issue_date'), translateName('expiry_date')
-  ];
+  const names = headingsOf(isStatistics(rows[0]?.event['action']));
   const all =
       h('button', {
         type: 'button',
@@ -131,7 +155,7 @@ export function rowTable(rows: Row[]): HTMLElement {
       'div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('register_title')},
       h('table', {class: 'wide'},
         h('thead', {},
-          h('tr', {}, names.map((name, at) => h('th', {scope: 'col', class: at > 1 && at < 5 ? 'number' : ''}, name)))),
+          h('tr', {}, names.map(([name, isNumber]) => h('th', {scope: 'col', class: isNumber ? 'number' : ''}, name)))),
         body),
       sorted.length > shownMax ? all : null);
 }
