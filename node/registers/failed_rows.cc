@@ -97,7 +97,7 @@ class FailedSheet {
     for (auto& [source, cells] : rows_) {
       const std::string_view flow = flow_of_row(*source, columns_, reading_.map);
       const auto period = periods.period_of(
-          {.cells = cells}, flow.empty() ? reading_.map.event == kProductionEvent : flow == kProduction);
+          {.cells = cells}, flow.empty() ? reading_.map.event == kProductionEvent : flow == kProductionFlow);
       if (period && column < table_.names.size() && period->number != 0) cells[column] = period_name(*period);
     }
   }

@@ -318,20 +318,25 @@ std::size_t columns_read(const RegisterMap& map) {
       std::ranges::count_if(map.columns, [](const auto& column) { return is_value_key(column.second); }));
 }
 
+/// Returns the index of the column of certificate numbers, or the number of columns.
+std::size_t number_column(const Table& table, const RegisterMap& map) {
+  const std::vector<std::string> labels = column_labels(table.names);
+  const auto is_number = [&](const std::string& label) { return map.key_of(label) == kNumberKey; };
+  return static_cast<std::size_t>(std::ranges::find_if(labels, is_number) - labels.begin());
+}
+
+/// Returns false if there is no column of certificate numbers, or if it is empty although the table has rows.
+bool has_numbers(const Table& table, const RegisterMap& map) {
+  const std::size_t column = number_column(table, map);
+  return column < table.names.size() && (table.rows.empty() || !ColumnCells(table.rows, column, {}).example().empty());
+}
+
 /// Returns true if the certificates were issued by another participant than `hints.party`, as in a register of
 /// arrivals.
-bool has_foreign_certificates(const std::vector<Row>& rows, const RegisterMap& map,
-                              const std::vector<std::string>& labels, const MappingHints& hints) {
-  if (hints.party.empty()) return false;
-  const auto number = std::ranges::find(labels, [&] {
-    const auto column = std::ranges::find(map.columns, kNumberKey, [](const auto& one) { return one.second; });
-    return column == map.columns.end() ? std::string() : column->first;
-  }());
-  if (number == labels.end()) return false;
-  const std::string example =
-      ColumnCells(rows, static_cast<std::size_t>(number - labels.begin()), hints.participants).certificate();
+bool has_foreign_certificates(const Table& table, const RegisterMap& map, const MappingHints& hints) {
+  const std::string example = ColumnCells(table.rows, number_column(table, map), hints.participants).certificate();
   const auto exporter = country_of(example.substr(0, 2), hints.participants);
-  return exporter && exporter->code != hints.party;
+  return !hints.party.empty() && exporter && exporter->code != hints.party;
 }
 
 /// Asks for the value of each required field that has no default, and that no column supplies or may yet supply.
@@ -359,7 +364,7 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
     return Proposer(table, hints, *event_kind_named(event)).run();
   };
   MapProposal best = proposal_for(hints.event.empty() ? kIssueEvent : std::string_view(hints.event));
-  if (hints.event.empty() && has_foreign_certificates(table.rows, best.map, column_labels(table.names), hints)) {
+  if (hints.event.empty() && has_foreign_certificates(table, best.map, hints)) {
     best = proposal_for(kReceiptEvent);
   } else if (hints.event.empty()) {
     for (const std::string_view event : kOtherEvents)
@@ -368,7 +373,7 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   }
   const bool asked = std::ranges::any_of(
       best.questions, [](const Question& question) { return std::ranges::count(question.choices, kNumberKey) > 0; });
-  if (!best.map.has_key(kNumberKey) && !asked) {
+  if (!has_numbers(table, best.map) && !asked) {
     return fail(Reason::BAD_REQUEST, "header",
                 "the sheet has neither an \"event\" column nor a column of certificate numbers, such as BW-0002601, "
                 "and it has no column of periods, as statistics do. Run `kimberlite help import` to see the columns, "

@@ -182,20 +182,28 @@ class UnreadColumns {
                     true};
   }
 
+  /// Returns true if a column with these cells is likely to have the key. The user can also choose any other key.
+  [[nodiscard]] bool is_likely(const std::string& key, const ColumnCells& cells, bool has_figures) const {
+    const RegisterMap& map = reading_.map;
+    const bool is_statistics = reading_.kind == SheetKind::kStatistics;
+    const auto* field = is_statistics ? statistics_field(key) : field_named(*event_kind_named(map.event)->type, key);
+    // The column may be the right one for an amount that another column has.
+    if (map.has_key(key)) return is_amount_key(key) && cells.may_be(*field);
+    if (is_statistics && (field == nullptr || key.contains('_')))
+      return !has_figures && (key == "category" || key == "source");
+    const v1::FieldOption& option = field_option(*field);
+    const bool is_any_text = option.form() == v1::FieldOption::HOLDER || field->name().ends_with("cause");
+    return cells.may_be(*field) && (!is_any_text || (option.asked() && !has_figures));
+  }
+
   /// Returns the answers that fit the column: to ignore it, or a key whose format its cells have.
   [[nodiscard]] std::vector<std::string> choices_for(std::size_t column, const ColumnContent& content) const {
     std::vector<std::string> choices{""};
     const ColumnCells cells(table_.rows, column, participants_);
-    const bool is_statistics = reading_.kind == SheetKind::kStatistics;
-    for (const std::string& key : column_keys(reading_.map.event)) {
-      if (!is_value_key(key)) continue;
-      const auto* field =
-          is_statistics ? statistics_field(key) : field_named(*event_kind_named(reading_.map.event)->type, key);
-      // The column may be the right one for an amount that another column has.
-      const bool is_free = !reading_.map.has_key(key) || is_amount_key(key);
-      if (is_free && (field == nullptr || cells.may_be(*field))) choices.push_back(key);
-    }
-    if (!content.only_whole_numbers) choices.emplace_back(kCancelledKey);
+    const bool has_figures = is_figure(content.first);
+    for (const std::string& key : column_keys(reading_.map.event))
+      if (is_value_key(key) && is_likely(key, cells, has_figures)) choices.push_back(key);
+    if (!has_figures) choices.emplace_back(kCancelledKey);
     return choices;
   }
 

@@ -115,8 +115,6 @@ void skip_reports_of_others(ImportFile& file, const std::string& party) {
   std::erase_if(file.lines, [&](const ImportLine& line) {
     if (line.actor.empty() || line.actor == party) return false;
     reading.skip(line.number, "other_party");
-    if (const auto joined = reading.joined.extract(line.number))
-      for (const std::uint64_t further : joined.mapped()) reading.skip(further, "other_party");
     return true;
   });
   std::ranges::sort(reading.skipped, {}, &SkippedRow::line);

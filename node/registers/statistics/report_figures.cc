@@ -90,19 +90,19 @@ Result<v1::StatsProduction> ReportFigures::production(const std::string& period)
   }
   v1::StatsProduction report;
   report.set_period(period);
-  report.set_weight_centicarats(sums(kProduction)[1]);
-  report.set_value_cents(sums(kProduction)[2]);
+  report.set_weight_centicarats(sums(kProductionFlow)[1]);
+  report.set_value_cents(sums(kProductionFlow)[2]);
   return report;
 }
 
 v1::StatsTrade ReportFigures::trade(const std::string& period) const {
   v1::StatsTrade report;
   report.set_period(period);
-  set_figures(*report.mutable_exports(), sums(kExports));
-  set_figures(*report.mutable_imports(), sums(kImports));
+  set_figures(*report.mutable_exports(), sums(kExportFlow));
+  set_figures(*report.mutable_imports(), sums(kImportFlow));
   for (const auto& [key, figures] : by_partner_) {
     const auto& [flow, partner, hs] = key;
-    v1::TradeLine& line = flow == kExports ? *report.add_exports_to() : *report.add_imports_from();
+    v1::TradeLine& line = flow == kExportFlow ? *report.add_exports_to() : *report.add_imports_from();
     line.set_partner(partner);
     line.set_hs_code(hs);
     set_figures(line, figures);

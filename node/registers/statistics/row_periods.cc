@@ -26,12 +26,12 @@ std::string_view flow_of_row(const Row& row, const RegisterColumns& columns, con
 
 RowPeriods::RowPeriods(const Table& table, const RegisterColumns& columns, SheetReading& reading) : columns_(columns) {
   const bool has_production_columns =
-      reading.map.event == kProductionEvent && columns.find(figure_key(kProduction, "carats")) < columns.all().size();
+      reading.map.event == kProductionEvent && columns.find(figure_key(kProductionFlow, "carats")) < columns.all().size();
   int highest = 0;
   for (const Row& row : table.rows) {
     const auto period = as_written(row);
     if (!period || period->kind != Kind::kNumbered || period->number <= highest) continue;
-    if (has_production_columns || flow_of_row(row, columns, reading.map) == kProduction) highest = period->number;
+    if (has_production_columns || flow_of_row(row, columns, reading.map) == kProductionFlow) highest = period->number;
   }
   if (highest == 0 || highest > 2) return;
   const std::size_t column = columns.find(reading.map.has_key("quarter") ? "quarter" : "period");

@@ -12,15 +12,15 @@ bool is_statistics_event(std::string_view event) {
 }
 
 std::string_view event_of_flow(std::string_view flow) {
-  return flow == kProduction ? kProductionEvent : kTradeEvent;
+  return flow == kProductionFlow ? kProductionEvent : kTradeEvent;
 }
 
 std::string_view flow_named(std::string_view text) {
   // X and M are the codes of customs statistics.
   const std::string code = to_upper_ascii(text);
-  if (is_word(Word::kProduction, text)) return kProduction;
-  if (code == "X" || is_word(Word::kExports, text)) return kExports;
-  return code == "M" || is_word(Word::kImports, text) ? kImports : std::string_view();
+  if (is_word(Word::kProduction, text)) return kProductionFlow;
+  if (code == "X" || is_word(Word::kExports, text)) return kExportFlow;
+  return code == "M" || is_word(Word::kImports, text) ? kImportFlow : std::string_view();
 }
 
 std::string figure_key(std::string_view flow, std::string_view figure) {
@@ -32,7 +32,7 @@ std::vector<std::string> statistics_keys() {
                                 "partner", "hs",     "certs", "carats",    "usd",     "source", "cause"};
   for (const std::string_view flow : kFlows)
     for (const std::string_view figure : kFigures)
-      if (flow != kProduction || figure != "certs") keys.push_back(figure_key(flow, figure));
+      if (flow != kProductionFlow || figure != "certs") keys.push_back(figure_key(flow, figure));
   return keys;
 }
 

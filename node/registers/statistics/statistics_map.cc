@@ -47,7 +47,7 @@ std::string key_of_heading(const std::string& name) {
   for (std::size_t at = 0; at < kFlowWords.size() && !has_other_unit; ++at) {
     const std::string figure =
         contains_word(kFlowWords.at(at), name) ? figure_of_heading(without_words(kFlowWords.at(at), name)) : "";
-    if (!figure.empty() && (kFlows.at(at) != kProduction || figure != "certs"))
+    if (!figure.empty() && (kFlows.at(at) != kProductionFlow || figure != "certs"))
       return figure_key(kFlows.at(at), figure);
   }
   return meaning_of_heading(name).keys == std::vector<std::string>{"hs"} ? "hs" : figure_of_heading(name);
@@ -130,7 +130,7 @@ std::set<std::string_view> events_of(const Table& table, const std::vector<std::
   };
   for (std::size_t at = 0; at < keys.size(); ++at) {
     add(flow_of_key(keys[at]));
-    if (keys[at] == "partner" || keys[at] == "certs") add(kExports);
+    if (keys[at] == "partner" || keys[at] == "certs") add(kExportFlow);
     if (keys[at] != "flow") continue;
     std::set<std::string> texts;
     for (const Row& row : table.rows)
@@ -257,7 +257,7 @@ void add_fixed_answers(const Table& table, RegisterMap& answers) {
     answers.ignored.emplace(labels[at], kAnyText);
   }
   if (!may_have_value) answers.defaults.emplace("usd", "0");
-  if (std::ranges::count(keys, "flow") == 0) answers.defaults.emplace("flow", kProduction);
+  if (std::ranges::count(keys, "flow") == 0) answers.defaults.emplace("flow", kProductionFlow);
   answers.notes.emplace(kEveryName, kIgnore);
   answers.sheets.emplace(kEveryName, kIgnore);
 }

@@ -65,12 +65,13 @@ class StatisticsReader {
     std::vector<ImportLine> lines;
     for (Report& report : reports_) {
       ImportLine line = line_of(report);
-      if (line.fault && !is_own(report.actor)) {
-        reading_.skip(report.line, "other_party");
+      if (!is_own(report.actor)) {
         for (const std::uint64_t further : report.further_lines) reading_.skip(further, "other_party");
-        continue;
+        if (line.fault) reading_.skip(report.line, "other_party");
+        if (line.fault) continue;
+      } else if (!report.further_lines.empty()) {
+        reading_.joined[report.line] = std::move(report.further_lines);
       }
-      if (!report.further_lines.empty()) reading_.joined[report.line] = std::move(report.further_lines);
       lines.push_back(std::move(line));
     }
     return lines;
@@ -165,7 +166,7 @@ class StatisticsReader {
   /// Returns the report that the row belongs to. If that is unclear, returns a new report with the error.
   Report& report_of(const Row& row, std::string_view flow) {
     const auto actor = actor_of(row);
-    auto period = periods_.period_of(row, flow == kProduction);
+    auto period = periods_.period_of(row, flow == kProductionFlow);
     if (!period && has("year") && text_of(row, "year").empty())
       period = empty_cell("year", true, period.error().message);
     Report next{.line = row.line,
@@ -176,13 +177,13 @@ class StatisticsReader {
     } else if (flow.empty()) {
       next.fault = Error{Reason::BAD_REQUEST, "flow",
                          quoted_excerpt(text_of(row, "flow")) + " is not a flow. Write Production, Export or Import."};
-    } else if (flow != kProduction && period->kind != WrittenPeriod::Kind::kQuarter) {
+    } else if (flow != kProductionFlow && period->kind != WrittenPeriod::Kind::kQuarter) {
       next.fault = Error{Reason::BAD_DATES, "period",
                          "trade is reported by quarter, so figures for " + period_name(*period) +
                              " cannot be imported. Use one row for each quarter."};
     }
     if (next.fault) return reports_.emplace_back(std::move(next));
-    if (flow == kProduction && period->kind == WrittenPeriod::Kind::kQuarter)
+    if (flow == kProductionFlow && period->kind == WrittenPeriod::Kind::kQuarter)
       *period = {period->year, WrittenPeriod::Kind::kHalfYear, (period->number + 1) / 2};
     next.period = period_name(*period);
     const auto [place, is_new] = places_.emplace(std::pair(next.actor, next.period), reports_.size());
@@ -237,10 +238,10 @@ class StatisticsReader {
     if (auto fault = mark_fault(row, columns_)) return std::unexpected(*std::move(fault));
     for (const std::string_view part : parts) {
       FigureRow figures{.line = row.line, .flow = part.empty() ? flow_of_row(row, columns_, reading_.map) : part};
-      const WrittenPeriod period = *periods_.period_of(row, figures.flow == kProduction);
-      if (figures.flow == kProduction && period.kind == WrittenPeriod::Kind::kQuarter) figures.quarter = period.number;
+      const WrittenPeriod period = *periods_.period_of(row, figures.flow == kProductionFlow);
+      if (figures.flow == kProductionFlow && period.kind == WrittenPeriod::Kind::kQuarter) figures.quarter = period.number;
       figures.details = text_of(row, "category");
-      if (figures.flow != kProduction) TRY(read_partner(row, figures));
+      if (figures.flow != kProductionFlow) TRY(read_partner(row, figures));
       TRY_ASSIGN(figures.figures, figures_of(row, part, report));
       TRY_ASSIGN(const bool is_new, report.figures.add(figures));
       if (!is_new) TRY(check_repeated_row(row, report));
@@ -275,9 +276,9 @@ class StatisticsReader {
   /// A report of trade states both exports and imports, so a table with only one of them would report zero for the
   /// other.
   void ask_about_absent_flows() {
-    const bool has_exports = flows_.contains(kExports);
-    if (has_exports == flows_.contains(kImports)) return;
-    const std::string absent(has_exports ? kImports : kExports);
+    const bool has_exports = flows_.contains(kExportFlow);
+    if (has_exports == flows_.contains(kImportFlow)) return;
+    const std::string absent(has_exports ? kImportFlow : kExportFlow);
     if (reading_.map.rows.contains("no " + absent)) return;
     reading_.ask({"rows",
                   "no " + absent,
