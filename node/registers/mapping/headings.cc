@@ -49,6 +49,8 @@ bool is_between(char32_t value, char32_t first, char32_t last) {
 /// Normalizes one character to the form used in headings.json: lower case without accents, a space for a sign, and kUnknownLetter for a letter of another script. `bytes` is the UTF-8 encoding of `value`.
 std::string normalize_letter(char32_t value, std::string_view bytes) {
   constexpr char32_t kFirstAccent = 0xC0;
+  constexpr char32_t kFullWidthOffset = 0xFEE0;
+  if (is_between(value, 0xFF01, 0xFF5E)) value -= kFullWidthOffset;
   if (value < 0x80) {
     if (is_between(value, 'A', 'Z')) value += 'a' - 'A';
     return {is_between(value, 'a', 'z') || is_between(value, '0', '9') ? static_cast<char>(value) : ' '};

@@ -76,6 +76,12 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
                    "the file has the formula " + quoted_excerpt(cell) +
                        ", but not its result. Open the file in a spreadsheet program, and save it again."};
     }
+    if (is_figure && cell.contains("E+")) {
+      return Error{Reason::BAD_AMOUNT, key.empty() ? label : key,
+                   quoted_excerpt(cell) +
+                       " is in scientific notation, which may have lost digits. Give the column a number format, and "
+                       "save the file again."};
+    }
     if (is_figure || cell.empty() || is_ledger_unit(columns.value(row, at))) continue;
     return Error{Reason::BAD_AMOUNT, label,
                  "the row's unit is " + quoted_excerpt(cell) +

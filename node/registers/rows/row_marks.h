@@ -15,8 +15,8 @@ namespace kimberlite::registers {
 /// number. If the meaning of a mark is unknown, adds a question to `reading` and returns true.
 bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading);
 
-/// Returns an error if a column of units names another unit than carats or US dollars for this row, or if a value is a
-/// formula whose result the workbook does not hold.
+/// Returns an error if a column of units names another unit than carats or US dollars for this row, or if the file
+/// holds a formula or scientific notation instead of a value.
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
 
 /// Asks whether the empty cells of a column repeat the value above them.

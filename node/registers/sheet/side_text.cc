@@ -168,8 +168,13 @@ bool SideText::take_data_row(Row& row, const Table& table) {
       reading_.skip(row.line, "heading");
       return false;
     }
-    // In an event sheet, a row with several cells is an event whose name is wrong or missing.
-    if (is_table || (is_text && (reading_.kind != SheetKind::kEvents || !has_several_texts(row)))) {
+    const bool is_event_sheet = reading_.kind == SheetKind::kEvents;
+    if (is_event_sheet && is_total_row(row)) {
+      review_total(row);
+      return false;
+    }
+    // In an event sheet, several unknown texts in a row are an event whose name is wrong or missing.
+    if (is_table || (is_text && !(is_event_sheet && has_several_texts(row) && risk_of(text_of_row(row)) == Risk::kUnknown))) {
       const std::string text = text_of_row(row);
       const bool is_signature = is_table && begins_with_word(Word::kSignature, text);
       skips_rows_ = review(row.line, text, is_table && !is_signature ? "second_table" : "note", true);

@@ -61,6 +61,8 @@ bool is_year(std::string_view word) {
 std::optional<WrittenPeriod> parse_written_period(std::string_view text) {
   using Kind = WrittenPeriod::Kind;
   if (text.size() > kPeriodBytesMax) return std::nullopt;
+  // Some programs write every number with a decimal.
+  if (text.ends_with(".0")) text.remove_suffix(2);
   WrittenPeriod period;
   std::vector<int> months;
   for (const std::string& word : period_words(text)) {

@@ -277,7 +277,7 @@ Result<void> check_statistics_shape(const Table& table, const RegisterMap& known
                   "Add a column \"Period\" with values such as 2026Q1 or 2026H1.");
   const auto events = events_of(table, keys, known);
   const bool only_trade = event.empty() ? events == std::set{kTradeEvent} : event == kTradeEvent;
-  if (!only_trade || has_parts_of_years(table, keys)) return {};
+  if (!only_trade || table.rows.empty() || has_parts_of_years(table, keys)) return {};
   const auto flow = std::ranges::find(keys, "flow");
   const std::string column =
       flow == keys.end() ? ""

@@ -49,10 +49,12 @@ TEST(Amounts, FurtherDecimalsAreAskedAboutOncePerColumn) {
               HasSubstr("? rounding carats: long_amount"));
 }
 
-TEST(Amounts, AFormulaWithoutResultNamesTheFix) {
+TEST(Amounts, AValueThatWasNotSavedNamesTheFix) {
   Office office;
   office.read(workbook_of("Certificate,Carats\nBW-0000001,=B3+60"));
   EXPECT_THAT(office.file().lines.at(0).fault->message, HasSubstr("save it again"));
+  office.read("Certificate,Carats\nBW-0000001,1.23457E+05\n");
+  EXPECT_THAT(office.file().lines.at(0).fault->message, HasSubstr("scientific notation"));
 }
 
 TEST(Amounts, HeadingsNameTheirUnit) {

@@ -67,7 +67,8 @@ TEST(Statistics, NumbersOfPeriodsAreHalfYearsOrQuarters) {
 
 TEST(Statistics, PeriodsAreWrittenInManyWays) {
   for (const auto& [text, name] : {std::pair{"2026", "2026"},
-                                   {"2026Q3", "2026Q3"},
+                                   {"2026.0", "2026"},
+{"2026Q3", "2026Q3"},
                                    {"Q1 2026", "2026Q1"},
                                    {"2026-H2", "2026H2"},
                                    {"1st half of 2026", "2026H1"},

@@ -254,6 +254,9 @@ TEST(EventSheets, AreAskedAboutOnlyIfAColumnOrTitleMayChangeTheirMeaning) {
   const std::string row = "\nreceipt.confirm,BW-0000001,1.00,5.00,";
   EXPECT_EQ(Office().read("Northern port\n" + head + "Remarks" + row + "late"), "[receipt.confirm BW-0000001 1.00 5.00]\n");
   EXPECT_THAT(Office().read("Values in EUR\n" + head + "Remarks" + row), HasSubstr("note_unit"));
+  EXPECT_THAT(Office().read(head + "Remarks\n,,g,EUR," + row), HasSubstr("?? notes g EUR: note_unit"));
+  EXPECT_EQ(Office().read(head + "Remarks\n,,ct,US$," + row + "\nTotal,,1.00,5.00,"),
+            "[receipt.confirm BW-0000001 1.00 5.00]\n- 2 note\n- 4 total\n");
   Office office;
   EXPECT_THAT(office.read(head + "Money" + row + "EUR"), HasSubstr("?? columns Money: unread_unit"));
   office.answer("columns", "Money", "unit");
