@@ -54,6 +54,7 @@ struct Options {
   RulesStudy rules;
   TablesStudy tables;
   YearsStudy years;
+  ImportStudy imports;
 };
 
 void add_options(CLI::App& app, Options& options) {
@@ -126,7 +127,11 @@ void add_options(CLI::App& app, Options& options) {
       ->check(CLI::Range(3'650, 9'000'000))
       ->capture_default_str();
   years->add_flag("--alone", options.years.alone, "Put each event in its own envelope and block, as in production");
-  for (auto* study : {sizes, recovery, loss, soak, rules, tables, years})
+  auto* imports = app.add_subcommand("import", "Measure the time and memory for checking a large register");
+  imports->add_option("--rows", options.imports.rows, "Number of certificates")
+      ->check(CLI::Range(1, 500'000))
+      ->capture_default_str();
+  for (auto* study : {sizes, recovery, loss, soak, rules, tables, years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -149,6 +154,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "rules") return study_rules(options.rules, text);
   if (options.study == "tables") return study_tables(options.tables, text);
   if (options.study == "years") return study_years(options.years, text);
+  if (options.study == "import") return study_import(options.imports, limits, text);
   if (options.study == "soak") return study_soak(options.soak, text);
   return study_network(options.network, limits, text);
 }

@@ -72,6 +72,13 @@ struct YearsStudy {
 /// Measures the HTTP query times and full-table download speed of one node with ten years of history.
 bool study_years(const YearsStudy& study, ReportText& text);
 
+struct ImportStudy {
+  std::size_t rows = 100'000;
+};
+/// Measures `kimberlite import --check` for a register of `rows` certificates, and for one with too many rows. Also
+/// returns false if the first is not accepted or the second is not refused.
+bool study_import(const ImportStudy& study, const MachineLimits& limits, ReportText& text);
+
 /// Prints the machine's limits, to which the ratios in all studies refer.
 void print_limits(const MachineLimits& limits, ReportText& text);
 
