@@ -125,7 +125,7 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   if (reading.kind == SheetKind::kRegister) {
     file.lines = read_register_rows(std::move(sheet.table), options.participants, reading);
   } else if (reading.kind == SheetKind::kStatistics) {
-    file.lines = read_statistics_rows(sheet.table, {options.participants, options.signers, options.event}, reading);
+    file.lines = read_statistics_rows(sheet.table, options, reading);
   } else {
     file.lines = read_event_sheet(std::move(sheet.table), reading);
     read_events(file, options.participants, true);

@@ -95,7 +95,7 @@ Result<RegisterMap> map_columns(Table& table, const SavedMaps& saved, const Regi
   }
   if (has_fixed_headings(table)) add_fixed_answers(table, known);
   TRY(check_statistics_shape(table, known, options.event));
-  map_statistics(table, known, options.event, reading);
+  map_statistics(table, known, options, reading);
   return known;
 }
 

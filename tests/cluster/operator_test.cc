@@ -396,7 +396,7 @@ TEST_F(RunningNetwork, ImportMapsTheColumnsOfAnOfficesRegister) {
       file,
       "Exports of 2026;;;;;;;;\nN\u00B0 certificat;Destination;Pays d'origine;Poids;Valeur USD;Nombre de lots;Code SH;"
       "Exportateur;Importateur;Remarques\n" +
-          number + ";India;Botswana;1.234,50;50.000,25;2;7102.31;BW-TRADER-01;IN-TRADER-01;urgent\n");
+          number + ";India;Botswana;1.234,50;50.000,25;2;7102.31;BW-TRADER-01;IN-TRADER-01;\n");
   const auto proposed = run_cli_checked(network_, {"import", file.string()}, kExitUsage);
   EXPECT_NE(proposed.output.find("nothing was sent, because the register's column layout is new"), std::string::npos)
       << proposed.output;

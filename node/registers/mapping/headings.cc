@@ -16,8 +16,8 @@ namespace kimberlite::registers {
 namespace {
 
 /// The names of the lists in headings.json, in the order of the enum Word.
-constexpr std::array<std::string_view, 18> kWordLists{
-    "total",  "cancelled", "valid", "yes",        "no",      "row_number", "record_date", "unit",      "weight",
+constexpr std::array<std::string_view, 19> kWordLists{
+    "total",  "cancelled", "valid", "yes",        "no",      "row_number", "record_date", "unit", "status", "weight",
     "amount", "signature", "world", "production", "exports", "imports",    "quarter",     "half_year", "title"};
 static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kTitle) + 1);
 
@@ -183,6 +183,12 @@ HeadingMeaning meaning_in_ledger_units(std::string_view words) {
   return {};
 }
 
+/// Returns the key of the amount that a heading mentions anywhere, if any.
+std::vector<std::string> amount_keys_in(std::string_view words) {
+  if (contains_word(Word::kAmount, words)) return {"usd"};
+  return contains_word(Word::kWeight, words) ? std::vector<std::string>{"carats"} : std::vector<std::string>();
+}
+
 }  // namespace
 
 std::string normalized_words(std::string_view text) {
@@ -209,8 +215,7 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
     HeadingMeaning whole = meaning_in_ledger_units(normalized_words(name));
     if (name.contains('/') && whole.keys == std::vector<std::string>{"carats"} && symbol->key == "per carat")
       return whole;
-    if (meaning.keys.empty()) meaning.keys = keys_of_words(without_outer_word(words, "in"));
-    return {std::move(meaning.keys), false, symbol->key};
+    return {meaning.keys.empty() ? amount_keys_in(words) : std::move(meaning.keys), false, symbol->key};
   }
   if (!meaning.keys.empty()) return meaning;
   for (const auto& [unit, sign] : known_headings().other_units) {
@@ -218,6 +223,8 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
     if (auto keys = base ? meaning_in_ledger_units(*base).keys : meaning.keys; !keys.empty())
       return {std::move(keys), false, sign};
   }
+  if (auto keys = amount_keys_in(words); !keys.empty() && !other_unit_in(name).empty())
+    return {std::move(keys), false, other_unit_in(name)};
   return meaning;
 }
 

@@ -34,6 +34,7 @@ enum class Word {
   kRowNumber,   ///< the heading of a column that numbers the rows
   kRecordDate,  ///< the heading of a column with the time at which a database stored the row
   kUnit,        ///< the heading of a column of currencies or units
+  kStatus,  ///< the heading of a column that comments on each row
   kWeight,
   kAmount,     ///< refers to a table's figures in general, as in "all values in ..."
   kSignature,  ///< begins a signature line

@@ -98,7 +98,7 @@ class UnreadColumns {
       const std::string cell = cell_text(*row, column);
       if (cell.empty()) continue;
       if (content.filled++ == 0) content.first = cell;
-      content.only_whole_numbers = content.only_whole_numbers && only_digits(cell);
+      content.only_whole_numbers = content.only_whole_numbers && only_digits(std::string_view(cell).substr(0, cell.size() - (cell.ends_with('.') ? 1 : 0)));
       if (content.texts.contains(cell)) continue;
       if (content.texts.size() < kDistinctTextsMax) content.texts.insert(cell);
       if (content.cancellation.empty() && contains_word(Word::kCancelled, cell)) content.cancellation = cell;
@@ -137,9 +137,9 @@ class UnreadColumns {
     if (content.only_whole_numbers && numbers_rows) reasons.emplace_back(kRowNumbers);
     if (reading_.kind == SheetKind::kStatistics && is_word(Word::kRecordDate, name)) reasons.emplace_back(kRecordDates);
     const std::string& text = content.first;
-    // One row does not show that a column is constant. A figure or a yes may matter even if every row has it.
+    // One row does not show that a column is constant. A figure, a yes or a status may matter even if every row has it.
     const bool is_plain = std::ranges::none_of(text, is_decimal_digit) && !is_word(Word::kYes, text) &&
-                          !is_word(Word::kNo, text) && other_unit_in(text).empty();
+                          !is_word(Word::kNo, text) && other_unit_in(text).empty() && !contains_word(Word::kStatus, name);
     const bool is_harmless = is_word(Word::kValid, text) || is_ledger_unit(text) || (is_plain && content.filled > 1);
     if (content.texts.size() == 1 && content.filled >= records_ && (is_harmless || is_known))
       reasons.push_back(std::string(kAlways) + excerpt_of(text));
@@ -182,6 +182,12 @@ class UnreadColumns {
                     true};
   }
 
+  /// Returns true if another column has a figure of the same flow as the key, such as "exports_usd".
+  [[nodiscard]] bool has_flow_of(std::string_view key) const {
+    const std::string_view flow = key.substr(0, key.find('_') + 1);
+    return std::ranges::any_of(reading_.map.columns, [&](const auto& one) { return one.second.starts_with(flow); });
+  }
+
   /// Returns true if a column with these cells is likely to have the key. The user can also choose any other key.
   [[nodiscard]] bool is_likely(const std::string& key, const ColumnCells& cells, bool has_figures) const {
     const RegisterMap& map = reading_.map;
@@ -189,7 +195,8 @@ class UnreadColumns {
     const auto* field = is_statistics ? statistics_field(key) : field_named(*event_kind_named(map.event)->type, key);
     // The column may be the right one for an amount that another column has.
     if (map.has_key(key)) return is_amount_key(key) && cells.may_be(*field);
-    if (is_statistics && (field == nullptr || key.contains('_')))
+    if (is_statistics && field != nullptr && key.contains('_')) return has_flow_of(key) && cells.may_be(*field);
+    if (is_statistics && field == nullptr)
       return !has_figures && (key == "category" || key == "source");
     const v1::FieldOption& option = field_option(*field);
     const bool is_any_text = option.form() == v1::FieldOption::HOLDER || field->name().ends_with("cause");

@@ -183,13 +183,22 @@ std::string name_of_rest(const std::string& file) {
   return "rest of " + file.substr(0, file.rfind('.')) + ".csv";
 }
 
+/// A file of failed rows has neither the titles nor the stored dates, so it would not raise their questions again.
+Result<void> check_no_open_notes(const ImportFile& file) {
+  const auto is_lost = [](const Question& question) { return question.part == "notes" || question.part == "swapped"; };
+  if (!file.reading || std::ranges::none_of(file.reading->questions, is_lost)) return {};
+  return fail(Reason::BAD_REQUEST, "problems", "questions about the file's notes or dates are open. Answer them first.");
+}
+
 Result<json::object> build_response(const json::object& request, std::string_view bytes) {
   if (request.contains("template")) return csv_file("register.csv", template_text());
   TRY_ASSIGN(const auto options, options_of(request, bytes));
   TRY_ASSIGN(auto file, read_import(bytes, options));
-  if (const auto* problems = request.if_contains("problems"); problems != nullptr && problems->is_array())
+  if (const auto* problems = request.if_contains("problems"); problems != nullptr && problems->is_array()) {
+    TRY(check_no_open_notes(file));
     return csv_file(name_of_rest(text_at(request, "file")),
                     failed_rows(bytes, options, file, problems_of(problems->get_array())));
+  }
   json::object response{{"sheet", file.sheet}, {"sheets", json::value_from(file.sheets)}, {"event", ""}};
   skip_reports_of_others(file, options.party);
   if (file.reading) add_reading(*file.reading, response);

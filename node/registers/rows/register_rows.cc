@@ -106,12 +106,13 @@ class RegisterReader {
 
   void process_row(Row row) {
     const RowKind kind = kind_of_row(row, columns_);
-    const bool is_sum = kind == RowKind::kContinued && has_only_sums(row, columns_) && sums_.is_sum(row);
-    if (kind == RowKind::kTotal || is_sum) {
+    const bool is_bare = kind == RowKind::kContinued && has_only_sums(row, columns_);
+    if (kind == RowKind::kNote || (is_bare && !has_rows_)) return side_text_.review_note(row);
+    if (kind == RowKind::kTotal || (is_bare && (!may_omit_code() || sums_.is_sum(row)))) {
       sums_.compare(row, reading_);
       return side_text_.review_total(row);
     }
-    if (kind == RowKind::kNote) return side_text_.review_note(row);
+    has_rows_ = true;
     std::string number = number_in_cell(cell_text(row, columns_.number()));
     // In a file of failed rows, the first row of each certificate has its error.
     const bool continues = (kind == RowKind::kContinued || (!number.empty() && number == last_number_)) &&
@@ -121,30 +122,41 @@ class RegisterReader {
         above_ == Above::kCancelled && continues && (number.empty() || row.is_merged(columns_.number()));
     if (follows_cancelled || is_cancelled_row(row, columns_, reading_)) {
       sums_.add(row, false);
-      if (!continues) begin(Above::kCancelled, std::move(number), row);
+      if (!continues) begin(Above::kCancelled, std::move(number));
       return reading_.skip(row.line, "cancelled");
     }
     if (kind == RowKind::kNumberOnly) {
-      if (!continues) begin(Above::kNothing, {}, row);
+      if (!continues) begin(Above::kNothing, {});
       return reading_.skip(row.line, "number");
     }
     if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
       return join(std::move(row));
     if (kind == RowKind::kCertificate) ask_about_empty_cells(row);
-    begin(Above::kCertificate, std::move(number), row);
+    begin(Above::kCertificate, std::move(number));
     add(std::move(row));
   }
 
-  void begin(Above kind, std::string number, const Row& row) {
+  void begin(Above kind, std::string number) {
     above_ = kind;
     last_number_ = std::move(number);
-    filled_above_ = filled_columns(row, columns_);
+  }
+
+  /// Returns true if a further row of goods needs no HS code of its own. Otherwise a row with only amounts is a total.
+  [[nodiscard]] bool may_omit_code() const {
+    const std::size_t code = columns_.find("hs");
+    return reading_.map.defaults.contains("hs") ||
+           (code < columns_.all().size() && answer_in(reading_.map.empty, columns_.all()[code].label) == "above");
+  }
+
+  [[nodiscard]] std::int64_t weight_in(const Row& row) const {
+    const std::size_t column = columns_.find("carats");
+    return column < columns_.all().size() ? columns_.amount(row, column).value_or(0) : 0;
   }
 
   /// Returns true if a row without a number belongs to the certificate above it. Asks if it could be a certificate of
   /// its own.
   bool may_join(const Row& row) {
-    if (!is_complete_certificate(filled_columns(row, columns_), filled_above_, columns_)) return true;
+    if (!has_own_details(row, columns_)) return true;
     const std::string_view answer = answer_in(reading_.map.rows, kRowsWithoutNumber);
     if (!answer.empty()) return answer == kJoin;
     reading_.ask({"rows",
@@ -152,7 +164,7 @@ class RegisterReader {
                   "row_without_number",
                   {{"line", row.line}},
                   "Line " + std::to_string(row.line) +
-                      " has everything that a certificate needs, except a number. Should such rows be rejected, or "
+                      " has details of its own, as a certificate does, but no number. Should such rows be rejected, or "
                       "joined to the certificate above them as further goods?",
                   {std::string(kReject), std::string(kJoin)},
                   true});
@@ -165,7 +177,14 @@ class RegisterReader {
       if (row.is_merged(at) && at != columns_.number()) row.cells[at].clear();
     sums_.add(row, true);
     reading_.joined[lines_.back().number].push_back(row.line);
+    const std::int64_t weight = weight_in(row);
+    const bool completes_first_row = weight > 0 && weight == unmatched_weight_ && lines_.back().last > lines_.back().number;
+    unmatched_weight_ = std::max<std::int64_t>(unmatched_weight_ - weight, -1);
     join_rows(lines_.back(), line_of(std::move(row), true), event_, field_sets_);
+    if (!completes_first_row || lines_.back().fault) return;
+    reject_line(lines_.back(), {Reason::BAD_AMOUNT, "carats",
+                                "the further rows of this certificate add up to its first row, which may be their "
+                                "total. Put all goods in one row, each as CODE:CARATS:USD."});
   }
 
   void add(Row row) {
@@ -173,6 +192,7 @@ class RegisterReader {
     for (std::size_t at = 0; at < columns_.all().size(); ++at)
       if (shared.empty() && can_sum(columns_.all()[at].field) && row.is_merged(at)) shared = columns_.all()[at].key;
     sums_.add(row, true);
+    unmatched_weight_ = weight_in(row);
     ImportLine line = line_of(std::move(row), false);
     if (!shared.empty()) {
       const Error fault{
@@ -256,7 +276,9 @@ class RegisterReader {
   std::vector<bool> has_values_;  ///< for each column, whether a certificate so far had a value in it
   Above above_ = Above::kNothing;
   std::string last_number_;
-  FilledColumns filled_above_;
+  bool has_rows_{};
+  /// the weight in the first row of the last certificate, less that of its further rows; -1 once they exceed it
+  std::int64_t unmatched_weight_{};
 };
 
 }  // namespace

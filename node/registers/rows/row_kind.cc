@@ -43,21 +43,12 @@ bool has_only_sums(const Row& row, const RegisterColumns& columns) {
   return true;
 }
 
-FilledColumns filled_columns(const Row& row, const RegisterColumns& columns) {
-  FilledColumns filled(columns.all().size());
-  for (std::size_t at = 0; at < filled.size(); ++at)
-    filled[at] = at != columns.number() && is_value_key(columns.all()[at].key) && !row.is_merged(at) &&
-                 !cell_text(row, at).empty();
-  return filled;
-}
-
-bool is_complete_certificate(const FilledColumns& row, const FilledColumns& above, const RegisterColumns& columns) {
-  bool has_details = false;
-  for (std::size_t at = 0; at < above.size(); ++at) {
-    if (above[at] && !row[at]) return false;
-    has_details = has_details || (row[at] && !holds_goods(columns.all()[at]));
+bool has_own_details(const Row& row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < columns.all().size(); ++at) {
+    const ReadColumn& column = columns.all()[at];
+    if (is_value_key(column.key) && !holds_goods(column) && !row.is_merged(at) && !cell_text(row, at).empty()) return true;
   }
-  return has_details;
+  return false;
 }
 
 }  // namespace kimberlite::registers

@@ -20,11 +20,8 @@ RowKind kind_of_row(const Row& row, const RegisterColumns& columns);
 /// this.
 bool has_only_sums(const Row& row, const RegisterColumns& columns);
 
-/// For each column, whether a row has a value of its own in it. A cell that is merged with the one above has none.
-using FilledColumns = std::vector<bool>;
-FilledColumns filled_columns(const Row& row, const RegisterColumns& columns);
-/// Returns true if a row without a number has every value that the certificate above it has, including details other
-/// than goods. It may then be another certificate, whose number was forgotten.
-bool is_complete_certificate(const FilledColumns& row, const FilledColumns& above, const RegisterColumns& columns);
+/// Returns true if the row has details other than goods, such as a date or a destination, in cells of its own. A row
+/// without a number may then be another certificate, whose number was forgotten.
+bool has_own_details(const Row& row, const RegisterColumns& columns);
 
 }  // namespace kimberlite::registers

@@ -25,8 +25,7 @@ std::set<std::string> heading_texts(const Row& row) {
   std::set<std::string> texts;
   for (std::size_t at = 0; at < row.cells.size(); ++at) {
     std::string text = cell_text(row, at);
-    const bool is_scale = text.starts_with("'000") || text.starts_with("000");
-    if (!is_utf8(text) || (is_figure(text) && !is_scale)) return {};
+    if (!is_utf8(text) || is_figure(text)) return {};
     if (!text.empty()) texts.insert(std::move(text));
   }
   return has_certificate(row) || is_total_row(row) ? std::set<std::string>() : texts;
@@ -53,11 +52,12 @@ bool begins_header(const Row& row, const Table& table) {
   return false;
 }
 
-/// Returns true if the lower heading only translates the upper one.
+/// Returns true if the lower heading only translates the upper one, or repeats its unit.
 bool means_the_same(const std::string& upper, const std::string& lower) {
   const HeadingMeaning above = meaning_of_heading(upper);
   const HeadingMeaning below = meaning_of_heading(lower);
-  const bool adds_unit = below.other_unit != above.other_unit || is_ledger_unit(lower);
+  const bool has_unit = without_ledger_units(upper) != normalized_words(upper);
+  const bool adds_unit = below.other_unit != above.other_unit || (is_ledger_unit(lower) && !has_unit);
   return !adds_unit && std::ranges::find_first_of(above.keys, below.keys) != above.keys.end();
 }
 

@@ -18,6 +18,12 @@ namespace {
 /// A longer cell is neither a heading nor the label of a total.
 constexpr std::size_t kLabelBytesMax = 200;
 
+/// Returns true for a text such as "US$ 000" or "x1000", which says that amounts are in thousands.
+bool is_scale(std::string_view cell) {
+  const std::string words = without_ledger_units(cell);
+  return words == "000" || words == "000s" || words == "x1000" || words == "x 1000";
+}
+
 template <typename Test>
 std::size_t count_cells(const Row& row, Test test) {
   return static_cast<std::size_t>(std::ranges::count_if(
@@ -43,7 +49,8 @@ std::size_t known_headings_in(const Row& row) {
 
 bool is_figure(std::string_view cell) {
   if (std::ranges::none_of(cell, is_decimal_digit)) return false;
-  if (cell.find_first_not_of("0123456789") == std::string_view::npos) return true;
+  if (cell.contains("000") && is_scale(cell)) return false;
+  if (only_digits(cell)) return true;
   if (parse_typed_date(cell, {0, 'd'}) || parse_typed_date(cell, {0, 'm'}) || is_short_date(cell)) return false;
   const std::vector<std::string> words = absl::StrSplit(std::string(cell), ' ', absl::SkipEmpty());
   return std::ranges::all_of(words, [](const std::string& word) {
@@ -77,7 +84,7 @@ bool looks_like_headings(const Row& row) {
   // Test for figures first, because that is much faster than looking up headings.
   if (4 * figures_in(row) > filled || has_certificate(row)) return false;
   const std::size_t known = known_headings_in(row);
-  return known > 1 && 2 * known >= filled && has_several_texts(row);
+  return known > 1 && 2 * known >= filled && has_several_texts(row) && count_cells(row, is_ledger_unit) < filled;
 }
 
 bool has_several_texts(const Row& row) {

@@ -17,7 +17,7 @@ bool has_certificate(const Row& row);
 std::size_t known_headings_in(const Row& row);
 
 /// Returns true for a cell that holds an amount, a count, a code with digits or a list of those. Returns false for
-/// words and dates, which also occur in notes.
+/// words, dates and scales such as "'000", which also occur in notes.
 bool is_figure(std::string_view cell);
 /// Returns the number of cells for which is_figure() is true.
 std::size_t figures_in(const Row& row);

@@ -7,6 +7,8 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
+#include <cstddef>
 
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
@@ -29,12 +31,21 @@ class SideText {
   void review_total(const Row& row);
 
  private:
+  /// Where a text stands.
+  enum class Place {
+    kTitle,     ///< above the header
+    kSection,   ///< on a row of its own below the header
+    kHeadings,  ///< on such a row, as the headings of another table
+    kFigures,   ///< on a row with figures, such as an average
+    kLabel,     ///< in the name of the sheet, or beside a total
+    kComment,
+  };
   /// Lists the text, or asks about it. Returns true if the rows below it must be skipped.
-  bool review(std::uint64_t line, const std::string& text, std::string_view why, bool may_head_rows);
+  bool review(std::uint64_t line, const std::string& text, Place place);
   bool take_data_row(Row& row, const Table& table);
 
   SheetReading& reading_;
-  std::map<std::string, std::string> answers_;  ///< by text, with its dates masked
+  std::map<std::string, std::string> answers_;  ///< by text, as masked_text() returns it
   bool ignores_all_{};
   bool skips_rows_{};
   std::vector<std::size_t> order_;

@@ -33,21 +33,29 @@ void set_figures(Message& message, const Figures& figures) {
 }  // namespace
 
 Result<bool> ReportFigures::add(const FigureRow& row) {
-  if (row.quarter != 0) quarters_.insert(row.quarter);
+  if (!row.is_total) quarters_.insert(row.quarter);
   if (row.figures == Figures{}) return true;
   if (row.is_total) {
     Total& total = totals_[{row.flow, row.hs}];
     total.line = row.line;
     TRY(add_figures(total.figures, row.figures));
   } else {
+    if (Total& heaviest = heaviest_[row.flow]; row.figures[1] >= heaviest.figures[1]) heaviest = {row.line, row.figures};
     TRY(add_figures(sums_[row.flow], row.figures));
     TRY(add_figures(by_code_[{row.flow, row.hs}], row.figures));
     if (!row.partner.empty()) TRY(add_figures(by_partner_[{row.flow, row.partner, row.hs}], row.figures));
   }
-  return seen_
-      .insert(
-          absl::StrCat(std::string(row.flow), "\n", row.quarter, "\n", row.partner, "\n", row.hs, "\n", row.details))
-      .second;
+  const std::string place = absl::StrCat(std::string(row.flow), "\n", row.quarter, "\n", row.partner, "\n", row.hs);
+  const bool is_same_level = names_member_states_.emplace(place, row.is_member_state).first->second == row.is_member_state;
+  return seen_.insert(place + "\n" + row.details).second && is_same_level;
+}
+
+std::uint64_t ReportFigures::line_of_unmarked_total() const {
+  for (const auto& [flow, row] : heaviest_) {
+    const Figures& all = sums_.at(flow);
+    if (all[1] > 0 && 2 * row.figures[1] == all[1] && 2 * row.figures[2] == all[2]) return row.line;
+  }
+  return 0;
 }
 
 Figures ReportFigures::sums(std::string_view flow) const {
@@ -83,7 +91,11 @@ void ReportFigures::compare_totals(SheetReading& reading) const {
 }
 
 Result<v1::StatsProduction> ReportFigures::production(const std::string& period) const {
-  if (quarters_.size() == 1) {
+  if (quarters_.contains(0) && quarters_.size() > 1) {
+    return fail(Reason::BAD_DATES, "period",
+                "the table has rows both for " + period + " and for its quarters. Keep only one of the two.");
+  }
+  if (quarters_.size() == 1 && !quarters_.contains(0)) {
     return fail(Reason::BAD_DATES, "period",
                 absl::StrCat("production is reported by half-year, but the table has only quarter ", *quarters_.begin(),
                              " of ", period, ". Add a row for the other quarter."));

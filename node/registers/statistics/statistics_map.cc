@@ -14,6 +14,7 @@
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/statistics/report_period.h"
 #include "node/registers/statistics/statistics_keys.h"
+#include "node/registers/sheet/text_risk.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -33,6 +34,7 @@ constexpr std::string_view kPeriodsOfReports =
 /// unit, because customs statistics give weights in kilograms.
 std::string figure_of_heading(const std::string& name) {
   if (std::string key = statistics_key_of(name); key == "certs" || key == "usd") return key;
+  if (is_ledger_unit(name)) return contains_word(Word::kWeight, name) ? "carats" : "usd";
   const HeadingMeaning meaning = meaning_of_heading(name);
   if (!meaning.other_unit.empty() || meaning.keys.size() != 1) return {};
   const bool states_unit = without_ledger_units(name) != normalized_words(name);
@@ -170,18 +172,32 @@ void ask_for_default(const std::string& key, std::string_view why, std::string t
     reading.ask({"default", key, why, {{"field", key}}, std::move(text), std::move(choices), true});
 }
 
-/// Asks about each title or note that names another flow than the one that all rows are read as.
-void ask_about_other_flows(const Table& table, SheetReading& reading) {
-  const std::string_view flow = flow_named(answer_in(reading.map.defaults, "flow"));
-  if (flow.empty() || reading.map.has_key("flow")) return;
+/// Asks about each title, note or sheet name that mentions a flow or a country that no column accounts for. Such a text
+/// may head a section of the table.
+void ask_about_sections(const Table& table, const std::set<std::string>& signers, SheetReading& reading) {
+  const RegisterMap& map = reading.map;
+  std::set<std::string_view> flows{flow_named(answer_in(map.defaults, "flow"))};
+  for (const auto& [label, key] : map.columns) flows.insert(flow_of_key(key));
+  flows.erase("");
   std::vector<ListedText> texts = reading.texts;
   texts.push_back({0, excerpt_of(table.sheet)});
+  std::set<std::string> countries;
   for (const auto& [line, text] : texts) {
-    for (std::size_t at = 0; at < kFlows.size(); ++at) {
-      if (kFlows.at(at) == flow || !contains_word(kFlowWords.at(at), text) || reading.map.notes.contains(text)) continue;
-      reading.ask({"notes", text, "note_flow", {{"line", line}, {"field", flow}},
-                   "This text mentions " + std::string(kFlows.at(at)) + ", but all rows are read as " + std::string(flow) +
+    if (map.notes.contains(text)) continue;
+    for (std::size_t at = 0; at < kFlows.size() && !flows.empty() && !map.has_key("flow"); ++at) {
+      if (flows.contains(kFlows.at(at)) || !contains_word(kFlowWords.at(at), text)) continue;
+      reading.ask({"notes", text, "note_flow", {{"line", line}, {"field", *flows.begin()}},
+                   "This text mentions " + std::string(kFlows.at(at)) + ", but the rows are read as " +
+                       std::string(*flows.begin()) +
                        ". Add a column \"Flow\" with Production, Export or Import, or answer \"ignore\".",
+                   {std::string(kIgnore)}, true});
+    }
+    for (const std::string& country : map.has_key("actor") ? std::set<std::string>() : countries_in(text)) {
+      countries.insert(country);
+      if (countries.size() == 1 && (signers.empty() || signers.contains(country))) continue;
+      reading.ask({"notes", text, "note_country", {{"line", line}},
+                   "This text names a country, but all rows are read as your own report. Add a column \"Participant\" "
+                   "or \"Partner\", or answer \"ignore\".",
                    {std::string(kIgnore)}, true});
     }
   }
@@ -286,7 +302,8 @@ Result<void> check_statistics_shape(const Table& table, const RegisterMap& known
                 "Use a table with one row for each quarter, and a column \"Quarter\".");
 }
 
-void map_statistics(const Table& table, const RegisterMap& known, const std::string& event, SheetReading& reading) {
+void map_statistics(const Table& table, const RegisterMap& known, const ReadingOptions& options, SheetReading& reading) {
+  const std::string& event = options.event;
   const std::vector<std::string> labels = column_labels(table.names);
   std::vector<std::string> keys = keys_of_columns(table, known);
   const auto events = events_of(table, keys, known);
@@ -326,7 +343,7 @@ void map_statistics(const Table& table, const RegisterMap& known, const std::str
   const std::vector<std::string> valid = statistics_keys();
   std::erase_if(map.defaults, [&](const auto& one) { return std::ranges::count(valid, one.first) == 0; });
   ask_about_missing_columns(events, reading);
-  ask_about_other_flows(table, reading);
+  ask_about_sections(table, options.signers, reading);
 }
 
 }  // namespace kimberlite::registers

@@ -7,6 +7,7 @@
 #include "node/registers/reading.h"
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
+#include "node/registers/reading_options.h"
 
 namespace kimberlite::registers {
 
@@ -25,7 +26,6 @@ void add_fixed_answers(const Table& table, RegisterMap& answers);
 Result<void> check_statistics_shape(const Table& table, const RegisterMap& known, const std::string& event);
 
 /// Sets `reading.map` from the headings and the earlier answers `known`, and adds questions about what the table lacks.
-/// `event` is the event that the user chose, or empty.
-void map_statistics(const Table& table, const RegisterMap& known, const std::string& event, SheetReading& reading);
+void map_statistics(const Table& table, const RegisterMap& known, const ReadingOptions& options, SheetReading& reading);
 
 }  // namespace kimberlite::registers

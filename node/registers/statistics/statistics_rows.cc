@@ -26,12 +26,16 @@
 #include "proto/text/event_json.h"
 #include "proto/event.h"
 #include "kimberlite/v1/reports.pb.h"
+#include "node/registers/rows/register_sums.h"
 
 namespace kimberlite::registers {
 namespace {
 
 /// The HS subheadings of rough diamonds.
 constexpr std::array<std::string_view, 3> kRoughCodes{"710210", "710221", "710231"};
+
+/// The keys of the columns that tell which report and which of its lines a row belongs to.
+constexpr std::array<std::string_view, 7> kReportKeys{"actor", "period", "year", "half_year", "quarter", "flow", "partner"};
 
 bool is_world_or_total(const std::string& text) {
   return is_word(Word::kWorld, text) || begins_with_word(Word::kTotal, text);
@@ -51,12 +55,13 @@ struct Report {
 
 class StatisticsReader {
  public:
-  StatisticsReader(const Table& table, const StatisticsOptions& options, SheetReading& reading)
+  StatisticsReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
       : table_(table),
         options_(options),
         reading_(reading),
         columns_(table, reading),
         periods_(table, columns_, reading),
+        sums_(columns_),
         side_text_(reading.map, reading) {}
 
   std::vector<ImportLine> run() {
@@ -114,82 +119,91 @@ class StatisticsReader {
   void process_row(const Row& written) {
     if (is_cancelled_row(written, columns_, reading_)) return reading_.skip(written.line, "cancelled");
     const std::string actor = text_of(written, "actor");
-    const bool is_partner_total = is_world_or_total(text_of(written, "partner"));
-    if (is_world_or_total(actor) || (!is_partner_total && is_total_row(written)))
+    const bool is_subtotal = is_world_or_total(text_of(written, "partner")) || is_world_or_total(text_of(written, "category"));
+    if (is_world_or_total(actor) || (!is_subtotal && is_total_row(written))) {
+      // A total for the world may include countries that the table omits.
+      if (has_summands_ && !is_word(Word::kWorld, actor) && !reading_.map.notes.contains(kEveryName))
+        sums_.compare(written, reading_);
       return side_text_.review_total(written);
+    }
     const Row row = with_values_above(written);
     // The columns of single flows are read only for the map's event, because a row yields at most one event.
     std::vector<std::string_view> parts;
     for (const std::string_view flow : kFlows)
       if (event_of_flow(flow) == reading_.map.event && has_figures(row, flow)) parts.push_back(flow);
     if (parts.empty() && has_figures(row, "")) parts.emplace_back();
-    if (parts.empty() && !periods_.period_of(row, true)) return side_text_.review_note(row);
+    const bool is_placed = std::ranges::any_of(kReportKeys, [&](auto key) { return !columns_.value(row, columns_.find(key)).empty(); });
+    if (parts.empty() ? !periods_.period_of(row, true) : !is_placed && reports_.empty()) return side_text_.review_note(row);
     if (parts.empty()) return reading_.skip(row.line, "no_figures");
+    if (!is_subtotal) sums_.add(row, true);
+    has_summands_ = has_summands_ || !is_subtotal;
     const std::string_view flow = parts[0].empty() ? flow_of_row(row, columns_, reading_.map) : parts[0];
     if (!flow.empty() && !options_.event.empty() && event_of_flow(flow) != options_.event)
       return reading_.skip(row.line, "other_event");
-    Report& report = report_of(row, flow);
-    if (report.fault) return;
-    auto added = add_row(written, row, parts, report);
-    if (added) return;
+    ask_about_empty_cells(row);
+    Report next{.line = row.line, .event = flow.empty() ? reading_.map.event : event_of_flow(flow)};
+    auto added = place_row(row, flow, next);
+    Report& report = report_for(std::move(next), row);
+    if (added) added = add_row(written, row, parts, report);
+    if (added || report.fault) return;
     if (row.line != report.line) added.error().message.insert(0, "line " + std::to_string(row.line) + ": ");
     report.fault = added.error();
+  }
+
+  /// Asks about each empty cell below a filled one, because the two may have been merged. Without its half-year or
+  /// quarter, a row would pass for a whole year, so that question blocks the import.
+  void ask_about_empty_cells(const Row& row) {
+    if (problem_column(table_.names) < table_.names.size()) return;
+    for (const std::string_view key : kReportKeys) {
+      if (!text_of(row, key).empty()) filled_keys_.insert(key);
+      if (!text_of(row, key).empty() || !filled_keys_.contains(key)) continue;
+      if (key == "partner" && flow_of_row(row, columns_, reading_.map) == kProductionFlow) continue;
+      const std::string& label = columns_.all()[columns_.find(key)].label;
+      if (!reading_.map.empty.contains(label)) ask_about_empty_column(label, key == "half_year" || key == "quarter", reading_);
+    }
   }
 
   Result<std::string> actor_of(const Row& row) {
     const std::string text = text_of(row, "actor");
     if (!has("actor") && text.empty()) return text;
-    if (text.empty()) return empty_cell("actor", true, "the row names no country. Enter one, such as Botswana.");
+    if (text.empty()) return fail(Reason::BAD_REQUEST, "actor", "the row names no country. Enter one, such as Botswana.");
     const auto country = country_of(text, options_.participants);
     if (!country) return std::unexpected(unknown_value({"", "actor"}, text, "unknown_country", reading_));
     // A member state's own figures are not those of the participant that represents it, so it keeps its own code.
     return country->member_state.empty() ? country->code : country->member_state;
   }
 
-  /// Asks what the empty cells of a column mean, and returns the error for the row.
-  std::unexpected<Error> empty_cell(std::string_view key, bool may_repeat, std::string message) {
-    const std::string& label = columns_.all()[columns_.find(key)].label;
-    const bool is_open = !reading_.map.empty.contains(label);
-    if (is_open && may_repeat) ask_about_empty_column(label, false, reading_);
-    if (is_open && !may_repeat) {
-      reading_.ask({"empty",
-                    label,
-                    "empty_figures",
-                    {},
-                    "Some cells in this column are empty. Answer \"none\" to report zero for them.",
-                    {"none"},
-                    false});
-    }
-    return fail(Reason::BAD_REQUEST, std::string(key), std::move(message));
+  /// Sets the actor and period of the row's report. The period stays empty if the row identifies no report.
+  Result<void> place_row(const Row& row, std::string_view flow, Report& report) {
+    TRY_ASSIGN(report.actor, actor_of(row));
+    TRY_ASSIGN(auto period, periods_.period_of(row, flow == kProductionFlow));
+    if (!flow.empty() && flow != kProductionFlow && period.kind != WrittenPeriod::Kind::kQuarter)
+      return fail(Reason::BAD_DATES, "period",
+                  "trade is reported by quarter, so figures for " + period_name(period) +
+                      " cannot be imported. Use one row for each quarter.");
+    if (report.event == kProductionEvent && period.kind == WrittenPeriod::Kind::kQuarter)
+      period = {period.year, WrittenPeriod::Kind::kHalfYear, (period.number + 1) / 2};
+    report.period = period_name(period);
+    if (!flow.empty()) return {};
+    return fail(Reason::BAD_REQUEST, "flow",
+                quoted_excerpt(text_of(row, "flow")) + " is not a flow. Write Production, Export or Import.");
   }
 
-  /// Returns the report that the row belongs to. If that is unclear, returns a new report with the error.
-  Report& report_of(const Row& row, std::string_view flow) {
-    const auto actor = actor_of(row);
-    auto period = periods_.period_of(row, flow == kProductionFlow);
-    if (!period && has("year") && text_of(row, "year").empty())
-      period = empty_cell("year", true, period.error().message);
-    Report next{.line = row.line,
-                .actor = actor.value_or(""),
-                .event = flow.empty() ? reading_.map.event : event_of_flow(flow)};
-    if (!actor || !period) {
-      next.fault = actor ? period.error() : actor.error();
-    } else if (flow.empty()) {
-      next.fault = Error{Reason::BAD_REQUEST, "flow",
-                         quoted_excerpt(text_of(row, "flow")) + " is not a flow. Write Production, Export or Import."};
-    } else if (flow != kProductionFlow && period->kind != WrittenPeriod::Kind::kQuarter) {
-      next.fault = Error{Reason::BAD_DATES, "period",
-                         "trade is reported by quarter, so figures for " + period_name(*period) +
-                             " cannot be imported. Use one row for each quarter."};
+  /// Returns the report that the row belongs to, and adds `next` if there is none yet. A row that identifies no report
+  /// probably continues the one above it, which must then not be sent without it.
+  Report& report_for(Report next, const Row& row) {
+    std::size_t place = reports_.size();
+    if (!next.period.empty()) {
+      place = places_.emplace(std::pair(next.actor, next.period), place).first->second;
+    } else if (last_report_ && (has("partner") || has("hs") || has("category") || has("flow") || next.event == kTradeEvent)) {
+      const Report& above = reports_[*last_report_];
+      const bool has_same_actor = text_of(row, "actor").empty() || (!next.actor.empty() && next.actor == above.actor);
+      if (has_same_actor && above.event == next.event && !above.period.empty()) place = *last_report_;
     }
-    if (next.fault) return reports_.emplace_back(std::move(next));
-    if (flow == kProductionFlow && period->kind == WrittenPeriod::Kind::kQuarter)
-      *period = {period->year, WrittenPeriod::Kind::kHalfYear, (period->number + 1) / 2};
-    next.period = period_name(*period);
-    const auto [place, is_new] = places_.emplace(std::pair(next.actor, next.period), reports_.size());
-    if (is_new) return reports_.emplace_back(std::move(next));
-    reports_[place->second].further_lines.push_back(row.line);
-    return reports_[place->second];
+    last_report_ = place;
+    if (place == reports_.size()) return reports_.emplace_back(std::move(next));
+    reports_[place].further_lines.push_back(row.line);
+    return reports_[place];
   }
 
   Result<Figures> figures_of(const Row& row, std::string_view part, const Report& report) {
@@ -202,8 +216,10 @@ class StatisticsReader {
         return fail(Reason::BAD_AMOUNT, key, "one cell is merged across several rows. Enter each row's own figure.");
       if (columns_.value(row, places.at(at)).empty()) {
         if (answer_in(reading_.map.empty, label) == "none") continue;
-        if (!is_own(report.actor)) return fail(Reason::BAD_AMOUNT, key, "the cell is empty");
-        return empty_cell(key, false, "the cell is empty. Enter the figure, or 0.");
+        if (is_own(report.actor) && !reading_.map.empty.contains(label))
+          reading_.ask({"empty", label, "empty_figures", {},
+                        "Some cells in this column are empty. Answer \"none\" to report zero for them.", {"none"}, false});
+        return fail(Reason::BAD_AMOUNT, key, "the cell is empty. Enter the figure, or 0.");
       }
       const auto amount = columns_.amount(row, places.at(at));
       if (!amount) return fail(amount.error().reason, key, amount.error().message);
@@ -215,7 +231,7 @@ class StatisticsReader {
   Result<void> read_partner(const Row& row, FigureRow& figures) {
     const std::string code = text_of(row, "hs");
     const std::string partner = text_of(row, "partner");
-    figures.is_total = is_world_or_total(partner);
+    figures.is_total = figures.is_total || is_world_or_total(partner);
     figures.hs = is_world_or_total(code) ? "" : normalize_code(field_option(*statistics_field("hs")), code);
     figures.details.append(figures.is_total ? "" : partner).append("\n").append(code);
     const bool needs_code = has("partner") ? !figures.is_total : has("hs");
@@ -224,12 +240,13 @@ class StatisticsReader {
                   quoted_excerpt(code) + " is not an HS code of rough diamonds. Use 710210, 710221 or 710231.");
     if (!has("partner") || figures.is_total) return {};
     if (partner.empty())
-      return empty_cell("partner", true, "the row names no trading partner. Enter one, such as India.");
+      return fail(Reason::BAD_REQUEST, "partner", "the row names no trading partner. Enter one, such as India.");
     const auto country = country_of(partner, options_.participants);
     if (!country) return std::unexpected(unknown_value({"", "partner"}, partner, "unknown_country", reading_));
     if (std::string notice = representation_notice(*country, options_.participants); !notice.empty())
       reading_.notices.insert(std::move(notice));
     figures.partner = country->code;
+    figures.is_member_state = !country->member_state.empty();
     return {};
   }
 
@@ -241,6 +258,7 @@ class StatisticsReader {
       const WrittenPeriod period = *periods_.period_of(row, figures.flow == kProductionFlow);
       if (figures.flow == kProductionFlow && period.kind == WrittenPeriod::Kind::kQuarter) figures.quarter = period.number;
       figures.details = text_of(row, "category");
+      figures.is_total = is_world_or_total(figures.details);
       if (figures.flow != kProductionFlow) TRY(read_partner(row, figures));
       TRY_ASSIGN(figures.figures, figures_of(row, part, report));
       TRY_ASSIGN(const bool is_new, report.figures.add(figures));
@@ -271,6 +289,18 @@ class StatisticsReader {
     }
     return fail(Reason::BAD_REQUEST, "period",
                 "an earlier row has figures for the same period. Keep one of the rows, or add them up.");
+  }
+
+  /// Returns true if the user confirmed that a row which equals the sum of the others is no total. Otherwise asks.
+  bool accepts_sums(const Report& report, std::uint64_t line) {
+    const std::string name = "equal sums in " + report.period;
+    if (!reading_.map.rows.contains(name) && is_own(report.actor)) {
+      reading_.ask({"rows", name, "row_is_sum", {{"line", line}, {"period", report.period}},
+                    "Line " + std::to_string(line) + " equals the sum of the other rows of " + report.period +
+                        ". If it is their total, remove it from the file. Otherwise answer \"join\".",
+                    {std::string(kJoin)}, false});
+    }
+    return answer_in(reading_.map.rows, name) == kJoin;
   }
 
   /// A report of trade states both exports and imports, so a table with only one of them would report zero for the
@@ -304,6 +334,10 @@ class StatisticsReader {
 
   Result<v1::Event> event_of(const Report& report) {
     if (report.fault) return std::unexpected(*report.fault);
+    if (const std::uint64_t line = report.figures.line_of_unmarked_total(); line != 0 && !accepts_sums(report, line))
+      return fail(Reason::BAD_AMOUNT, "carats",
+                  "line " + std::to_string(line) + " equals the sum of the other rows of " + report.period +
+                      ". If it is their total, remove it or write Total in it.");
     const bool is_year = report.period.size() == 4;
     if (!is_year && !report.source.empty())
       reading_.notices.insert("The ledger records a source only for whole years, so it is left out of other reports");
@@ -340,20 +374,24 @@ class StatisticsReader {
   }
 
   const Table& table_;
-  const StatisticsOptions& options_;
+  const ReadingOptions& options_;
   SheetReading& reading_;
   RegisterColumns columns_;
   RowPeriods periods_;
+  RegisterSums sums_;
   SideText side_text_;
   FilledFieldSets field_sets_;
   std::vector<Report> reports_;
   std::map<std::pair<std::string, std::string>, std::size_t> places_;  ///< index in `reports_` by actor and period
+  std::optional<std::size_t> last_report_;  ///< index of the report of the last row with figures
   std::set<std::string_view> flows_;
+  std::set<std::string_view> filled_keys_;  ///< the keys of kReportKeys for which a row so far had a value
+  bool has_summands_{};
 };
 
 }  // namespace
 
-std::vector<ImportLine> read_statistics_rows(const Table& table, const StatisticsOptions& options,
+std::vector<ImportLine> read_statistics_rows(const Table& table, const ReadingOptions& options,
                                              SheetReading& reading) {
   return StatisticsReader(table, options, reading).run();
 }

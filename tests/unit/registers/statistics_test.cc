@@ -131,6 +131,45 @@ TEST(Statistics, WhatATableLacksIsAskedFor) {
       << "customs statistics give weights in kilograms";
 }
 
+TEST(Statistics, AUnitAloneIsAHeading) {
+  EXPECT_EQ(Office().read("year,iso2,carats,usd,source\n2020,BW,100,2000,KP\n"), "BW[stats.production 2020 100.00 2000.00 KP]\n");
+  EXPECT_EQ(Office().read("Period,Production (ct),Production (USD)\n2020H1,100,2000\n"), "[stats.production 2020H1 100.00 2000.00]\n");
+}
+
+TEST(Statistics, TotalsAreNeverAddedToTheirParts) {
+  const std::string mines = "Period,Mine,Production (carats),Value (USD)\n2025H1,North,100,2000\n2025H1,South,200,3000\n";
+  const std::string report = "[stats.production 2025H1 300.00 5000.00]\n";
+  EXPECT_EQ(Office().read(mines + "2025H1,All mines,300,5000\n"), report + "+ 2 3 4\n");
+  EXPECT_EQ(Office().read(mines + "Total,,300,5000\n"), report + "+ 2 3\n- 4 total\n");
+  EXPECT_THAT(Office().read(mines + "Total,,999,5000\n"), HasSubstr("?? totals 999"));
+  Office office;
+  EXPECT_EQ(office.read(mines + "2025H1,East,300,5000\n"), "! 2 carats\n? rows equal sums in 2025H1: row_is_sum\n+ 2 3 4\n");
+  office.answer("rows", "equal sums in 2025H1", "join");
+  EXPECT_THAT(office.read(mines + "2025H1,East,300,5000\n"), HasSubstr("600.00 10000.00"));
+  EXPECT_THAT(Office().read("Period,Production (carats),Value (USD)\n2025Q1,1,2\n2025Q2,2,3\n2025H1,4,6\n"), HasSubstr("! 2 period"));
+  EXPECT_THAT(Office().read(kTrade + "2026Q1,Export,European Union,710231,2,9,9\n2026Q1,Export,Belgium,710231,1,5,5\n"),
+              HasSubstr("! 2 period"));
+}
+
+TEST(Statistics, AReportIsNotSentWithoutOneOfItsRows) {
+  const std::string rows = kTrade + "2026Q1,Import,Angola,710210,1,2,3\n2026Q1,Export,India,710231,1,10,500\n";
+  EXPECT_EQ(Office().read(rows + "2026Q1,Re-export,Angola,710231,1,5,9\n"), "! 2 flow\n+ 2 3 4\n");
+  Office office;
+  EXPECT_EQ(office.read(rows + ",,Angola,710231,1,5,9\n"),
+            "! 2 period\n? empty Period: empty_cells\n? empty Flow: empty_cells\n+ 2 3 4\n");
+  office.answer("empty", "Period", "above");
+  office.answer("empty", "Flow", "above");
+  EXPECT_THAT(office.read(rows + ",,Angola,710231,1,5,9\n"), HasSubstr("2026Q1 [2 15.00 509.00]"));
+}
+
+TEST(Statistics, TextAroundTheTableMayChangeWhoseFiguresTheyAre) {
+  const std::string table = "Period,Production (carats),Value (USD)\n2025H1,100,2000\n";
+  EXPECT_EQ(Office().read("Botswana: rough diamond production\n" + table), "[stats.production 2025H1 100.00 2000.00]\n");
+  EXPECT_THAT(Office().read("Namibia: rough diamond production\n" + table), HasSubstr(": note_country"));
+  EXPECT_THAT(Office().read(table + "Exports,,\n2025H2,1,2\n"), HasSubstr("?? notes Exports: note_flow"));
+  EXPECT_THAT(Office().read("Period,Production (carats),Value (USD)\n,'000,'000\n2025H1,100,2000\n"), HasSubstr("??"));
+}
+
 TEST(Statistics, ATableThatCannotBeLoadedIsRefusedWithItsCause) {
   EXPECT_THAT(Office().read("Year,ISO2,Trade Type,Carats,USD\n2018,BW,Export,900,45000\n"),
               HasSubstr("yearly trade (see the column \"Trade Type\")"));

@@ -41,7 +41,7 @@ TEST(UnreadColumns, AreAskedAboutOnceAndStayDismissed) {
 TEST(UnreadColumns, ThatAddNothingNeedNoQuestion) {
   for (const std::string& text :
        {with_column("Remarks", "", ""), with_column("Status", "Issued", "Issued"), with_column("Office", "North", "North"),
-        with_column("Currency", "USD", "USD"), with_column("S/N", "1", "2"), with_column("Gross", "134.52", "264.20")})
+        with_column("Currency", "USD", "USD"), with_column("S/N", "1.", "2."), with_column("Gross", "134.52", "264.20")})
     EXPECT_EQ(Office().read(text), kEvents) << text;
 }
 
@@ -63,6 +63,7 @@ TEST(UnreadColumns, AreAskedAboutWhenTheyChange) {
 TEST(UnreadColumns, AConstantThatMayMatterIsAskedAbout) {
   for (const std::string value : {"EUR", "g", "Draft", "Yes", "1345.20", "in thousands"})
     EXPECT_THAT(Office().read(with_column("Other", value, value)), HasSubstr("?? columns Other")) << value;
+  EXPECT_THAT(Office().read(with_column("Status", "Pending", "Pending")), HasSubstr("?? columns Status"));
   EXPECT_THAT(Office().read(with_column("Currency", "Local", "Local")), HasSubstr("?? columns Currency: unread_unit"));
   EXPECT_THAT(Office().read(kHead + ",Remarks\n" + kFirstRow + ",short on arrival\n"), HasSubstr("?? columns Remarks"))
       << "one row does not show that a column is constant";
@@ -180,7 +181,7 @@ TEST(Titles, OthersAreAskedAbout) {
   for (const std::string title : {"(value in thousands of US dollars)", "Values in EUR", "R$", "Weights in g",
                                   "Values in Namibia dollars", "US$ '000"})
     EXPECT_THAT(Office().read(title + "\n" + kTable), HasSubstr("?? notes " + title + ": note_unit"));
-  for (const std::string title : {"Amounts in local money", "All figures x 1000", "Re-exports", "ערכים באירו", "Not yet final"})
+  for (const std::string title : {"Amounts in local money", "All figures x 100", "Re-exports", "Value in AU $", "ערכים באירו", "Not yet final"})
     EXPECT_THAT(Office().read(title + "\n" + kTable), HasSubstr("?? notes " + title + ": note\n"));
   EXPECT_THAT(Office().read(workbook_of("#Values in EUR\n" + kTable)), HasSubstr("?? notes Values in EUR: note_unit"));
   EXPECT_THAT(Office().read(kTable + "Total (EUR),,398.72,32158.20,2,\n"), HasSubstr("?? notes Total (EUR): note_unit"));
@@ -196,9 +197,32 @@ TEST(Titles, AnAnswerHoldsForOtherMonths) {
 }
 
 TEST(Notes, ASignatureLineIsNoFurtherRowOfTheLastCertificate) {
-  for (const std::string line : {",Signed: the registrar,,,,", ",,Prepared by A. Clerk,,Date:,2026-12-20", "Signature,,,,,"})
+  for (const std::string line : {",Signed: the registrar,,,,", ",,Prepared by A. Clerk,,Date:,2026-12-20", "Signature,,,,,", "Signed: G. Rand,,,,,"})
     EXPECT_EQ(Office().read(kTable + ",,,,,\n" + line + "\n"), kEvents + "- 5 note\n") << line;
   EXPECT_THAT(Office().read(kTable + ",Signed; values in pula,,,,\n"), HasSubstr("note_unit"));
+}
+
+TEST(Notes, AnAnswerCoversOtherFiguresButNoOtherCancellation) {
+  Office office;
+  const std::string notes = "Average,,199.36,16079.10,,\nNo. 12 cancelled,,,,,\n";
+  office.read(kTable + notes);
+  office.answer("notes", "Average 199.36 16079.10", "ignore");
+  office.answer("notes", "No. 12 cancelled", "ignore");
+  EXPECT_EQ(office.read(kTable + notes), kEvents + "- 4 note\n- 5 note\n");
+  EXPECT_EQ(office.read(kTable + "Average,,120.50,9000.10,,\nNo. 02 cancelled,,,,,\n"),
+            kEvents + "?? notes No. 02 cancelled: note_cancelled\n- 4 note\n- 5 note\n");
+  for (const std::string note : {"Imports", "Checked by A. Clerk: 2602 was not shipped"})
+    EXPECT_THAT(Office().read(kTable + note + ",,,,,\n"), HasSubstr("?? notes " + note));
+}
+
+TEST(HeadingRows, ARowOfScalesStopsTheImport) {
+  for (const std::string scale : {"US$ 000", "$000", "US$'000", "1000 USD", "x1000", "(000)"})
+    EXPECT_THAT(Office().read(kHead + "\n,,," + scale + ",,\n" + kFirstRow), HasSubstr("??")) << scale;
+}
+
+TEST(JoinedRows, FiguresThatAreNoFurtherGoodsAreNotAdded) {
+  EXPECT_EQ(Office().read(kTable + ",,399,32158.20,2,\n"), kEvents + "?? totals 399: total_differs\n- 4 total\n");
+  EXPECT_EQ(Office().read(kHead + "\n" + kFirstRow + "\n,,100,10000,,710221\n,,34.52,508.82,,710210\n"), "! 2 carats\n+ 2 3 4\n");
 }
 
 TEST(HeadingRows, ASecondRowIsPartOfTheHeadings) {
@@ -208,6 +232,7 @@ TEST(HeadingRows, ASecondRowIsPartOfTheHeadings) {
   EXPECT_THAT(Office().read(kHead + "\n,,g,EUR,,\n" + kFirstRow),
               AllOf(HasSubstr("?? columns Carats g: other_unit"), HasSubstr("?? columns Value EUR: other_unit")));
   EXPECT_EQ(Office().read(kHead + "\n,,ct,US$,,\n" + kFirstRow), kFirstEvent);
+  EXPECT_EQ(Office().read("Certificate No,Destination,Carats,Value (USD),Parcels,HS code\n,,ct,US$,,\n" + kFirstRow), kFirstEvent);
   EXPECT_EQ(Office().read(kHead + "\nCertificat,Pays de destination,Poids,Valeur,Colis,Code SH\n" + kFirstRow), kFirstEvent);
 }
 
