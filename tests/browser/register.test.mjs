@@ -1,7 +1,7 @@
 // Tests the register upload: the page shows how the file is parsed, prompts on ambiguities, and signs each certificate
 // separately.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
+import {execFileSync, spawnSync} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
@@ -74,6 +74,10 @@ test('a register in French is read, shown with its sums, and signed', async () =
   ].join('\r\n');
   await drop('registre.csv', Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(french, 'utf16le')]));
   await browser.see('registre.csv');
+  await browser.see('The column “Visa” would not be imported. It has cells such as “A. D.”.');
+  await answer('not read');
+  await browser.see('Columns that are not imported: Visa');
+  await browser.see('Text that is not imported: Registre des exportations');
   await browser.see(
       'Certificates in the file: 2 (11,250.75 carats, 1,176,000.00 US dollars). ✓ Its own total is the same.');
   await browser.press('Sign the certificates (2)');
@@ -95,7 +99,6 @@ test('answers are remembered, even if a later register has an extra column', asy
   await answer('India');
   await browser.see('Sign the certificates (1)');
   await drop('euros-2.csv', [`${euros},Visa`, `${cells('IN-0000312')},A. D.`].join('\n'));
-  await answer();  // accepts the remembered answers
   await browser.press('Sign the certificates (1)');
   await browser.see('Signed and on the ledger');
   assert.equal((await certificate('IN-0000312')).importer, 'EC');
@@ -140,6 +143,61 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
   await browser.see('the ledger may or may not have this');
   await browser.press('Sign the certificates (2)');
   await browser.see('Certificates: 2.');
+});
+
+test('the console and the command line ask the same questions', async () => {
+  const text = [
+    'Northern sorting house', `${names},Currency,Status`, `${row('IN-0000351', '124.5261')},USD,Issued`,
+    `${row('IN-0000352')},EUR,Issued`, `${row('IN-0000353')},USD,Cancelled`
+  ].join('\n');
+  await drop('questions.csv', text);
+  await browser.find('form.asked');
+  const shown = await browser.run(`return [...document.querySelectorAll('form.asked label > span:first-child')].map((one) => one.textContent)`);
+  const {stderr} = spawnSync(process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, 'import', '--as', 'IN', path('questions.csv')], {encoding: 'utf8'});
+  const printed = [...stderr.matchAll(/^  \[\w+\] "(.*?)" = /gm)].map(([, name]) => name);
+  assert.deepEqual(printed, ['Northern sorting house', 'Currency', 'Status', 'Carats']);
+  assert.deepEqual(shown.map((question) => /“(.*?)”/.exec(question)[1]), printed);
+  await answer('Ignore it', 'the unit of each row', 'says which rows', 'Round down');
+  await browser.see('Cannot be signed: 1');
+  await browser.press('Sign the certificates (1)');
+  await browser.see('Signed and on the ledger');
+  assert.equal((await certificate('IN-0000351')).carats, '124.52');
+});
+
+test('a column that was ignored because it was constant is asked about when it changes', async () => {
+  const month = (first, second) => [`${names},Stage`, `${row('IN-0000354')},${first}`, `${row('IN-0000355')},${second}`].join('\n');
+  await drop('january.csv', month('Issued', 'Issued'));
+  await browser.see('Sign the certificates (2)');
+  await drop('february.csv', month('Shipped', 'Shipped'));
+  await browser.see('The column “Stage” was ignored until now, but it has changed.');
+  await answer('not read');
+  await browser.see('Sign the certificates (2)');
+  await drop('march.csv', month('Issued', 'Packed'));
+  await browser.see('Sign the certificates (2)');
+});
+
+test('statistics are signed with the root key', async () => {
+  const ministry = await Browser.open();
+  try {
+    await ministry.signIn(nodes.IN, keyFile('IN', 'root'));
+    writeFileSync(path('statistics.csv'), [
+      'Participant,Period,Flow,Partner,HS code,Certificates,Carats,Value', 'India,2011H1,Production,,,,1000.50,150000.25',
+      'India,2011Q1,Import,Botswana,710231,2,30.25,4000', 'India,2011Q1,Import,Belgium,710231,1,10,500',
+      'Armenia,2011H1,Production,,,,1,2'
+    ].join('\n'));
+    await ministry.type('#register', path('statistics.csv'));
+    await ministry.see('The table has imports, but no exports.');
+    await ministry.run(`document.querySelector('form.asked select').selectedIndex = 1`);
+    await ministry.click('form.asked button');
+    await ministry.see('Lines that are joined: 3+4');
+    await ministry.see('150,000.25');
+    await ministry.press('Sign the statistics (2)');
+    await ministry.see('Periods: 2.');
+  } finally {
+    await ministry.close();
+  }
+  const {record} = await ask('record/statistics/IN-2011Q1');
+  assert.deepEqual([record.imported_certificates, record.imported_carats], [3, '40.25']);
 });
 
 test('a template can be downloaded, and only one dropped file is read', async () => {

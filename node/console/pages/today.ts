@@ -129,6 +129,6 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
       rows.length === 0 ? h('p', {}, translate('today_done')) :
                           duties(rows, sums, query, party ? 'partner' : 'participant'),
       h('p', {}, csvButton(ledger, 'today', query)), before, uses,
-      // Offer the spreadsheet upload only to offices that cannot export. Exporting offices find it on the page /new.
-      ledger.key?.importing && !ledger.key.exporting ? registerUpload(ledger) : null);
+      // Exporting offices find the spreadsheet upload on the page /new. A root key uses it for statistics.
+      ledger.key?.kind === 'root' || (ledger.key?.importing && !ledger.key.exporting) ? registerUpload(ledger) : null);
 }

@@ -242,10 +242,11 @@ export function registerUpload(ledger: Ledger): HTMLElement {
       void open((event as DragEvent).dataTransfer?.files);
     }
   });
+  const isRoot = ledger.key?.kind === 'root';
   append(section, [
-    h('h2', {}, translate('register_title')), h('p', {}, translate('register_text')),
+    h('h2', {}, translate('register_title')), h('p', {}, translate(isRoot ? 'register_text_statistics' : 'register_text')),
     h('p', {class: 'buttons'}, input, h('label', {for: 'register', class: 'button quiet'}, translate('register_open')),
-      workButton({class: 'quiet'}, translate('register_empty'), async () => save(await emptyRegister(ledger)))),
+      isRoot ? null : workButton({class: 'quiet'}, translate('register_empty'), async () => save(await emptyRegister(ledger)))),
     notice, place
   ]);
     return section;
