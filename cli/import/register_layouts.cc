@@ -61,9 +61,7 @@ Result<registers::SavedMaps> RegisterLayouts::load(const std::string& layout) {
 }
 
 Result<void> RegisterLayouts::save(const registers::SheetReading& reading) {
-  const bool has_questions = std::ranges::any_of(reading.questions, [](const registers::Question& question) {
-    return question.part != registers::kSheetOption && question.part != registers::kEventOption;
-  });
+  const bool has_questions = !std::ranges::all_of(reading.questions, &registers::Question::is_option);
   // Leave the file as the user wrote it unless there is something to add. An event sheet needs no file otherwise.
   const bool is_current = saved_ ? with_sorted_columns(*saved_) == with_sorted_columns(reading.map)
                                  : reading.kind == registers::SheetKind::kEvents;

@@ -145,11 +145,12 @@ void print_summary(const ImportFile& file, std::ostream& out) {
 
 void print_questions(const registers::SheetReading& reading, const std::filesystem::path& file, std::ostream& out) {
   if (reading.questions.empty()) return;
-  out << "\nAnswer these questions" << (file.empty() ? "" : " by editing " + file.string()) << ":\n";
+  const bool needs_file = !file.empty() && !std::ranges::all_of(reading.questions, &registers::Question::is_option);
+  out << "\nAnswer these questions" << (needs_file ? " by editing " + file.string() : "") << ":\n";
   for (const registers::Question& question : reading.questions) {
     std::string answers;
     for (const std::string& choice : question.choices) answers += (answers.empty() ? "\"" : " or \"") + choice + "\"";
-    if (question.part == registers::kSheetOption || question.part == registers::kEventOption) {
+    if (question.is_option()) {
       out << "  " << question.text << " Choose with --" << question.part << ' ' << printable(answers) << '\n';
       continue;
     }

@@ -122,6 +122,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
     }
   }
   RegisterMap answers = sheet_answers(saved, labels);
+  if (!options.event.empty()) answers.event = options.event;
   const bool is_saved_register = saved.own && !saved.own->event.empty() && !is_statistics_event(saved.own->event);
   reading.kind = kind_of_sheet(table, options.event.empty() && is_saved_register ? saved.own->event : options.event);
   const bool has_fixed_format =

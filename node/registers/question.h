@@ -22,6 +22,9 @@ struct Question {
   std::vector<std::string> choices;  ///< possible answers, the most likely first; empty: free text
   /// If true, the sheet could be misread without an answer, so nothing may be signed. If false, only some rows fail.
   bool blocking{};
+
+  /// Returns true if the answer is an option of the import, and is not stored in a map.
+  [[nodiscard]] bool is_option() const { return part == kSheetOption || part == kEventOption; }
 };
 
 }  // namespace kimberlite::registers

@@ -16,8 +16,8 @@ namespace kimberlite::registers {
 namespace {
 
 /// The names of the lists in headings.json, in the order of the enum Word.
-constexpr std::array<std::string_view, 19> kWordLists{
-    "total",  "cancelled", "valid", "yes",        "no",      "row_number", "record_date", "unit", "status", "weight",
+constexpr std::array<std::string_view, 20> kWordLists{
+    "total",  "cancelled", "unissued", "valid", "yes",        "no",      "row_number", "record_date", "unit", "status", "weight",
     "amount", "signature", "world", "production", "exports", "imports",    "quarter",     "half_year", "title"};
 static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kTitle) + 1);
 
@@ -253,6 +253,10 @@ bool contains_word(Word list, std::string_view text) {
 
 std::string without_words(Word list, std::string_view text) {
   return without_phrases(words_of(list), text);
+}
+
+bool mentions_cancellation(std::string_view text) {
+  return contains_word(Word::kCancelled, text) || begins_with_word(Word::kUnissued, text);
 }
 
 bool is_ledger_unit(std::string_view text) {

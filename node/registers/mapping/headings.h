@@ -27,7 +27,8 @@ std::string statistics_key_of(std::string_view name);
 /// The lists under "words" in headings.json.
 enum class Word {
   kTotal,
-  kCancelled,  ///< marks a certificate that must not be issued, such as "void" or "draft"
+  kCancelled,  ///< marks a cancelled certificate, such as "void"
+  kUnissued,  ///< marks a certificate that was never issued, such as "draft", if a text begins with it
   kValid,      ///< marks an ordinary certificate, such as "issued"
   kYes,
   kNo,
@@ -55,6 +56,9 @@ bool begins_with_word(Word list, std::string_view text);
 bool contains_word(Word list, std::string_view text);
 /// Returns the normalized text without the words and phrases of the list.
 std::string without_words(Word list, std::string_view text);
+
+/// Returns true if the text has a word for "cancelled", or begins with one for "draft" or "rejected".
+bool mentions_cancellation(std::string_view text);
 
 /// Returns true if the whole text names carats or US dollars.
 bool is_ledger_unit(std::string_view text);

@@ -231,9 +231,13 @@ class Proposer {
 
   void ask(ProposedColumn& column, std::string_view why, json::object values, std::string text,
            std::vector<std::string> choices) {
+    ask(column, {"columns", column.label, why, std::move(values), std::move(text), std::move(choices), true});
+  }
+
+  void ask(ProposedColumn& column, Question question) {
     column.settled = true;
     column.key = kUndecidedKey;
-    questions_.push_back({"columns", column.label, why, std::move(values), std::move(text), std::move(choices), true});
+    questions_.push_back(std::move(question));
   }
 
   void ask_about_units() {
@@ -241,11 +245,7 @@ class Proposer {
       if (column.settled || column.meaning.other_unit.empty()) continue;
       for (const std::string& key : column.meaning.keys) {
         if (column.settled || field_named(key) == nullptr) continue;
-        ask(column, "other_unit", {{"unit", column.meaning.other_unit}, {"field", key}},
-            "The heading suggests that this column is in " + column.meaning.other_unit + ", but the field \"" + key +
-                "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
-                "unit is already right.",
-            {"", key});
+        ask(column, other_unit_question(column.label, column.meaning.other_unit, key));
       }
     }
   }
@@ -267,7 +267,7 @@ class Proposer {
       if (column.settled || column.cells.example().empty()) continue;
       // "Date cancelled" is no date of issue, and "No" and "US$" are no countries.
       const std::string& example = column.cells.example();
-      if (contains_word(Word::kCancelled, column.label) || is_word(Word::kUnit, column.label) || is_ledger_unit(example) ||
+      if (mentions_cancellation(column.label) || is_word(Word::kUnit, column.label) || is_ledger_unit(example) ||
           (!only_digits(example) && (is_word(Word::kNo, example) || is_word(Word::kYes, example))))
         continue;
       const auto ask_which = [&](std::string_view why, std::string_view what, std::vector<std::string> choices) {
@@ -383,6 +383,14 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   for (Question& question : best.questions) reading.ask(std::move(question));
   ask_about_missing_fields(reading);
   return {};
+}
+
+Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key) {
+  return {"columns", label, "other_unit", {{"unit", unit}, {"field", key}},
+          "The heading suggests that this column is in " + unit + ", but the field \"" + key +
+              "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
+              "unit is already right.",
+          {"", key}, true};
 }
 
 std::string template_text() {

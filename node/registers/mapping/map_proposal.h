@@ -15,6 +15,8 @@ namespace kimberlite::registers {
 
 inline constexpr std::string_view kIssueEvent = "cert.issue";
 inline constexpr std::string_view kReceiptEvent = "receipt.confirm";
+/// A list for this event is expected to mention cancellations.
+inline constexpr std::string_view kVoidEvent = "cert.void";
 
 /// The context for mapping a register's columns.
 struct MappingHints {
@@ -29,6 +31,9 @@ struct MappingHints {
 /// Sets `reading.map`, and adds questions about ambiguous columns and missing fields. Columns that supply no field get
 /// an empty key. Fails with BAD_REQUEST if no column holds certificate numbers.
 Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading);
+
+/// Returns the question about a column whose heading names another unit than the field `key` has.
+Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key);
 
 /// Returns an empty register as CSV, which an office fills in with one row per certificate.
 std::string template_text();

@@ -55,7 +55,7 @@ const std::vector<AnswerPart>& answer_parts() {
       {"totals", &RegisterMap::totals, "Totals that may differ from the sum of their rows.", {}},
       {"ignored",
        &RegisterMap::ignored,
-       "Why these columns are ignored. If that changes, the import asks. Delete a line to ignore its column for good.",
+       "Why these columns are ignored. If that changes, the import asks. Delete a line to always ignore its column.",
        {}},
       {"rounding",
        &RegisterMap::rounding,

@@ -18,6 +18,7 @@
 #include "proto/base/printable.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
+#include "node/registers/mapping/map_proposal.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -60,7 +61,7 @@ class UnreadColumns {
   /// Reviews one column. `before` is the reason for which it was ignored earlier, or empty. Returns its new key.
   std::string review(const std::string& label, std::string_view before) {
     const auto column = static_cast<std::size_t>(std::ranges::find(labels_, label) - labels_.begin());
-    const ColumnContent content = content_of(column);
+    const ColumnContent content = content_of(column, before == kAnyText);
     const std::vector<std::string> reasons = reasons_to_ignore(column, content, !before.empty());
     std::optional<Question> question;
     if (content.filled > 0 && std::ranges::count(reasons, before) == 0) {
@@ -91,9 +92,10 @@ class UnreadColumns {
     return static_cast<std::size_t>(found - labels_.begin());
   }
 
-  [[nodiscard]] ColumnContent content_of(std::size_t column) const {
+  /// If the column may hold any text (`is_lenient`), only units that are known by name count as units.
+  [[nodiscard]] ColumnContent content_of(std::size_t column, bool is_lenient) const {
     ColumnContent content;
-    const bool holds_units = is_word(Word::kUnit, labels_[column]);
+    const bool holds_units = !is_lenient && is_word(Word::kUnit, labels_[column]);
     for (const Row* row : rows_) {
       const std::string cell = cell_text(*row, column);
       if (cell.empty()) continue;
@@ -101,7 +103,7 @@ class UnreadColumns {
       content.only_whole_numbers = content.only_whole_numbers && only_digits(std::string_view(cell).substr(0, cell.size() - (cell.ends_with('.') ? 1 : 0)));
       if (content.texts.contains(cell)) continue;
       if (content.texts.size() < kDistinctTextsMax) content.texts.insert(cell);
-      if (content.cancellation.empty() && contains_word(Word::kCancelled, cell)) content.cancellation = cell;
+      if (content.cancellation.empty() && mentions_cancellation(cell)) content.cancellation = cell;
       if (content.other_unit.empty() && content.texts.size() < kDistinctTextsMax && names_other_unit(cell, holds_units))
         content.other_unit = cell;
     }
@@ -112,6 +114,7 @@ class UnreadColumns {
   static bool names_other_unit(const std::string& cell, bool holds_units) {
     constexpr std::ptrdiff_t kSpacesMax = 2;
     if (holds_units) return !is_ledger_unit(cell);
+    if (cell.size() == 1 && cell != "g" && !normalized_words(cell).empty()) return false;  // a grade or an initial
     return std::ranges::count(cell, ' ') <= kSpacesMax && std::ranges::none_of(cell, is_decimal_digit) &&
            !other_unit_in(cell).empty() && !is_word(Word::kNo, cell) && !country_of(cell, {});
   }
@@ -158,7 +161,8 @@ class UnreadColumns {
     const std::string& label = labels_[column];
     const bool is_answer = std::ranges::any_of(
         content.texts, [](const std::string& text) { return text != "-" && !is_word(Word::kNo, text); });
-    if (!content.cancellation.empty() || (is_answer && contains_word(Word::kCancelled, label))) {
+    const bool is_marked = !content.cancellation.empty() || (is_answer && mentions_cancellation(label));
+    if (is_marked && reading_.map.event != kVoidEvent) {
       const std::string example = excerpt_of(content.cancellation.empty() ? content.first : content.cancellation);
       return Question{"columns",
                       label,
@@ -216,6 +220,9 @@ class UnreadColumns {
 
   [[nodiscard]] Question question_about(std::size_t column, const ColumnContent& content,
                                         std::string_view before) const {
+    const HeadingMeaning meaning = meaning_of_heading(table_.names[column]);
+    if (reading_.kind == SheetKind::kStatistics && !meaning.other_unit.empty() && meaning.other_unit != "per carat" && !meaning.keys.empty())
+      return other_unit_question(labels_[column], meaning.other_unit, meaning.keys.front());
     const auto differs = std::ranges::find_if(
         content.texts, [&](const std::string& text) { return std::string(kAlways) + excerpt_of(text) != before; });
     const std::string example = excerpt_of(before.empty() || differs == content.texts.end() ? content.first : *differs);

@@ -13,6 +13,13 @@ bool holds_goods(const ReadColumn& column) {
   return can_sum(column.field) || (column.field != nullptr && column.field->is_repeated());
 }
 
+/// Returns true if the row has an HS code, and only a trader's name begins with a word for "total".
+bool has_only_trader_named_total(Row row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < std::min(row.cells.size(), columns.all().size()); ++at)
+    if (columns.all()[at].key.ends_with("_trader")) row.cells[at].clear();
+  return !columns.value(row, columns.find("hs")).empty() && !is_total_row(row);
+}
+
 }  // namespace
 
 RowKind kind_of_row(const Row& row, const RegisterColumns& columns) {
@@ -25,7 +32,7 @@ RowKind kind_of_row(const Row& row, const RegisterColumns& columns) {
   }
   const std::string number = cell_text(row, columns.number());
   if (!number_in_cell(number).empty()) return full > 0 ? RowKind::kCertificate : RowKind::kNumberOnly;
-  if (is_total_row(row)) return RowKind::kTotal;
+  if (is_total_row(row) && !has_only_trader_named_total(row, columns)) return RowKind::kTotal;
   // A mostly empty row with words in the number column is a note, such as the name of a month beside its sum.
   const bool has_digits = number.find_first_of("0123456789") != std::string::npos;
   if (full == 0 || (!number.empty() && !has_digits && 2 * full < read)) return RowKind::kNote;
@@ -46,7 +53,7 @@ bool has_only_sums(const Row& row, const RegisterColumns& columns) {
 bool has_own_details(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     const ReadColumn& column = columns.all()[at];
-    if (is_value_key(column.key) && !holds_goods(column) && !row.is_merged(at) && !cell_text(row, at).empty()) return true;
+    if (is_value_key(column.key) && !holds_goods(column) && column.key != "origin" && !row.is_merged(at) && !cell_text(row, at).empty()) return true;
   }
   return false;
 }

@@ -18,14 +18,14 @@ bool has_cancelled_status(const Row& row, const std::string& label, const std::s
   const std::string text = excerpt_of(cell);
   const std::string name = label + ": " + text;
   if (const std::string_view answer = answer_in(reading.map.status, name); !answer.empty()) return answer == kSkip;
-  if (begins_with_word(Word::kCancelled, cell)) return true;
+  if (begins_with_word(Word::kCancelled, cell) || is_word(Word::kUnissued, cell)) return true;
   if (cell == "-" || is_word(Word::kValid, cell)) return false;
   // Under a heading such as "Cancelled" or "Date cancelled", the cells answer that heading.
-  const bool names_cancellation = contains_word(Word::kCancelled, label);
+  const bool names_cancellation = mentions_cancellation(label);
   const bool is_date = parse_typed_date(cell, {0, 'd'}) || is_short_date(cell);
   if (names_cancellation && (is_word(Word::kYes, cell) || is_date)) return true;
   if (names_cancellation && is_word(Word::kNo, cell)) return false;
-  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !contains_word(Word::kCancelled, cell))
+  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !mentions_cancellation(cell))
     return false;
   reading.ask({"status",
                name,
@@ -57,11 +57,14 @@ bool is_skipped_as_struck(const Row& row, SheetReading& reading) {
 bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     if (columns.all()[at].key != kCancelledKey) continue;
-    const std::string cell = cell_text(row, at);
-    if (!cell.empty() && has_cancelled_status(row, columns.all()[at].label, cell, reading)) return true;
+    const std::string& label = columns.all()[at].label;
+    std::string cell = cell_text(row, at);
+    // Under a heading such as "Issued?", a certificate without a mark may be the exception.
+    if (cell.empty() && is_word(Word::kValid, label) && !cell_text(row, columns.number()).empty()) cell = "(empty)";
+    if (!cell.empty() && has_cancelled_status(row, label, cell, reading)) return true;
   }
   const std::string number = cell_text(row, columns.number());
-  if (number.contains(' ') && is_word(Word::kCancelled, words_before_number(number))) return true;
+  if (number.contains(' ') && (is_word(Word::kCancelled, words_before_number(number)) || is_word(Word::kUnissued, words_before_number(number)))) return true;
   return row.struck && is_skipped_as_struck(row, reading);
 }
 

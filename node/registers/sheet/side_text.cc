@@ -13,6 +13,7 @@
 #include "proto/schema.h"
 #include "proto/text/typed_value.h"
 #include "node/registers/sheet/text_risk.h"
+#include "node/registers/mapping/map_proposal.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -53,17 +54,20 @@ bool is_note_on_certificate(const Row& row) {
 }  // namespace
 
 SideText::SideText(const RegisterMap& answers, SheetReading& reading)
-    : reading_(reading), ignores_all_(answers.notes.contains(kEveryName)) {
+    : reading_(reading), ignores_all_(answers.notes.contains(kEveryName)), expects_cancellations_(answers.event == kVoidEvent) {
   for (const auto& [text, answer] : answers.notes)
     for (const bool with_figures : {false, true}) answers_.emplace(masked_text(text, with_figures), answer);
 }
 
 bool SideText::review(std::uint64_t line, const std::string& text, Place place) {
-  const auto answer = answers_.find(masked_text(excerpt_of(text), place == Place::kFigures));
+  const auto answer = answers_.find(masked_text(excerpt_of(text), place == Place::kAmongFigures));
   const bool is_table = place == Place::kHeadings;
   const bool may_head_rows = is_table || place == Place::kTitle || place == Place::kSection;
   if (answer == answers_.end()) {
     Risk risk = risk_of(text);
+    if (risk == Risk::kCancelled && expects_cancellations_) risk = Risk::kUnknown;
+    // A table below the last certificate, such as a summary, can be skipped like any other unknown text.
+    if (is_table && ignores_all_ && line > last_certificate_line_) return true;
     // In a title, "Imports" describes the whole table. Between the rows, it begins something else.
     const bool names_flow = contains_word(Word::kExports, text) || contains_word(Word::kImports, text);
     if (place == Place::kSection && names_flow && reading_.kind == SheetKind::kRegister) risk = std::max(risk, Risk::kUnknown);
@@ -79,6 +83,9 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
 
 /// Returns true if the row holds data. Otherwise reviews it, and records why it is skipped.
 bool SideText::take_data_row(Row& row, const Table& table) {
+  // A line such as "Issued" ends a section such as "Cancelled".
+  if (skips_rows_ && !skips_table_ && !has_several_texts(row) && !has_certificate(row))
+    skips_rows_ = !begins_with_word(Word::kValid, text_of_row(row)) || risk_of(text_of_row(row)) != Risk::kNone;
   if (skips_rows_) {
     reading_.skip(row.line, "section");
     return false;
@@ -105,6 +112,7 @@ bool SideText::take_data_row(Row& row, const Table& table) {
       const bool repeats_title = std::ranges::any_of(table.titles, [&](const Row& title) { return text_of_row(title) == text; });
       const bool is_header = is_table && !begins_with_word(Word::kSignature, text);
       skips_rows_ = review(row.line, text, is_header ? Place::kHeadings : repeats_title ? Place::kTitle : Place::kSection);
+      skips_table_ = is_header;
       reading_.skip(row.line, is_table ? "heading" : "note");
       return false;
     }
@@ -114,6 +122,10 @@ bool SideText::take_data_row(Row& row, const Table& table) {
 }
 
 void SideText::separate(Table& table) {
+  if (reading_.kind == SheetKind::kRegister) {
+    const auto last = std::find_if(table.rows.rbegin(), table.rows.rend(), has_certificate);
+    if (last != table.rows.rend()) last_certificate_line_ = last->line;
+  }
   if (risk_of(table.sheet) >= Risk::kUnit) review(0, table.sheet, Place::kLabel);
   for (const Row& title : table.titles)
     skips_rows_ = review(title.line, text_of_row(title), Place::kTitle) || skips_rows_;
@@ -128,7 +140,7 @@ void SideText::separate(Table& table) {
 }
 
 void SideText::review_note(const Row& row) {
-  review(row.line, text_of_row(row), Place::kFigures);
+  review(row.line, text_of_row(row), Place::kAmongFigures);
   reading_.skip(row.line, "note");
 }
 

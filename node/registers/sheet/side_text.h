@@ -36,7 +36,7 @@ class SideText {
     kTitle,     ///< above the header
     kSection,   ///< on a row of its own below the header
     kHeadings,  ///< on such a row, as the headings of another table
-    kFigures,   ///< on a row with figures, such as an average
+    kAmongFigures,   ///< on a row with figures, such as an average
     kLabel,     ///< in the name of the sheet, or beside a total
     kComment,
   };
@@ -47,7 +47,10 @@ class SideText {
   SheetReading& reading_;
   std::map<std::string, std::string> answers_;  ///< by text, as masked_text() returns it
   bool ignores_all_{};
+  bool expects_cancellations_{};
   bool skips_rows_{};
+  bool skips_table_{};  ///< the skipped rows belong to another table, not to a section of this one
+  std::uint64_t last_certificate_line_ = UINT64_MAX;
   std::vector<std::size_t> order_;
 };
 

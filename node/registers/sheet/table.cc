@@ -6,6 +6,7 @@
 #include <optional>
 #include <tuple>
 #include <utility>
+#include <set>
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/sheet/csv.h"
@@ -183,13 +184,15 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   TRY_ASSIGN(auto sheets, read_workbook(bytes));
   std::vector<std::string> visible;
   std::vector<OtherSheet> others;
+  std::set<std::string> with_headings;
   Grid* chosen = nullptr;
   Header header;
   for (Grid& sheet : sheets) {
     const Header found = find_header(sheet.rows);
-    const bool has_table = found.has_event_column || found.above_certificates || found.known >= kHeadingsOfTable;
+    const bool has_events = found.has_event_column || found.above_certificates;
     if (!sheet.hidden) visible.push_back(sheet.name);
-    if (!sheet.rows.empty()) others.push_back({sheet.name, has_table && !sheet.hidden});
+    if (!sheet.rows.empty()) others.push_back({sheet.name, has_events && !sheet.hidden});
+    if (!sheet.hidden && found.known >= kHeadingsOfTable) with_headings.insert(sheet.name);
     const bool better = wanted.empty() ? !sheet.hidden && (chosen == nullptr || found.rank() > header.rank())
                                        : name_key(sheet.name) == name_key(wanted);
     if (!better) continue;
@@ -207,6 +210,9 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   if (!table) return table;
   if (text.empty()) TRY(make_rectangular(*table));
   std::erase_if(others, [&](const OtherSheet& other) { return other.name == chosen->name; });
+  // Beside certificates or events, a sheet of figures is a summary. Beside statistics, it may be another period.
+  for (OtherSheet& other : others)
+    other.has_table = other.has_table || (!header.has_event_column && !header.above_certificates && with_headings.contains(other.name));
   table->sheet = chosen->name;
   table->sheets = std::move(visible);
   table->other_sheets = std::move(others);

@@ -18,7 +18,7 @@ inline constexpr std::size_t kHeaderWithinRows = 100;
 /// A sheet with content, other than the one that is read.
 struct OtherSheet {
   std::string name;
-  bool has_table{};  ///< it is visible, and holds certificates, events or statistics
+  bool has_table{};  ///< it is visible, and could be imported instead
 };
 
 struct Table {

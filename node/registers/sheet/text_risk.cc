@@ -70,7 +70,20 @@ bool has_only_title_words(std::string_view text) {
 }
 
 bool mentions_amounts(std::string_view text) {
-  return contains_word(Word::kAmount, text) || contains_word(Word::kWeight, text) || contains_word(Word::kUnit, text);
+  const std::string words = without_ledger_units(text);
+  return contains_word(Word::kAmount, words) || contains_word(Word::kWeight, words) || contains_word(Word::kUnit, words);
+}
+
+/// Returns true if the text names a unit, unless that is probably part of a name, as in "Rand Refinery Building".
+bool states_other_unit(std::string_view text) {
+  const std::string unit = other_unit_in(text);
+  if (unit.empty()) return false;
+  if (unit == "per carat" || unit == "%") return contains_word(Word::kAmount, text);
+  const std::string normalized = normalized_words(text);
+  const std::vector<std::string> words = split_words(normalized);
+  const auto is_in = [](const std::string& word) { return word == "in" || word == "en" || word == "em" || word == "\u0432"; };
+  const bool is_code_or_sign = text.contains(unit) || text.contains('(') || text.contains("000") || other_unit_in(normalized).empty();
+  return words.size() <= 2 || is_code_or_sign || mentions_amounts(text) || std::ranges::any_of(words, is_in);
 }
 
 /// Returns true if the text could name another country's dollar, as "Value in AU $" does.
@@ -103,9 +116,9 @@ bool is_signature(std::string_view text) {
 Risk risk_of(std::string_view text) {
   const std::string_view start = utf8_prefix(text, kAnalyzedBytesMax);
   if (!is_utf8(start)) return Risk::kUnknown;
-  if (contains_word(Word::kCancelled, start)) return Risk::kCancelled;
+  if (mentions_cancellation(start)) return Risk::kCancelled;
   if (start.size() == text.size() && is_signature(text)) return Risk::kNone;
-  if (!other_unit_in(start).empty()) return Risk::kUnit;
+  if (states_other_unit(start)) return Risk::kUnit;
   if (may_name_other_dollar(start)) return Risk::kAmounts;
   if (start.size() == text.size() && has_only_title_words(text)) return Risk::kNone;
   return mentions_amounts(start) ? Risk::kAmounts : Risk::kUnknown;
@@ -116,7 +129,7 @@ std::set<std::string> countries_in(std::string_view text) {
 }
 
 std::string masked_text(const std::string& text, bool with_figures) {
-  if (contains_word(Word::kCancelled, text)) return text;
+  if (mentions_cancellation(text)) return text;
   const auto is_masked = [&](const std::string& part) { return is_date_word(part) || (with_figures && only_digits(part)); };
   std::vector<std::string> words = split_words(text);
   for (std::string& word : words) {

@@ -136,6 +136,11 @@ TEST(Statistics, AUnitAloneIsAHeading) {
   EXPECT_EQ(Office().read("Period,Production (ct),Production (USD)\n2020H1,100,2000\n"), "[stats.production 2020H1 100.00 2000.00]\n");
 }
 
+TEST(Statistics, AScaleInAHeadingIsNamed) {
+  EXPECT_THAT(Office().read("Period,Production ('000 carats),Value (US$ million)\n2025H1,100,20\n"),
+              AllOf(HasSubstr("('000 carats): other_unit"), HasSubstr("(US$ million): other_unit")));
+}
+
 TEST(Statistics, TotalsAreNeverAddedToTheirParts) {
   const std::string mines = "Period,Mine,Production (carats),Value (USD)\n2025H1,North,100,2000\n2025H1,South,200,3000\n";
   const std::string report = "[stats.production 2025H1 300.00 5000.00]\n";

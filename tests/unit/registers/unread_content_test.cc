@@ -87,6 +87,11 @@ TEST(UnreadColumns, MapsOfEarlierReleasesKeepWorkingExceptForWrongResults) {
   office.replace_map(released);
   EXPECT_EQ(office.read("Northern sorting house\n" + with_column("Remarks", "urgent", "by air")), kEvents);
   EXPECT_EQ(office.read(with_column("Remarks", "late", "")), kEvents) << "also after the map was written again";
+  EXPECT_EQ(office.read("Rand Refinery Building\n" + with_column("Remarks", "Bank draft", "G") +
+                        "Average price per carat,,,82.29,,,\nDestination,Carats,Value,,,,\nIndia,398.72,32158.20,,,,\n"),
+            kEvents + "- 5 note\n- 6 heading\n- 7 section\n");
+  EXPECT_EQ(office.read(workbook_of("#December\n" + with_column("Remarks", "", "") + "#Summary\nDestination,Carats,Value\nIndia,1,2")),
+            kEvents);
   EXPECT_THAT(office.read("Values in EUR\n" + with_column("Remarks", "", "Certificate cancelled")),
               AllOf(HasSubstr("?? notes Values in EUR: note_unit"), HasSubstr("?? columns Remarks: unread_cancelled")));
 }
@@ -144,6 +149,16 @@ TEST(Cancellations, AnUnknownStatusIsAskedAbout) {
   EXPECT_EQ(office.read(text), kFirstEvent + "- 3 cancelled\n");
 }
 
+TEST(Cancellations, AMissingMarkCanBeOne) {
+  Office office;
+  office.read(with_column("Issued?", "x", ""));
+  office.answer("columns", "Issued?", "cancelled");
+  office.answer("status", "Issued?: x", "import");
+  EXPECT_THAT(office.read(with_column("Issued?", "x", "")), HasSubstr("?? status Issued?: (empty)"));
+  office.answer("status", "Issued?: (empty)", "skip");
+  EXPECT_EQ(office.read(with_column("Issued?", "x", "")), kFirstEvent + "- 3 cancelled\n");
+}
+
 TEST(Cancellations, StruckRowsAreAskedAbout) {
   const std::string book = workbook_of(kHead + "\n" + kFirstRow + "\n~" + kSecondRow);
   Office office;
@@ -167,6 +182,8 @@ TEST(Cancellations, ASectionCanBeSkipped) {
   EXPECT_THAT(office.read(text), HasSubstr("?? notes Cancelled certificates: note_cancelled"));
   office.answer("notes", "Cancelled certificates", "skip_below");
   EXPECT_EQ(office.read(text), kFirstEvent + "- 3 note\n- 4 section\n- 5 section\n");
+  EXPECT_EQ(office.read(kHead + "\nCancelled certificates,,,,,\n" + kSecondRow + "\nIssued,,,,,\n" + kFirstRow),
+            kFirstEvent + "- 2 note\n- 3 section\n- 4 note\n");
 }
 
 TEST(Titles, OrdinaryOnesNeedNoQuestion) {
@@ -223,6 +240,11 @@ TEST(HeadingRows, ARowOfScalesStopsTheImport) {
 TEST(JoinedRows, FiguresThatAreNoFurtherGoodsAreNotAdded) {
   EXPECT_EQ(Office().read(kTable + ",,399,32158.20,2,\n"), kEvents + "?? totals 399: total_differs\n- 4 total\n");
   EXPECT_EQ(Office().read(kHead + "\n" + kFirstRow + "\n,,100,10000,,710221\n,,34.52,508.82,,710210\n"), "! 2 carats\n+ 2 3 4\n");
+}
+
+TEST(JoinedRows, ATraderNamedTotalMakesNoTotal) {
+  EXPECT_THAT(Office().read(kHead + ",Exporter\n" + kFirstRow + ",Total Diamonds\n,,10,100,,710221,Total Diamonds\n"),
+              AllOf(HasSubstr("row_without_number"), Not(HasSubstr("total_differs"))));
 }
 
 TEST(HeadingRows, ASecondRowIsPartOfTheHeadings) {
