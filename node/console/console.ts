@@ -83,8 +83,8 @@ async function start(): Promise<void> {
     };
     await draw();
     if (!chosen?.live) return;
-    // Skip the redraw while a form or preview is open, so that the user's input is not lost.
-    const again = async () => page.querySelector('form,.preview') ? undefined : draw();
+    // Skip the redraw while a form, preview or spreadsheet is open, so that the user's input is not lost.
+    const again = async () => page.querySelector('form,.preview,.drop .work:not(:empty)') ? undefined : draw();
     const ended = () => page.prepend(h('p', {class: 'doubt', role: 'status'}, translate('news_ended')));
     await followLog(ledger, subject, signal, again, ended);
   } catch (error) {
