@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <set>
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/map_proposal.h"
@@ -13,7 +12,6 @@
 #include "node/registers/sheet/side_text.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "node/registers/statistics/statistics_map.h"
-#include "node/registers/sheet/row_content.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -36,20 +34,6 @@ Result<SavedMaps> settle_header(Table& table, const ReadingOptions& options, She
   if (saved.own && !saved.own->event.empty() && std::ranges::all_of(saved.own->columns, is_here)) return saved;
   join_heading_rows(table);
   return table.header.size() == 1 ? saved : load_layout(table, options, reading);
-}
-
-/// Returns the event that the table needs instead of `saved_event`, or "". An office may list both its own certificates
-/// and its arrivals under the same headings.
-std::string opposite_event(const Table& table, const std::string& saved_event, const ReadingOptions& options) {
-  if (options.party.empty() || (saved_event != kIssueEvent && saved_event != kReceiptEvent)) return {};
-  const auto row = std::ranges::find_if(table.rows, has_certificate);
-  std::set<std::string> exporters;
-  for (std::size_t at = 0; row != table.rows.end() && at < row->cells.size(); ++at)
-    if (const auto country = country_of(number_in_cell(cell_text(*row, at)).substr(0, 2), options.participants))
-      exporters.insert(country->code);
-  if (exporters.size() != 1 || !options.participants.contains(*exporters.begin())) return {};
-  const std::string_view event = exporters.contains(options.party) ? kIssueEvent : kReceiptEvent;
-  return event == saved_event ? std::string() : std::string(event);
 }
 
 SheetKind kind_of_sheet(const Table& table, const std::string& event) {
@@ -116,7 +100,8 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
   const std::vector<std::string> labels = column_labels(table.names);
   if (options.event.empty() && !has_event_column(table.names)) {
-    options.event = opposite_event(table, sheet_answers(saved, labels).event, options);
+    const RegisterMap known = saved_answers(saved, labels, sheet_answers(saved, labels).event);
+    options.event = opposite_event(table, known, options.participants, options.party);
     if (!options.event.empty()) {
       TRY_ASSIGN(saved, load_layout(table, options, reading));
     }

@@ -331,12 +331,10 @@ bool has_numbers(const Table& table, const RegisterMap& map) {
   return column < table.names.size() && (table.rows.empty() || !ColumnCells(table.rows, column, {}).example().empty());
 }
 
-/// Returns true if the certificates were issued by another participant than `hints.party`, as in a register of
-/// arrivals.
-bool has_foreign_certificates(const Table& table, const RegisterMap& map, const MappingHints& hints) {
-  const std::string example = ColumnCells(table.rows, number_column(table, map), hints.participants).certificate();
-  const auto exporter = country_of(example.substr(0, 2), hints.participants);
-  return !hints.party.empty() && exporter && exporter->code != hints.party;
+/// Returns the code of the country that issued the table's first certificate, or "".
+std::string first_exporter(const Table& table, const RegisterMap& map, const ParticipantNames& participants) {
+  const std::string example = ColumnCells(table.rows, number_column(table, map), participants).certificate();
+  return country_of(example.substr(0, 2), participants).value_or(Country()).code;
 }
 
 /// Asks for the value of each required field that has no default, and that no column supplies or may yet supply.
@@ -364,7 +362,8 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
     return Proposer(table, hints, *event_kind_named(event)).run();
   };
   MapProposal best = proposal_for(hints.event.empty() ? kIssueEvent : std::string_view(hints.event));
-  if (hints.event.empty() && has_foreign_certificates(table, best.map, hints)) {
+  const std::string exporter = first_exporter(table, best.map, hints.participants);
+  if (hints.event.empty() && !hints.party.empty() && !exporter.empty() && exporter != hints.party) {
     best = proposal_for(kReceiptEvent);
   } else if (hints.event.empty()) {
     for (const std::string_view event : kOtherEvents)
@@ -383,6 +382,14 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   for (Question& question : best.questions) reading.ask(std::move(question));
   ask_about_missing_fields(reading);
   return {};
+}
+
+std::string opposite_event(const Table& table, const RegisterMap& known, const ParticipantNames& participants,
+                           const std::string& party) {
+  if (party.empty() || (known.event != kIssueEvent && known.event != kReceiptEvent)) return {};
+  const std::string exporter = first_exporter(table, known, participants);
+  const std::string_view event = exporter == party ? kIssueEvent : kReceiptEvent;
+  return event == known.event || !participants.contains(exporter) ? std::string() : std::string(event);
 }
 
 Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key) {

@@ -32,6 +32,11 @@ struct MappingHints {
 /// an empty key. Fails with BAD_REQUEST if no column holds certificate numbers.
 Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading);
 
+/// Returns the event that the table needs instead of `known.event`, or "". An office may list both its own certificates
+/// and its arrivals under the same headings. `party` is the office's participant, or empty.
+std::string opposite_event(const Table& table, const RegisterMap& known, const ParticipantNames& participants,
+                           const std::string& party);
+
 /// Returns the question about a column whose heading names another unit than the field `key` has.
 Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key);
 

@@ -41,6 +41,7 @@ std::string values_of(const boost::json::value& value) {
 
 std::string line_in_words(const ImportLine& line) {
   if (line.fault) return absl::StrCat("! ", line.number, " ", line.fault->field);
+  if (!line.event) return absl::StrCat("! ", line.number, " unknown event");
   if (line.action == "cert.issue") return issue_in_words(line.event->certificate_issue());
   return line.actor + values_of(event_to_json(*line.event));
 }
