@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kimberlite/v1/event.pb.h"
 #include "node/registers/prepared_sheet.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/event_sheet.h"
@@ -19,7 +20,6 @@
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
-#include "kimberlite/v1/event.pb.h"
 
 namespace kimberlite::registers {
 namespace {

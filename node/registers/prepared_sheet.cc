@@ -102,9 +102,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   if (options.event.empty() && !has_event_column(table.names)) {
     const RegisterMap known = saved_answers(saved, labels, sheet_answers(saved, labels).event);
     options.event = opposite_event(table, known, options.participants, options.party);
-    if (!options.event.empty()) {
-      TRY_ASSIGN(saved, load_layout(table, options, reading));
-    }
+    if (!options.event.empty()) TRY_ASSIGN(saved, load_layout(table, options, reading));
   }
   RegisterMap answers = sheet_answers(saved, labels);
   if (!options.event.empty()) answers.event = options.event;

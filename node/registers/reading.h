@@ -58,7 +58,7 @@ struct Totals {
 
 struct SheetReading {
   SheetKind kind{};
-  std::string layout;  ///< identifies the sheet's column headings; see layout_id()
+  std::string layout;           ///< identifies the sheet's column headings; see layout_id()
   std::string event_of_layout;  ///< the event that is part of `layout`; usually empty
   RegisterMap map;
   /// True if the user has seen every column before, or if the sheet's format has fixed headings.

@@ -108,7 +108,9 @@ ImportCost measure_import(const cluster::DaemonNetwork& network, const std::file
       continue;  // The process has just exited.
     }
   }
-  const auto in_seconds = [](const timeval& time) { return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6; };
+  const auto in_seconds = [](const timeval& time) {
+    return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+  };
   cost.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   cost.processor_seconds = in_seconds(usage.ru_utime) + in_seconds(usage.ru_stime);
   if (WIFEXITED(status)) cost.exit_code = WEXITSTATUS(status);
@@ -131,8 +133,9 @@ bool study_import(const ImportStudy& study, const MachineLimits& limits, ReportT
       const ImportCost cost = measure_import(network, file);
       is_expected = is_expected && cost.exit_code == (rows == kTooManyRows ? kExitRefused : 0);
       text.line("| %s | %zu | %.1f | %s | %.1f | %.1f | %.0f | %.2f |", name.c_str(), rows,
-                static_cast<double>(std::filesystem::file_size(file)) / 1e6, cost.exit_code == 0 ? "checked" : "refused",
-                cost.seconds, cost.processor_seconds, static_cast<double>(cost.peak_bytes) / 1e6,
+                static_cast<double>(std::filesystem::file_size(file)) / 1e6,
+                cost.exit_code == 0 ? "checked" : "refused", cost.seconds, cost.processor_seconds,
+                static_cast<double>(cost.peak_bytes) / 1e6,
                 cost.seconds * limits.verifications_per_second / static_cast<double>(rows));
     }
   }

@@ -152,8 +152,11 @@ test('the console and the command line ask the same questions', async () => {
   ].join('\n');
   await drop('questions.csv', text);
   await browser.find('form.asked');
-  const shown = await browser.run(`return [...document.querySelectorAll('form.asked label > span:first-child')].map((one) => one.textContent)`);
-  const {stderr} = spawnSync(process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, 'import', '--as', 'IN', path('questions.csv')], {encoding: 'utf8'});
+  const shown = await browser.run(
+      `return [...document.querySelectorAll('form.asked label > span:first-child')].map((one) => one.textContent)`);
+  const {stderr} = spawnSync(
+      process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, 'import', '--as', 'IN', path('questions.csv')],
+      {encoding: 'utf8'});
   const printed = [...stderr.matchAll(/^  \[\w+\] "(.*?)" = /gm)].map(([, name]) => name);
   assert.deepEqual(printed, ['Northern sorting house', 'Currency', 'Status', 'Carats']);
   assert.deepEqual(shown.map((question) => /“(.*?)”/.exec(question)[1]), printed);
@@ -165,7 +168,9 @@ test('the console and the command line ask the same questions', async () => {
 });
 
 test('a column that was ignored because it was constant is asked about when it changes', async () => {
-  const month = (first, second) => [`${names},Stage`, `${row('IN-0000354')},${first}`, `${row('IN-0000355')},${second}`].join('\n');
+  const month =
+      (first,
+       second) => [`${names},Stage`, `${row('IN-0000354')},${first}`, `${row('IN-0000355')},${second}`].join('\n');
   await drop('january.csv', month('Issued', 'Issued'));
   await browser.see('Sign the certificates (2)');
   await drop('february.csv', month('Shipped', 'Shipped'));
@@ -181,9 +186,9 @@ test('statistics are signed with the root key', async () => {
   try {
     await ministry.signIn(nodes.IN, keyFile('IN', 'root'));
     writeFileSync(path('statistics.csv'), [
-      'Participant,Period,Flow,Partner,HS code,Certificates,Carats,Value', 'India,2011H1,Production,,,,1000.50,150000.25',
-      'India,2011Q1,Import,Botswana,710231,2,30.25,4000', 'India,2011Q1,Import,Belgium,710231,1,10,500',
-      'Armenia,2011H1,Production,,,,1,2'
+      'Participant,Period,Flow,Partner,HS code,Certificates,Carats,Value',
+      'India,2011H1,Production,,,,1000.50,150000.25', 'India,2011Q1,Import,Botswana,710231,2,30.25,4000',
+      'India,2011Q1,Import,Belgium,710231,1,10,500', 'Armenia,2011H1,Production,,,,1,2'
     ].join('\n'));
     await ministry.type('#register', path('statistics.csv'));
     await ministry.see('The table has imports, but no exports.');

@@ -1,5 +1,5 @@
-// Fuzzes import files: NDJSON, event sheets, registers and statistics. Every line must be a well-formed event, an error with a
-// message, or an unknown action. Line numbers must increase, every line must be writable as a failed row, and a
+// Fuzzes import files: NDJSON, event sheets, registers and statistics. Every line must be a well-formed event, an error
+// with a message, or an unknown action. Line numbers must increase, every line must be writable as a failed row, and a
 // register's map must survive a round trip.
 #include "cli/import/import_file.h"
 

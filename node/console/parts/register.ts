@@ -83,7 +83,8 @@ class RegisterImport {
       const rows = await dryRunRows(this.ledger, lines, onProgress);
       if (!isLast()) return;
       this.showRows(reading, rows);
-      const needed = reading.table?.event && !isStatistics(reading.table.event) ? refusedFields(reading.table, rows) : [];
+      const needed =
+          reading.table?.event && !isStatistics(reading.table.event) ? refusedFields(reading.table, rows) : [];
       const questions = questionForm([], needed, fields, this.participants, (answers) => this.correct(answers));
       if (questions) this.rows.prepend(questions);
     } catch (error) {
@@ -122,7 +123,8 @@ class RegisterImport {
     const questions = questionForm(table.questions, [], fields, this.participants, (answers) => this.correct(answers));
     if (questions) this.rows.before(questions);
     if (table.columns.length > 0)
-      this.rows.before(columnMapping(table, fields, this.participants, shown, (answers) => this.correct(answers, true)));
+      this.rows.before(
+          columnMapping(table, fields, this.participants, shown, (answers) => this.correct(answers, true)));
     // Without a required field, every row would fail.
     return table.questions.some(({must, why}) => must || why === 'missing_field');
   }
@@ -145,7 +147,8 @@ class RegisterImport {
         rowTable(rows));
     if (open.length === 0) return;
     append(this.rows, [
-      h('h3', {}, translate('preview')), isReport ? null : sumOf(open), h('p', {class: 'help'}, translate('preview_text')), progress,
+      h('h3', {}, translate('preview')), isReport ? null : sumOf(open),
+      h('p', {class: 'help'}, translate('preview_text')), progress,
       workButton({}, translate(isReport ? 'register_sign_reports' : 'register_sign', {count: open.length}), sign)
     ]);
   }
@@ -183,8 +186,8 @@ function totalsOf({totals}: TableReading): HTMLElement {
       totals['agrees'] ? h('span', {class: 'checked'}, translate('register_agrees')) : '');
 }
 
-/// Lists the joined rows, the ignored columns and the ignored texts. They are never folded away, because each may change
-/// what the user is about to sign.
+/// Lists the joined rows, the ignored columns and the ignored texts. They are never folded away, because each may
+/// change what the user is about to sign.
 function notImported({joined, columns, texts}: TableReading): HTMLElement[] {
   const groups = joined.map(({line, further}) => [line, ...further].join('+'));
   const ignored = columns.filter(({field}) => field === '').map(({name}) => name);

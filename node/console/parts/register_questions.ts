@@ -15,7 +15,8 @@ const open = '?';
 function nameOf(choice: string): string {
   const [, flow, figure] = /^(production|exports|imports)_(.*)/.exec(choice) ?? [];
   if (flow && figure) return `${nameOf(flow)}: ${nameOf(figure)}`;
-  return choice ? translateMessage('choice', choice.replace('.', '_'), translateName(choice)) : translate('register_unread');
+  return choice ? translateMessage('choice', choice.replace('.', '_'), translateName(choice)) :
+                  translate('register_unread');
 }
 
 /// An input control. read() returns undefined while it is empty.
@@ -133,5 +134,6 @@ export function columnMapping(
   };
   return h(
       'details', {open: shown}, h('summary', {}, translate('register_read')), h('table', {}, columns.map(columnRow)),
-      h('div', {class: 'asked'}, h('h3', {}, translate('register_defaults')), Object.entries(defaults).map(defaultRow)));
+      h('div', {class: 'asked'}, h('h3', {}, translate('register_defaults')),
+        Object.entries(defaults).map(defaultRow)));
 }

@@ -9,7 +9,7 @@ const parseTimeoutMs = 180_000;
 
 /// An ambiguity in the file that the user must resolve.
 export interface Question {
-  /// the section of the column mapping in which the answer is stored, or "sheet" or "event" for those options of a request
+  /// the section of the column mapping that stores the answer, or the request option "sheet" or "event"
   part: string;
   name: string;  ///< the answer's key within the section `part`, such as a column label
   why: string;

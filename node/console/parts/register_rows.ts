@@ -105,7 +105,8 @@ const reportFlows = ['production', 'exports', 'imports'];
 function reportCells({event}: Row): HTMLElement[] {
   const isProduction = event['action'] === 'stats.production' && 'period' in event;
   const figures = (flow: string) => (flow === 'production' ? isProduction && event : event[flow]) as Fields | undefined;
-  const shown = (flow: string, name: string) => figures(flow) ? amount(Number(hundredths(String(figures(flow)?.[name] ?? '0')))) : '';
+  const shown = (flow: string, name: string) =>
+      figures(flow) ? amount(Number(hundredths(String(figures(flow)?.[name] ?? '0')))) : '';
   return [
     h('td', {class: 'whole'}, String(event['period'] ?? '')),
     ...reportFlows.flatMap((flow) => ['carats', 'usd'].map((name) => h('td', {class: 'number'}, shown(flow, name))))
@@ -118,11 +119,13 @@ function headingsOf(isReport: boolean): [string, boolean][] {
   const figures = [translate('carats'), translate('usd')];
   if (!isReport) {
     return [
-      text('number'), text('importer'), ...[...figures, translate('a_carat')].map((name): [string, boolean] => [name, true]),
-      text('issue_date'), text('expiry_date')
+      text('number'), text('importer'),
+      ...[...figures, translate('a_carat')].map((name): [string, boolean] => [name, true]), text('issue_date'),
+      text('expiry_date')
     ];
   }
-  const ofFlow = (flow: string) => figures.map((name): [string, boolean] => [`${translateMessage('choice', flow, flow)}: ${name}`, true]);
+  const ofFlow = (flow: string) =>
+      figures.map((name): [string, boolean] => [`${translateMessage('choice', flow, flow)}: ${name}`, true]);
   return [text('period'), ...reportFlows.flatMap(ofFlow)];
 }
 

@@ -288,7 +288,8 @@ export const english = {
   register_title: 'Many at once, from a spreadsheet',
   register_text:
       'Drop your register here: a workbook or CSV, with a row for each certificate. Nothing is sent before you sign.',
-  register_text_statistics: 'Drop a table of production or trade statistics here, as a workbook or CSV. Nothing is sent before you sign.',
+  register_text_statistics:
+      'Drop a table of production or trade statistics here, as a workbook or CSV. Nothing is sent before you sign.',
   register_open: 'Choose a file',
   register_empty: 'Save an empty register',
   register_one: 'One file at a time: {name} is read, the others are not.',
@@ -412,7 +413,8 @@ export const english = {
   why_unread_cancelled: 'In “{name}” some rows say that they were cancelled. What is it?',
   why_either_day: '“{name}” has days such as {text}. How does it write the last day of the year?',
   why_either_amount: '“{name}” has amounts such as {text}. How does it write decimals?',
-  why_turned_days: 'In the column “{column}”, the spreadsheet may have swapped day and month. It stores {stored}, where {swapped} may have been meant. Are this file’s dates correct?',
+  why_turned_days:
+      'In the column “{column}”, the spreadsheet may have swapped day and month. It stores {stored}, where {swapped} may have been meant. Are this file’s dates correct?',
   why_empty_cells: '“{name}” has empty cells. What do they mean?',
   why_unknown_country: 'Which country is “{name}”?',
   why_unknown_code: 'Which code does “{name}” stand for ({field})?',
@@ -433,30 +435,48 @@ export const english = {
   register_sign_reports: 'Sign the statistics ({count})',
   register_signed_reports: 'Periods: {count}.',
   why_unread_column: 'The column “{name}” would not be imported. It has cells such as “{text}”. What does it hold?',
-  why_changed_column: 'The column “{name}” was ignored until now, but it has changed. It has cells such as “{text}”. What does it hold?',
-  why_unread_unit: 'The column “{name}” names the unit “{text}”, but amounts are read as carats and US dollars. What does it hold?',
-  why_received_weight: 'Several columns hold weights. Is “{name}” the weight that was found on arrival? Choose carats for one column only.',
-  why_long_amount: 'The column “{name}” has amounts with more than two decimals, such as {text} on line {line}. What should happen to them?',
-  why_no_prefix: 'The number {digits} in the column “{name}” has no prefix. Which two letters precede such numbers, as in BW-{digits}?',
+  why_changed_column:
+      'The column “{name}” was ignored until now, but it has changed. It has cells such as “{text}”. What does it hold?',
+  why_unread_unit:
+      'The column “{name}” names the unit “{text}”, but amounts are read as carats and US dollars. What does it hold?',
+  why_received_weight:
+      'Several columns hold weights. Is “{name}” the weight that was found on arrival? Choose carats for one column only.',
+  why_long_amount:
+      'The column “{name}” has amounts with more than two decimals, such as {text} on line {line}. What should happen to them?',
+  why_no_prefix:
+      'The number {digits} in the column “{name}” has no prefix. Which two letters precede such numbers, as in BW-{digits}?',
   why_unknown_status: 'Line {line} has “{text}” in the column “{column}”. What should happen to such rows?',
   why_struck_rows: 'Text on line {line} is struck through. What should happen to rows with such text?',
-  why_row_without_number: 'Line {line} has details of its own, as a certificate does, but no number. What should happen to such rows?',
-  why_note: 'The text “{name}” on line {line} would not be imported. If it changes what the rows mean, correct the file.',
-  why_comment: 'The cell comment “{name}” on line {line} would not be imported. If it changes what the row means, correct the file.',
-  why_note_unit: 'The text “{name}” mentions another unit ({unit}), but amounts are read as carats and US dollars. If they are in other units, convert them in the file.',
-  why_note_cancelled: 'The text “{name}” mentions a cancellation. If it refers to single rows, remove them from the file.',
-  why_note_flow: 'The text “{name}” suggests another flow, but all rows are read as this one: {field}. If that is wrong, add a column “Flow” to the file.',
-  why_second_table: 'Line {line} has other column headings than the table above it. To import the rows below it, move them to a sheet of their own. Ignore the line only if their columns and units are those of the first table.',
-  why_other_sheet: 'The sheet “{name}” has content, but it would not be imported. If it changes what the rows mean, correct the file.',
+  why_row_without_number:
+      'Line {line} has details of its own, as a certificate does, but no number. What should happen to such rows?',
+  why_note:
+      'The text “{name}” on line {line} would not be imported. If it changes what the rows mean, correct the file.',
+  why_comment:
+      'The cell comment “{name}” on line {line} would not be imported. If it changes what the row means, correct the file.',
+  why_note_unit:
+      'The text “{name}” mentions another unit ({unit}), but amounts are read as carats and US dollars. If they are in other units, convert them in the file.',
+  why_note_cancelled:
+      'The text “{name}” mentions a cancellation. If it refers to single rows, remove them from the file.',
+  why_note_flow:
+      'The text “{name}” suggests another flow, but all rows are read as this one: {field}. If that is wrong, add a column “Flow” to the file.',
+  why_second_table:
+      'Line {line} has other column headings than the table above it. To import the rows below it, move them to a sheet of their own. Ignore the line only if their columns and units are those of the first table.',
+  why_other_sheet:
+      'The sheet “{name}” has content, but it would not be imported. If it changes what the rows mean, correct the file.',
   why_several_events: 'The table has both production and trade. Which do you want to import now?',
-  why_yearly_trade: 'The table has production and yearly trade. Trade can be imported only by quarter. Do you want to import only the production?',
+  why_yearly_trade:
+      'The table has production and yearly trade. Trade can be imported only by quarter. Do you want to import only the production?',
   why_reporter_or_partner: 'Which country does the column “{name}” name?',
-  why_note_country: 'The text “{name}” names a country, but all rows are read as your own report. If that is wrong, add a column “Participant” or “Partner” to the file.',
-  why_row_is_sum: 'Line {line} equals the sum of the other rows of {period}. If it is their total, remove it from the file.',
+  why_note_country:
+      'The text “{name}” names a country, but all rows are read as your own report. If that is wrong, add a column “Participant” or “Partner” to the file.',
+  why_row_is_sum:
+      'Line {line} equals the sum of the other rows of {period}. If it is their total, remove it from the file.',
   why_no_flow: 'What are the figures in this table?',
   why_no_figure: 'No column has this: {field}. Assign or add such a column, or choose 0 to report zero.',
-  why_halves_or_quarters: 'Production is reported by half-year. What do the numbers 1 and 2 in the column “{name}” count?',
-  why_repeated_period: 'Line {line} has further figures for {period}, and nothing distinguishes it from an earlier row. What should happen to such rows?',
+  why_halves_or_quarters:
+      'Production is reported by half-year. What do the numbers 1 and 2 in the column “{name}” count?',
+  why_repeated_period:
+      'Line {line} has further figures for {period}, and nothing distinguishes it from an earlier row. What should happen to such rows?',
   why_empty_figures: 'The column “{name}” has empty cells. Should they be reported as zero?',
   why_no_imports: 'The table has exports, but no imports. Add them to the file, or confirm that there were none.',
   why_no_exports: 'The table has imports, but no exports. Add them to the file, or confirm that there were none.',

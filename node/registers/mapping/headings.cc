@@ -16,9 +16,10 @@ namespace kimberlite::registers {
 namespace {
 
 /// The names of the lists in headings.json, in the order of the enum Word.
-constexpr std::array<std::string_view, 20> kWordLists{
-    "total",  "cancelled", "unissued", "valid", "yes",        "no",      "row_number", "record_date", "unit", "status", "weight",
-    "amount", "signature", "world", "production", "exports", "imports",    "quarter",     "half_year", "title"};
+constexpr std::array<std::string_view, 20> kWordLists{"total",   "cancelled",  "unissued",    "valid",     "yes",
+                                                      "no",      "row_number", "record_date", "unit",      "status",
+                                                      "weight",  "amount",     "signature",   "world",     "production",
+                                                      "exports", "imports",    "quarter",     "half_year", "title"};
 static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kTitle) + 1);
 
 /// A known text, and the key under which headings.json lists it.
@@ -46,7 +47,8 @@ bool is_between(char32_t value, char32_t first, char32_t last) {
   return value >= first && value <= last;
 }
 
-/// Normalizes one character to the form used in headings.json: lower case without accents, a space for a sign, and kUnknownLetter for a letter of another script. `bytes` is the UTF-8 encoding of `value`.
+/// Normalizes one character to the form used in headings.json: lower case without accents, a space for a sign, and
+/// kUnknownLetter for a letter of another script. `bytes` is the UTF-8 encoding of `value`.
 std::string normalize_letter(char32_t value, std::string_view bytes) {
   constexpr char32_t kFirstAccent = 0xC0;
   constexpr char32_t kFullWidthOffset = 0xFEE0;

@@ -28,14 +28,14 @@ std::string statistics_key_of(std::string_view name);
 enum class Word {
   kTotal,
   kCancelled,  ///< marks a cancelled certificate, such as "void"
-  kUnissued,  ///< marks a certificate that was never issued, such as "draft", if a text begins with it
+  kUnissued,   ///< marks a certificate that was never issued, such as "draft", if a text begins with it
   kValid,      ///< marks an ordinary certificate, such as "issued"
   kYes,
   kNo,
   kRowNumber,   ///< the heading of a column that numbers the rows
   kRecordDate,  ///< the heading of a column with the time at which a database stored the row
   kUnit,        ///< the heading of a column of currencies or units
-  kStatus,  ///< the heading of a column that comments on each row
+  kStatus,      ///< the heading of a column that comments on each row
   kWeight,
   kAmount,     ///< refers to a table's figures in general, as in "all values in ..."
   kSignature,  ///< begins a signature line

@@ -8,10 +8,10 @@
 #include "node/registers/mapping/column_cells.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
+#include "proto/base/digits.h"
 #include "proto/schema.h"
 #include "proto/text/csv_writer.h"
 #include "proto/text/message_json.h"
-#include "proto/base/digits.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -393,11 +393,15 @@ std::string opposite_event(const Table& table, const RegisterMap& known, const P
 }
 
 Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key) {
-  return {"columns", label, "other_unit", {{"unit", unit}, {"field", key}},
+  return {"columns",
+          label,
+          "other_unit",
+          {{"unit", unit}, {"field", key}},
           "The heading suggests that this column is in " + unit + ", but the field \"" + key +
               "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
               "unit is already right.",
-          {"", key}, true};
+          {"", key},
+          true};
 }
 
 std::string template_text() {

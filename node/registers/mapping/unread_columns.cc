@@ -11,6 +11,7 @@
 #include "node/registers/mapping/column_cells.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/mapping/map_proposal.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/statistics/statistics_keys.h"
@@ -18,7 +19,6 @@
 #include "proto/base/printable.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
-#include "node/registers/mapping/map_proposal.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -100,7 +100,8 @@ class UnreadColumns {
       const std::string cell = cell_text(*row, column);
       if (cell.empty()) continue;
       if (content.filled++ == 0) content.first = cell;
-      content.only_whole_numbers = content.only_whole_numbers && only_digits(std::string_view(cell).substr(0, cell.size() - (cell.ends_with('.') ? 1 : 0)));
+      content.only_whole_numbers = content.only_whole_numbers && only_digits(std::string_view(cell).substr(
+                                                                     0, cell.size() - (cell.ends_with('.') ? 1 : 0)));
       if (content.texts.contains(cell)) continue;
       if (content.texts.size() < kDistinctTextsMax) content.texts.insert(cell);
       if (content.cancellation.empty() && mentions_cancellation(cell)) content.cancellation = cell;
@@ -142,7 +143,8 @@ class UnreadColumns {
     const std::string& text = content.first;
     // One row does not show that a column is constant. A figure, a yes or a status may matter even if every row has it.
     const bool is_plain = std::ranges::none_of(text, is_decimal_digit) && !is_word(Word::kYes, text) &&
-                          !is_word(Word::kNo, text) && other_unit_in(text).empty() && !contains_word(Word::kStatus, name);
+                          !is_word(Word::kNo, text) && other_unit_in(text).empty() &&
+                          !contains_word(Word::kStatus, name);
     const bool is_harmless = is_word(Word::kValid, text) || is_ledger_unit(text) || (is_plain && content.filled > 1);
     if (content.texts.size() == 1 && content.filled >= records_ && (is_harmless || is_known))
       reasons.push_back(std::string(kAlways) + excerpt_of(text));
@@ -200,8 +202,7 @@ class UnreadColumns {
     // The column may be the right one for an amount that another column has.
     if (map.has_key(key)) return is_amount_key(key) && cells.may_be(*field);
     if (is_statistics && field != nullptr && key.contains('_')) return has_flow_of(key) && cells.may_be(*field);
-    if (is_statistics && field == nullptr)
-      return !has_figures && (key == "category" || key == "source");
+    if (is_statistics && field == nullptr) return !has_figures && (key == "category" || key == "source");
     const v1::FieldOption& option = field_option(*field);
     const bool is_any_text = option.form() == v1::FieldOption::HOLDER || field->name().ends_with("cause");
     return cells.may_be(*field) && (!is_any_text || (option.asked() && !has_figures));
@@ -221,7 +222,8 @@ class UnreadColumns {
   [[nodiscard]] Question question_about(std::size_t column, const ColumnContent& content,
                                         std::string_view before) const {
     const HeadingMeaning meaning = meaning_of_heading(table_.names[column]);
-    if (reading_.kind == SheetKind::kStatistics && !meaning.other_unit.empty() && meaning.other_unit != "per carat" && !meaning.keys.empty())
+    if (reading_.kind == SheetKind::kStatistics && !meaning.other_unit.empty() && meaning.other_unit != "per carat" &&
+        !meaning.keys.empty())
       return other_unit_question(labels_[column], meaning.other_unit, meaning.keys.front());
     const auto differs = std::ranges::find_if(
         content.texts, [&](const std::string& text) { return std::string(kAlways) + excerpt_of(text) != before; });

@@ -187,7 +187,8 @@ std::string name_of_rest(const std::string& file) {
 Result<void> check_no_open_notes(const ImportFile& file) {
   const auto is_lost = [](const Question& question) { return question.part == "notes" || question.part == "swapped"; };
   if (!file.reading || std::ranges::none_of(file.reading->questions, is_lost)) return {};
-  return fail(Reason::BAD_REQUEST, "problems", "questions about the file's notes or dates are open. Answer them first.");
+  return fail(Reason::BAD_REQUEST, "problems",
+              "questions about the file's notes or dates are open. Answer them first.");
 }
 
 Result<json::object> build_response(const json::object& request, std::string_view bytes) {

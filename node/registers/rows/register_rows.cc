@@ -178,7 +178,8 @@ class RegisterReader {
     sums_.add(row, true);
     reading_.joined[lines_.back().number].push_back(row.line);
     const std::int64_t weight = weight_in(row);
-    const bool completes_first_row = weight > 0 && weight == unmatched_weight_ && lines_.back().last > lines_.back().number;
+    const bool completes_first_row =
+        weight > 0 && weight == unmatched_weight_ && lines_.back().last > lines_.back().number;
     unmatched_weight_ = std::max<std::int64_t>(unmatched_weight_ - weight, -1);
     join_rows(lines_.back(), line_of(std::move(row), true), event_, field_sets_);
     if (!completes_first_row || lines_.back().fault) return;

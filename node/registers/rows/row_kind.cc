@@ -53,7 +53,9 @@ bool has_only_sums(const Row& row, const RegisterColumns& columns) {
 bool has_own_details(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     const ReadColumn& column = columns.all()[at];
-    if (is_value_key(column.key) && !holds_goods(column) && column.key != "origin" && !row.is_merged(at) && !cell_text(row, at).empty()) return true;
+    if (is_value_key(column.key) && !holds_goods(column) && column.key != "origin" && !row.is_merged(at) &&
+        !cell_text(row, at).empty())
+      return true;
   }
   return false;
 }

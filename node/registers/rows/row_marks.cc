@@ -25,8 +25,7 @@ bool has_cancelled_status(const Row& row, const std::string& label, const std::s
   const bool is_date = parse_typed_date(cell, {0, 'd'}) || is_short_date(cell);
   if (names_cancellation && (is_word(Word::kYes, cell) || is_date)) return true;
   if (names_cancellation && is_word(Word::kNo, cell)) return false;
-  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !mentions_cancellation(cell))
-    return false;
+  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !mentions_cancellation(cell)) return false;
   reading.ask({"status",
                name,
                "unknown_status",
@@ -64,7 +63,9 @@ bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReadi
     if (!cell.empty() && has_cancelled_status(row, label, cell, reading)) return true;
   }
   const std::string number = cell_text(row, columns.number());
-  if (number.contains(' ') && (is_word(Word::kCancelled, words_before_number(number)) || is_word(Word::kUnissued, words_before_number(number)))) return true;
+  if (number.contains(' ') &&
+      (is_word(Word::kCancelled, words_before_number(number)) || is_word(Word::kUnissued, words_before_number(number))))
+    return true;
   return row.struck && is_skipped_as_struck(row, reading);
 }
 

@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "node/registers/mapping/headings.h"
+#include "node/registers/mapping/map_proposal.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
+#include "node/registers/sheet/text_risk.h"
 #include "proto/schema.h"
 #include "proto/text/typed_value.h"
-#include "node/registers/sheet/text_risk.h"
-#include "node/registers/mapping/map_proposal.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -35,9 +35,12 @@ Question note_question(std::uint64_t line, const std::string& text, std::string_
                                  "text, or answer \"ignore\" if they are already in these units.");
   } else {
     if (risk == Risk::kCancelled) question.why = "note_cancelled";
-    question.text = place + (risk == Risk::kCancelled ? " mentions a cancellation. If it refers to single rows, remove them from" : " would not be imported. If it changes what the rows mean, correct") +
-                    " the file. Otherwise answer \"ignore\"" +
-                    (may_head_rows ? ", or \"skip_below\" to skip all rows below it." : ".");
+    question.text =
+        place +
+        (risk == Risk::kCancelled ? " mentions a cancellation. If it refers to single rows, remove them from"
+                                  : " would not be imported. If it changes what the rows mean, correct") +
+        " the file. Otherwise answer \"ignore\"" +
+        (may_head_rows ? ", or \"skip_below\" to skip all rows below it." : ".");
   }
   if (may_head_rows) {
     const bool is_likely = why == "second_table";
@@ -54,7 +57,9 @@ bool is_note_on_certificate(const Row& row) {
 }  // namespace
 
 SideText::SideText(const RegisterMap& answers, SheetReading& reading)
-    : reading_(reading), ignores_all_(answers.notes.contains(kEveryName)), expects_cancellations_(answers.event == kVoidEvent) {
+    : reading_(reading),
+      ignores_all_(answers.notes.contains(kEveryName)),
+      expects_cancellations_(answers.event == kVoidEvent) {
   for (const auto& [text, answer] : answers.notes)
     for (const bool with_figures : {false, true}) answers_.emplace(masked_text(text, with_figures), answer);
 }
@@ -70,7 +75,8 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
     if (is_table && ignores_all_ && line > last_certificate_line_) return true;
     // In a title, "Imports" describes the whole table. Between the rows, it begins something else.
     const bool names_flow = contains_word(Word::kExports, text) || contains_word(Word::kImports, text);
-    if (place == Place::kSection && names_flow && reading_.kind == SheetKind::kRegister) risk = std::max(risk, Risk::kUnknown);
+    if (place == Place::kSection && names_flow && reading_.kind == SheetKind::kRegister)
+      risk = std::max(risk, Risk::kUnknown);
     if (is_table || risk > (ignores_all_ ? Risk::kUnknown : Risk::kNone)) {
       const std::string_view why = is_table ? "second_table" : place == Place::kComment ? "comment" : "note";
       reading_.ask(note_question(line, text, why, risk, may_head_rows));
@@ -107,11 +113,16 @@ bool SideText::take_data_row(Row& row, const Table& table) {
       return false;
     }
     // In an event sheet, several unknown texts in a row are an event whose name is wrong or missing.
-    if (is_table || (is_text && !(is_event_sheet && has_several_texts(row) && risk_of(text_of_row(row)) == Risk::kUnknown))) {
+    if (is_table ||
+        (is_text && !(is_event_sheet && has_several_texts(row) && risk_of(text_of_row(row)) == Risk::kUnknown))) {
       const std::string text = text_of_row(row);
-      const bool repeats_title = std::ranges::any_of(table.titles, [&](const Row& title) { return text_of_row(title) == text; });
+      const bool repeats_title =
+          std::ranges::any_of(table.titles, [&](const Row& title) { return text_of_row(title) == text; });
       const bool is_header = is_table && !begins_with_word(Word::kSignature, text);
-      skips_rows_ = review(row.line, text, is_header ? Place::kHeadings : repeats_title ? Place::kTitle : Place::kSection);
+      skips_rows_ = review(row.line, text,
+                           is_header       ? Place::kHeadings
+                           : repeats_title ? Place::kTitle
+                                           : Place::kSection);
       skips_table_ = is_header;
       reading_.skip(row.line, is_table ? "heading" : "note");
       return false;

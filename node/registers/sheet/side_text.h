@@ -3,12 +3,12 @@
 // harmless, or if the user dismissed it. Not thread-safe.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
 #include <vector>
-#include <cstddef>
 
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
@@ -33,11 +33,11 @@ class SideText {
  private:
   /// Where a text stands.
   enum class Place {
-    kTitle,     ///< above the header
-    kSection,   ///< on a row of its own below the header
-    kHeadings,  ///< on such a row, as the headings of another table
-    kAmongFigures,   ///< on a row with figures, such as an average
-    kLabel,     ///< in the name of the sheet, or beside a total
+    kTitle,         ///< above the header
+    kSection,       ///< on a row of its own below the header
+    kHeadings,      ///< on such a row, as the headings of another table
+    kAmongFigures,  ///< on a row with figures, such as an average
+    kLabel,         ///< in the name of the sheet, or beside a total
     kComment,
   };
   /// Lists the text, or asks about it. Returns true if the rows below it must be skipped.

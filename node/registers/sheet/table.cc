@@ -4,9 +4,9 @@
 #include <array>
 #include <iterator>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <utility>
-#include <set>
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/sheet/csv.h"
@@ -212,7 +212,8 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   std::erase_if(others, [&](const OtherSheet& other) { return other.name == chosen->name; });
   // Beside certificates or events, a sheet of figures is a summary. Beside statistics, it may be another period.
   for (OtherSheet& other : others)
-    other.has_table = other.has_table || (!header.has_event_column && !header.above_certificates && with_headings.contains(other.name));
+    other.has_table = other.has_table ||
+                      (!header.has_event_column && !header.above_certificates && with_headings.contains(other.name));
   table->sheet = chosen->name;
   table->sheets = std::move(visible);
   table->other_sheets = std::move(others);

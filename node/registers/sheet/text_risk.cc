@@ -11,9 +11,9 @@
 #include "node/registers/statistics/report_period.h"
 #include "proto/base/digits.h"
 #include "proto/base/printable.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/text/countries.h"
-#include "proto/base/text_normalization.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -71,7 +71,8 @@ bool has_only_title_words(std::string_view text) {
 
 bool mentions_amounts(std::string_view text) {
   const std::string words = without_ledger_units(text);
-  return contains_word(Word::kAmount, words) || contains_word(Word::kWeight, words) || contains_word(Word::kUnit, words);
+  return contains_word(Word::kAmount, words) || contains_word(Word::kWeight, words) ||
+         contains_word(Word::kUnit, words);
 }
 
 /// Returns true if the text names a unit, unless that is probably part of a name, as in "Rand Refinery Building".
@@ -81,8 +82,11 @@ bool states_other_unit(std::string_view text) {
   if (unit == "per carat" || unit == "%") return contains_word(Word::kAmount, text);
   const std::string normalized = normalized_words(text);
   const std::vector<std::string> words = split_words(normalized);
-  const auto is_in = [](const std::string& word) { return word == "in" || word == "en" || word == "em" || word == "\u0432"; };
-  const bool is_code_or_sign = text.contains(unit) || text.contains('(') || text.contains("000") || other_unit_in(normalized).empty();
+  const auto is_in = [](const std::string& word) {
+    return word == "in" || word == "en" || word == "em" || word == "\u0432";
+  };
+  const bool is_code_or_sign =
+      text.contains(unit) || text.contains('(') || text.contains("000") || other_unit_in(normalized).empty();
   return words.size() <= 2 || is_code_or_sign || mentions_amounts(text) || std::ranges::any_of(words, is_in);
 }
 
@@ -106,9 +110,12 @@ bool is_signature(std::string_view text) {
   if (!begins_with_word(Word::kSignature, text) || mentions_amounts(text) || text.contains('$')) return false;
   const auto words = split_words(without_words(Word::kSignature, text));
   const auto is_name = [](const std::string& word) { return !is_date_word(word) && !is_word(Word::kTitle, word); };
-  const auto has_figure = [](const std::string& word) { return !is_date_word(word) && std::ranges::any_of(word, is_decimal_digit); };
+  const auto has_figure = [](const std::string& word) {
+    return !is_date_word(word) && std::ranges::any_of(word, is_decimal_digit);
+  };
   return static_cast<std::size_t>(std::ranges::count_if(words, is_name)) <= kNameWordsMax &&
-         std::ranges::none_of(words, has_figure) && (std::ranges::count(words, "in") == 0 || other_unit_in(text).empty());
+         std::ranges::none_of(words, has_figure) &&
+         (std::ranges::count(words, "in") == 0 || other_unit_in(text).empty());
 }
 
 }  // namespace
@@ -130,7 +137,9 @@ std::set<std::string> countries_in(std::string_view text) {
 
 std::string masked_text(const std::string& text, bool with_figures) {
   if (mentions_cancellation(text)) return text;
-  const auto is_masked = [&](const std::string& part) { return is_date_word(part) || (with_figures && only_digits(part)); };
+  const auto is_masked = [&](const std::string& part) {
+    return is_date_word(part) || (with_figures && only_digits(part));
+  };
   std::vector<std::string> words = split_words(text);
   for (std::string& word : words) {
     const auto parts = split_words(normalized_words(word));

@@ -40,13 +40,15 @@ Result<bool> ReportFigures::add(const FigureRow& row) {
     total.line = row.line;
     TRY(add_figures(total.figures, row.figures));
   } else {
-    if (Total& heaviest = heaviest_[row.flow]; row.figures[1] >= heaviest.figures[1]) heaviest = {row.line, row.figures};
+    if (Total& heaviest = heaviest_[row.flow]; row.figures[1] >= heaviest.figures[1])
+      heaviest = {row.line, row.figures};
     TRY(add_figures(sums_[row.flow], row.figures));
     TRY(add_figures(by_code_[{row.flow, row.hs}], row.figures));
     if (!row.partner.empty()) TRY(add_figures(by_partner_[{row.flow, row.partner, row.hs}], row.figures));
   }
   const std::string place = absl::StrCat(std::string(row.flow), "\n", row.quarter, "\n", row.partner, "\n", row.hs);
-  const bool is_same_level = names_member_states_.emplace(place, row.is_member_state).first->second == row.is_member_state;
+  const bool is_same_level =
+      names_member_states_.emplace(place, row.is_member_state).first->second == row.is_member_state;
   return seen_.insert(place + "\n" + row.details).second && is_same_level;
 }
 

@@ -28,9 +28,9 @@ using Figures = std::array<std::int64_t, kFigures.size()>;
 struct FigureRow {
   std::uint64_t line{};
   std::string_view flow;
-  int quarter{};        ///< production only: the quarter, if the table splits the half-year; otherwise 0
-  bool is_total{};      ///< the row is the total for all partners or types of production
-  std::string partner;  ///< participant code; empty if the table has no partners
+  int quarter{};           ///< production only: the quarter, if the table splits the half-year; otherwise 0
+  bool is_total{};         ///< the row is the total for all partners or types of production
+  std::string partner;     ///< participant code; empty if the table has no partners
   bool is_member_state{};  ///< the row names a member state of `partner`
   std::string hs;
   /// The texts that distinguish rows that are added up, such as the member state or the type of mining.
@@ -40,8 +40,8 @@ struct FigureRow {
 
 class ReportFigures {
  public:
-  /// Adds a row. Returns false if an earlier row has or includes the same flow, partner, HS code and details, and neither of the
-  /// two is zero. Fails with BAD_AMOUNT if a sum overflows.
+  /// Adds a row. Returns false if an earlier row has or includes the same flow, partner, HS code and details, and
+  /// neither of the two is zero. Fails with BAD_AMOUNT if a sum overflows.
   Result<bool> add(const FigureRow& row);
 
   /// Returns the sums of one flow. If it has only rows of totals, those are its sums.

@@ -21,7 +21,8 @@ constexpr int kMonthsInYear = 12;
 /// The ways to write the numbers 1 to 4.
 constexpr std::array<std::string_view, 12> kPartNumbers{"1",   "2",  "3",     "4",      "i",     "ii",
                                                         "iii", "iv", "first", "second", "third", "fourth"};
-constexpr std::array<std::string_view, 11> kPeriodFillers{"st", "nd", "rd", "th", "er", "e", "eme", "o", "of", "de", "to"};
+constexpr std::array<std::string_view, 11> kPeriodFillers{"st",  "nd", "rd", "th", "er", "e",
+                                                          "eme", "o",  "of", "de", "to"};
 
 /// Splits normalized text into words, and also wherever digits meet letters.
 std::vector<std::string> period_words(std::string_view text) {

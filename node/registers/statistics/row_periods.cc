@@ -25,8 +25,8 @@ std::string_view flow_of_row(const Row& row, const RegisterColumns& columns, con
 }
 
 RowPeriods::RowPeriods(const Table& table, const RegisterColumns& columns, SheetReading& reading) : columns_(columns) {
-  const bool has_production_columns =
-      reading.map.event == kProductionEvent && columns.find(figure_key(kProductionFlow, "carats")) < columns.all().size();
+  const bool has_production_columns = reading.map.event == kProductionEvent &&
+                                      columns.find(figure_key(kProductionFlow, "carats")) < columns.all().size();
   int highest = 0;
   for (const Row& row : table.rows) {
     const auto period = as_written(row);

@@ -1,20 +1,20 @@
 #include "node/registers/statistics/statistics_map.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
-#include <array>
-#include <span>
 
 #include "node/registers/mapping/column_cells.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/row_content.h"
+#include "node/registers/sheet/text_risk.h"
 #include "node/registers/statistics/report_period.h"
 #include "node/registers/statistics/statistics_keys.h"
-#include "node/registers/sheet/text_risk.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -115,7 +115,9 @@ std::vector<std::string> keys_of_columns(const Table& table, const RegisterMap& 
     }
   };
   const std::vector<std::string> valid = column_keys(kProductionEvent);
-  assign([&](std::size_t at) { return std::ranges::count(valid, known.key_of(labels[at])) > 0 ? known.key_of(labels[at]) : ""; });
+  assign([&](std::size_t at) {
+    return std::ranges::count(valid, known.key_of(labels[at])) > 0 ? known.key_of(labels[at]) : "";
+  });
   for (std::size_t at = 0; at < labels.size(); ++at) settled[at] = settled[at] || known.is_dismissed(labels[at]);
   assign([&](std::size_t at) { return key_of_heading(table.names[at]); });
   assign([&](std::size_t at) { return std::string(names_flows(table, at) ? "flow" : ""); });
@@ -186,19 +188,27 @@ void ask_about_sections(const Table& table, const std::set<std::string>& signers
     if (map.notes.contains(text)) continue;
     for (std::size_t at = 0; at < kFlows.size() && !flows.empty() && !map.has_key("flow"); ++at) {
       if (flows.contains(kFlows.at(at)) || !contains_word(kFlowWords.at(at), text)) continue;
-      reading.ask({"notes", text, "note_flow", {{"line", line}, {"field", *flows.begin()}},
+      reading.ask({"notes",
+                   text,
+                   "note_flow",
+                   {{"line", line}, {"field", *flows.begin()}},
                    "This text mentions " + std::string(kFlows.at(at)) + ", but the rows are read as " +
                        std::string(*flows.begin()) +
                        ". Add a column \"Flow\" with Production, Export or Import, or answer \"ignore\".",
-                   {std::string(kIgnore)}, true});
+                   {std::string(kIgnore)},
+                   true});
     }
     for (const std::string& country : map.has_key("actor") ? std::set<std::string>() : countries_in(text)) {
       countries.insert(country);
       if (countries.size() == 1 && (signers.empty() || signers.contains(country))) continue;
-      reading.ask({"notes", text, "note_country", {{"line", line}},
+      reading.ask({"notes",
+                   text,
+                   "note_country",
+                   {{"line", line}},
                    "This text names a country, but all rows are read as your own report. Add a column \"Participant\" "
                    "or \"Partner\", or answer \"ignore\".",
-                   {std::string(kIgnore)}, true});
+                   {std::string(kIgnore)},
+                   true});
     }
   }
 }
@@ -302,7 +312,8 @@ Result<void> check_statistics_shape(const Table& table, const RegisterMap& known
                 "Use a table with one row for each quarter, and a column \"Quarter\".");
 }
 
-void map_statistics(const Table& table, const RegisterMap& known, const ReadingOptions& options, SheetReading& reading) {
+void map_statistics(const Table& table, const RegisterMap& known, const ReadingOptions& options,
+                    SheetReading& reading) {
   const std::string& event = options.event;
   const std::vector<std::string> labels = column_labels(table.names);
   std::vector<std::string> keys = keys_of_columns(table, known);

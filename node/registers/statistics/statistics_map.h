@@ -5,9 +5,9 @@
 
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
-#include "node/registers/reading_options.h"
 
 namespace kimberlite::registers {
 

@@ -10,10 +10,12 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/reports.pb.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/register_sums.h"
 #include "node/registers/rows/row_marks.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/side_text.h"
@@ -22,11 +24,9 @@
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/utf8.h"
+#include "proto/event.h"
 #include "proto/schema.h"
 #include "proto/text/event_json.h"
-#include "proto/event.h"
-#include "kimberlite/v1/reports.pb.h"
-#include "node/registers/rows/register_sums.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -35,7 +35,8 @@ namespace {
 constexpr std::array<std::string_view, 3> kRoughCodes{"710210", "710221", "710231"};
 
 /// The keys of the columns that tell which report and which of its lines a row belongs to.
-constexpr std::array<std::string_view, 7> kReportKeys{"actor", "period", "year", "half_year", "quarter", "flow", "partner"};
+constexpr std::array<std::string_view, 7> kReportKeys{"actor",   "period", "year",   "half_year",
+                                                      "quarter", "flow",   "partner"};
 
 bool is_world_or_total(const std::string& text) {
   return is_word(Word::kWorld, text) || begins_with_word(Word::kTotal, text);
@@ -119,7 +120,8 @@ class StatisticsReader {
   void process_row(const Row& written) {
     if (is_cancelled_row(written, columns_, reading_)) return reading_.skip(written.line, "cancelled");
     const std::string actor = text_of(written, "actor");
-    const bool is_subtotal = is_world_or_total(text_of(written, "partner")) || is_world_or_total(text_of(written, "category"));
+    const bool is_subtotal =
+        is_world_or_total(text_of(written, "partner")) || is_world_or_total(text_of(written, "category"));
     if (is_world_or_total(actor) || (!is_subtotal && is_total_row(written))) {
       // A total for the world may include countries that the table omits.
       if (has_summands_ && !is_word(Word::kWorld, actor) && !reading_.map.notes.contains(kEveryName))
@@ -132,8 +134,10 @@ class StatisticsReader {
     for (const std::string_view flow : kFlows)
       if (event_of_flow(flow) == reading_.map.event && has_figures(row, flow)) parts.push_back(flow);
     if (parts.empty() && has_figures(row, "")) parts.emplace_back();
-    const bool is_placed = std::ranges::any_of(kReportKeys, [&](auto key) { return !columns_.value(row, columns_.find(key)).empty(); });
-    if (parts.empty() ? !periods_.period_of(row, true) : !is_placed && reports_.empty()) return side_text_.review_note(row);
+    const bool is_placed =
+        std::ranges::any_of(kReportKeys, [&](auto key) { return !columns_.value(row, columns_.find(key)).empty(); });
+    if (parts.empty() ? !periods_.period_of(row, true) : !is_placed && reports_.empty())
+      return side_text_.review_note(row);
     if (parts.empty()) return reading_.skip(row.line, "no_figures");
     if (!is_subtotal) sums_.add(row, true);
     has_summands_ = has_summands_ || !is_subtotal;
@@ -159,14 +163,16 @@ class StatisticsReader {
       if (!text_of(row, key).empty() || !filled_keys_.contains(key)) continue;
       if (key == "partner" && flow_of_row(row, columns_, reading_.map) == kProductionFlow) continue;
       const std::string& label = columns_.all()[columns_.find(key)].label;
-      if (!reading_.map.empty.contains(label)) ask_about_empty_column(label, key == "half_year" || key == "quarter", reading_);
+      if (!reading_.map.empty.contains(label))
+        ask_about_empty_column(label, key == "half_year" || key == "quarter", reading_);
     }
   }
 
   Result<std::string> actor_of(const Row& row) {
     const std::string text = text_of(row, "actor");
     if (!has("actor") && text.empty()) return text;
-    if (text.empty()) return fail(Reason::BAD_REQUEST, "actor", "the row names no country. Enter one, such as Botswana.");
+    if (text.empty())
+      return fail(Reason::BAD_REQUEST, "actor", "the row names no country. Enter one, such as Botswana.");
     const auto country = country_of(text, options_.participants);
     if (!country) return std::unexpected(unknown_value({"", "actor"}, text, "unknown_country", reading_));
     // A member state's own figures are not those of the participant that represents it, so it keeps its own code.
@@ -195,7 +201,8 @@ class StatisticsReader {
     std::size_t place = reports_.size();
     if (!next.period.empty()) {
       place = places_.emplace(std::pair(next.actor, next.period), place).first->second;
-    } else if (last_report_ && (has("partner") || has("hs") || has("category") || has("flow") || next.event == kTradeEvent)) {
+    } else if (last_report_ &&
+               (has("partner") || has("hs") || has("category") || has("flow") || next.event == kTradeEvent)) {
       const Report& above = reports_[*last_report_];
       const bool has_same_actor = text_of(row, "actor").empty() || (!next.actor.empty() && next.actor == above.actor);
       if (has_same_actor && above.event == next.event && !above.period.empty()) place = *last_report_;
@@ -217,8 +224,13 @@ class StatisticsReader {
       if (columns_.value(row, places.at(at)).empty()) {
         if (answer_in(reading_.map.empty, label) == "none") continue;
         if (is_own(report.actor) && !reading_.map.empty.contains(label))
-          reading_.ask({"empty", label, "empty_figures", {},
-                        "Some cells in this column are empty. Answer \"none\" to report zero for them.", {"none"}, false});
+          reading_.ask({"empty",
+                        label,
+                        "empty_figures",
+                        {},
+                        "Some cells in this column are empty. Answer \"none\" to report zero for them.",
+                        {"none"},
+                        false});
         return fail(Reason::BAD_AMOUNT, key, "the cell is empty. Enter the figure, or 0.");
       }
       const auto amount = columns_.amount(row, places.at(at));
@@ -256,7 +268,8 @@ class StatisticsReader {
     for (const std::string_view part : parts) {
       FigureRow figures{.line = row.line, .flow = part.empty() ? flow_of_row(row, columns_, reading_.map) : part};
       const WrittenPeriod period = *periods_.period_of(row, figures.flow == kProductionFlow);
-      if (figures.flow == kProductionFlow && period.kind == WrittenPeriod::Kind::kQuarter) figures.quarter = period.number;
+      if (figures.flow == kProductionFlow && period.kind == WrittenPeriod::Kind::kQuarter)
+        figures.quarter = period.number;
       figures.details = text_of(row, "category");
       figures.is_total = is_world_or_total(figures.details);
       if (figures.flow != kProductionFlow) TRY(read_partner(row, figures));
@@ -295,10 +308,14 @@ class StatisticsReader {
   bool accepts_sums(const Report& report, std::uint64_t line) {
     const std::string name = "equal sums in " + report.period;
     if (!reading_.map.rows.contains(name) && is_own(report.actor)) {
-      reading_.ask({"rows", name, "row_is_sum", {{"line", line}, {"period", report.period}},
+      reading_.ask({"rows",
+                    name,
+                    "row_is_sum",
+                    {{"line", line}, {"period", report.period}},
                     "Line " + std::to_string(line) + " equals the sum of the other rows of " + report.period +
                         ". If it is their total, remove it from the file. Otherwise answer \"join\".",
-                    {std::string(kJoin)}, false});
+                    {std::string(kJoin)},
+                    false});
     }
     return answer_in(reading_.map.rows, name) == kJoin;
   }
@@ -391,8 +408,7 @@ class StatisticsReader {
 
 }  // namespace
 
-std::vector<ImportLine> read_statistics_rows(const Table& table, const ReadingOptions& options,
-                                             SheetReading& reading) {
+std::vector<ImportLine> read_statistics_rows(const Table& table, const ReadingOptions& options, SheetReading& reading) {
   return StatisticsReader(table, options, reading).run();
 }
 

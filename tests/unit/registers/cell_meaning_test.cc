@@ -35,7 +35,8 @@ TEST(Amounts, FloatingPointNoiseIsRounded) {
 TEST(Amounts, FurtherDecimalsAreAskedAboutOncePerColumn) {
   const std::string book = workbook_of("Certificate,Carats,Value\nBW-0000001,134.525,9.994\nBW-0000002,0.999,5");
   Office office;
-  EXPECT_EQ(office.read(book), "! 2 carats\n! 3 carats\n? rounding Carats: long_amount\n? rounding Value: long_amount\n");
+  EXPECT_EQ(office.read(book),
+            "! 2 carats\n! 3 carats\n? rounding Carats: long_amount\n? rounding Value: long_amount\n");
   office.answer("rounding", "Carats", "down");
   office.answer("rounding", "Value", "nearest");
   EXPECT_EQ(office.read(book), "BW-0000001  134.52ct $9.99 0\nBW-0000002  0.99ct $5.00 0\n");
@@ -63,11 +64,14 @@ TEST(Amounts, HeadingsNameTheirUnit) {
     EXPECT_EQ(meaning_of_heading(name).other_unit, "thousands") << name;
     EXPECT_EQ(meaning_of_heading(name).keys, std::vector<std::string>{"usd"}) << name;
   }
-  for (const std::string name : {"Value (US$)", "Weight/ct"}) EXPECT_EQ(meaning_of_heading(name).other_unit, "") << name;
+  for (const std::string name : {"Value (US$)", "Weight/ct"})
+    EXPECT_EQ(meaning_of_heading(name).other_unit, "") << name;
 }
 
 TEST(Dates, TwoDigitYearsAreReadOrAskedAbout) {
-  const auto register_of = [](const std::string& date) { return "Certificate,Date of issue\nBW-0000001," + date + "\n"; };
+  const auto register_of = [](const std::string& date) {
+    return "Certificate,Date of issue\nBW-0000001," + date + "\n";
+  };
   EXPECT_THAT(Office().read(register_of("02.11.26")), HasSubstr("of 2026-11-02"));
   EXPECT_THAT(Office().read(register_of("11/23/26")), HasSubstr("of 2026-11-23"));
   for (const auto& [answer, date] :
@@ -152,7 +156,8 @@ TEST(FailedFile, KeepsTheNotationOfTheOriginal) {
   office.read("Certificate;Date of issue;Value\nBW-0000001;01/02/2026;1.234\nBW-0000002;23/02/2026;12,50\n");
   EXPECT_EQ(office.read(office.failed({2})), "BW-0000001  0.00ct $1234.00 0 of 2026-02-01\n");
   // The column has both separators, so 1.234 is ambiguous. The new file has only the point.
-  EXPECT_THAT(office.read("Certificate;Value\nBW-0000001;1,234\nBW-0000002;12,50\nBW-0000003;12.50\n"), HasSubstr("! 2"));
+  EXPECT_THAT(office.read("Certificate;Value\nBW-0000001;1,234\nBW-0000002;12,50\nBW-0000003;12.50\n"),
+              HasSubstr("! 2"));
   EXPECT_EQ(office.read(office.failed({4})), "! 2 usd\nBW-0000003  0.00ct $12.50 0\n");
 }
 
@@ -178,7 +183,8 @@ TEST(Limits, TooManyRowsAreRefusedBeforeTheyAreParsed) {
     objects += "{}\n";
   }
   EXPECT_THAT(Office().read(rows), HasSubstr("more than 1000000 rows"));
-  EXPECT_THAT(read_import(objects, {.format = ImportFormat::kNdjson}).error().message, HasSubstr("more than 1000000 rows"));
+  EXPECT_THAT(read_import(objects, {.format = ImportFormat::kNdjson}).error().message,
+              HasSubstr("more than 1000000 rows"));
 }
 
 }  // namespace

@@ -53,8 +53,8 @@ TEST(ImportFile, ReportsCsvThatIsNotUtf8) {
 TEST(ImportFile, AByteOrderMarkIsSkipped) {
   const auto file =
       must(read_import("\xEF\xBB\xBF"
-                             "event,number\r\ncert.ship,BW-0000001\r\n",
-                             {}));
+                       "event,number\r\ncert.ship,BW-0000001\r\n",
+                       {}));
   ASSERT_EQ(file->lines.size(), 1U);
   EXPECT_FALSE(file->lines[0].fault.has_value());
 }
@@ -84,12 +84,12 @@ TEST(ImportFile, CsvRowsBecomeEvents) {
 TEST(ImportFile, ReportsBadCsvRowsAndContinues) {
   const auto file =
       must(read_import("event,actor,number,carats,hs\n"
-                             "cert.arrive,EC\n"
-                             "cert.issue,BW,BW-0000001,x,\n"
-                             "cert.issue,BW,BW-0000001,1.00,710231:1.00\n"
-                             ",BW,BW-0000001,1.00,\n"
-                             "cert.arrive,EC,BW-0000001,,\n",
-                             {}));
+                       "cert.arrive,EC\n"
+                       "cert.issue,BW,BW-0000001,x,\n"
+                       "cert.issue,BW,BW-0000001,1.00,710231:1.00\n"
+                       ",BW,BW-0000001,1.00,\n"
+                       "cert.arrive,EC,BW-0000001,,\n",
+                       {}));
   ASSERT_EQ(file->lines.size(), 5U);
   EXPECT_EQ(file->lines[0].fault->field, "row");
   EXPECT_EQ(file->lines[1].fault->reason, Reason::BAD_AMOUNT);
@@ -103,15 +103,15 @@ TEST(ImportFile, ReportsBadCsvRowsAndContinues) {
 TEST(ImportFile, ReportsBadNdjsonLines) {
   const auto file =
       must(read_import("{\"action\":\"cert.arrive\",\"number\":\"BW-0000001\",\"actor\":\"EC\"}\n"
-                             "\n"
-                             "not json\n"
-                             "[1]\n"
-                             "{\"actor\":\"EC\"}\n"
-                             "{\"action\":\"cert.arrive\",\"expect\":\"maybe\"}\n"
-                             "{\"action\":\"cert.arrive\",\"t\":\"yesterday\"}\n"
-                             "{\"action\":\"cert.arrive\",\"carats\":\"1.00\"}\n"
-                             "{\"action\":\"stats.guess\",\"scope\":\"all\"}\n",
-                             {.format = ImportFormat::kNdjson}));
+                       "\n"
+                       "not json\n"
+                       "[1]\n"
+                       "{\"actor\":\"EC\"}\n"
+                       "{\"action\":\"cert.arrive\",\"expect\":\"maybe\"}\n"
+                       "{\"action\":\"cert.arrive\",\"t\":\"yesterday\"}\n"
+                       "{\"action\":\"cert.arrive\",\"carats\":\"1.00\"}\n"
+                       "{\"action\":\"stats.guess\",\"scope\":\"all\"}\n",
+                       {.format = ImportFormat::kNdjson}));
   ASSERT_EQ(file->lines.size(), 8U);
   const std::vector<std::string> fields{"", "json", "json", "action", "expect", "t", "carats", ""};
   for (std::size_t index = 0; index < fields.size(); ++index)
@@ -128,7 +128,7 @@ TEST(ImportFile, RejectsDuplicateColumnsAndKeys) {
   EXPECT_TRUE(read_import("event,number,,\ncert.ship,BW-0000001,,\n", {})) << "columns without a name";
   const auto ndjson =
       must(read_import("{\"action\":\"cert.ship\",\"number\":\"BW-0000001\",\"number\":\"BW-0000002\"}\n",
-                             {.format = ImportFormat::kNdjson}));
+                       {.format = ImportFormat::kNdjson}));
   ASSERT_TRUE(ndjson->lines.front().fault);
   EXPECT_EQ(ndjson->lines.front().fault->message, "the JSON key \"number\" appears twice");
 }

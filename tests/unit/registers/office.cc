@@ -87,7 +87,8 @@ std::string Office::read(std::string_view bytes) {
     if (lists_missing_fields || question.why != "missing_field")
       all += absl::StrCat(question.blocking ? "?? " : "? ", question.part, " ", question.name, ": ",
                           std::string(question.why), "\n");
-  for (const auto& [first, further] : reading.joined) all += absl::StrCat("+ ", first, " ", absl::StrJoin(further, " "), "\n");
+  for (const auto& [first, further] : reading.joined)
+    all += absl::StrCat("+ ", first, " ", absl::StrJoin(further, " "), "\n");
   for (const auto& [line, why] : reading.skipped) all += absl::StrCat("- ", line, " ", std::string(why), "\n");
   return all;
 }

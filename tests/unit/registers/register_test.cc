@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
-#include <optional>
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/registers/failed_rows.h"
@@ -136,8 +136,7 @@ TEST(Register, SkipsHeadingsNotesAndCancelledRows) {
   EXPECT_THAT(read(names + rows), HasSubstr("?? columns Status: unread_cancelled"));
   RegisterMap known;
   known.columns = {{"Status", std::string(kCancelledKey)}};
-  EXPECT_EQ(read(names + rows, known),
-            "BW-0000001 IN 1.00ct $5.00 1 710231:1.00\n- 3 cancelled\n");
+  EXPECT_EQ(read(names + rows, known), "BW-0000001 IN 1.00ct $5.00 1 710231:1.00\n- 3 cancelled\n");
 }
 
 TEST(Register, ComparesTotalsWithRows) {
@@ -161,8 +160,7 @@ TEST(Register, EmptyCellsBelowFullOnesAreAskedAbout) {
   EXPECT_THAT(read(text), HasSubstr("?? empty Date of issue: empty_cells"));
   RegisterMap known;
   known.empty["Date of issue"] = "above";
-  EXPECT_THAT(read(text, known),
-              HasSubstr("BW-0000002 IN 2.00ct $9.00 1 710231:2.00 of 2026-12-01"));
+  EXPECT_THAT(read(text, known), HasSubstr("BW-0000002 IN 2.00ct $9.00 1 710231:2.00 of 2026-12-01"));
 }
 
 TEST(Register, ReadsForeignCertificatesAsArrivals) {
@@ -247,8 +245,8 @@ TEST(Register, DetectsLegacyEncodings) {
 // In a workbook, a value that applies to both rows of a certificate is in one merged cell.
 TEST(Register, MergedCellsCountOnce) {
   const auto book = [](const std::string& second, const std::string& merges) {
-    return test::workbook_of("Certificate,Parcels,Carats,HS code\nBW-0000001,2,100,710231\n" + second +
-                             ",2,20,710221" + merges);
+    return test::workbook_of("Certificate,Parcels,Carats,HS code\nBW-0000001,2,100,710231\n" + second + ",2,20,710221" +
+                             merges);
   };
   EXPECT_EQ(read(book("BW-0000001", "")), "! 2 parcels\n+ 2 3\n");
   EXPECT_THAT(read(book("BW-0000001", "\n#merge A2:A3\n#merge B2:B3")), HasSubstr("120.00ct $0.00 2 "));

@@ -86,7 +86,9 @@ TEST(Spreadsheet, AcceptsCommonListSeparators) {
 TEST(Spreadsheet, ReportsIgnoredColumnsAndRows) {
   const auto file = read_import("event,number,Remarks,,Office\ncert.arrive,BW-0000001,late,x,y\n", {});
   ASSERT_TRUE(file && file->lines[0].event);
-  EXPECT_THAT(file->reading->map.columns, ::testing::ElementsAre(::testing::Pair("Remarks", ""), ::testing::Pair("column D", ""), ::testing::Pair("Office", "")));
+  EXPECT_THAT(file->reading->map.columns,
+              ::testing::ElementsAre(::testing::Pair("Remarks", ""), ::testing::Pair("column D", ""),
+                                     ::testing::Pair("Office", "")));
   const Error error = error_of(read_import("event,number,casue\ncert.void,BW-0000001,late\n", {}));
   EXPECT_THAT(error.message, ::testing::HasSubstr("Did you mean \"cause\"?"));
   EXPECT_EQ(error_of(read_import("cert.arrive,BW-0000001,EC\nevent,number,actor\n", {})).field, "line 1");

@@ -47,8 +47,10 @@ TEST(Statistics, TheFixedFormatNeedsNoReviewAndAccountsForEveryRow) {
             "? values Atlantis: unknown_country\n? empty ISO2: empty_cells\n- 4 total\n");
   EXPECT_TRUE(office.file().reading->is_reviewed);
   EXPECT_THAT(Office().read("Year,ISO2,Carats,Proceeds\n2019,BW,100,5000\n"), HasSubstr("?? columns Proceeds"));
-  EXPECT_EQ(Office().read("Year,ISO2,Carats,Dollars mined\n2019,BW,100,5000\n"), "BW[stats.production 2019 100.00 5000.00]\n");
-  EXPECT_THAT(Office().read("Exports\nYear,ISO2,Carats,USD\n2019,BW,100,5000\n"), HasSubstr("?? notes Exports: note_flow"));
+  EXPECT_EQ(Office().read("Year,ISO2,Carats,Dollars mined\n2019,BW,100,5000\n"),
+            "BW[stats.production 2019 100.00 5000.00]\n");
+  EXPECT_THAT(Office().read("Exports\nYear,ISO2,Carats,USD\n2019,BW,100,5000\n"),
+              HasSubstr("?? notes Exports: note_flow"));
 }
 
 TEST(Statistics, NumbersOfPeriodsAreHalfYearsOrQuarters) {
@@ -68,7 +70,7 @@ TEST(Statistics, NumbersOfPeriodsAreHalfYearsOrQuarters) {
 TEST(Statistics, PeriodsAreWrittenInManyWays) {
   for (const auto& [text, name] : {std::pair{"2026", "2026"},
                                    {"2026.0", "2026"},
-{"2026Q3", "2026Q3"},
+                                   {"2026Q3", "2026Q3"},
                                    {"Q1 2026", "2026Q1"},
                                    {"2026-H2", "2026H2"},
                                    {"1st half of 2026", "2026H1"},
@@ -87,7 +89,8 @@ TEST(Statistics, PeriodsAreWrittenInManyWays) {
 
 TEST(Statistics, TradeHasARowForEachPartner) {
   const std::string rows =
-      "2026Q1,Export,India,7102.31,3,100.50,9000\n2026Q1,Export,Belgium,710231,1,10,500\n2026Q2,Import,Angola,710210,1,2,3\n"
+      "2026Q1,Export,India,7102.31,3,100.50,9000\n2026Q1,Export,Belgium,710231,1,10,500\n2026Q2,Import,Angola,710210,1,"
+      "2,3\n"
       "2026Q1,Export,Germany,710231,2,20,700\n2026Q1,Import,Angola,710221,4,40,80\n";
   const std::string reports =
       "[stats.trade 2026Q1 [6 130.50 10200.00] [4 40.00 80.00] [EC 710231 3 30.00 1200.00][IN 710231 3 100.50 9000.00] "
@@ -106,7 +109,8 @@ TEST(Statistics, ExportsAndImportsMayStandSideBySide) {
                           "2026,3,2,10,500,1,5,60\n"),
             "[stats.trade 2026Q3 [2 10.00 500.00] [1 5.00 60.00]]\n");
   Office office;
-  const std::string both = "Country,Period,Production carats,Production value,Export carats,Export value\nBW,2024,1,2,3,4\n";
+  const std::string both =
+      "Country,Period,Production carats,Production value,Export carats,Export value\nBW,2024,1,2,3,4\n";
   EXPECT_THAT(office.read(both), HasSubstr("?? event : yearly_trade"));
   office.options.event = "stats.production";
   EXPECT_EQ(office.read(both), "BW[stats.production 2024 1.00 2.00]\n");
@@ -132,8 +136,10 @@ TEST(Statistics, WhatATableLacksIsAskedFor) {
 }
 
 TEST(Statistics, AUnitAloneIsAHeading) {
-  EXPECT_EQ(Office().read("year,iso2,carats,usd,source\n2020,BW,100,2000,KP\n"), "BW[stats.production 2020 100.00 2000.00 KP]\n");
-  EXPECT_EQ(Office().read("Period,Production (ct),Production (USD)\n2020H1,100,2000\n"), "[stats.production 2020H1 100.00 2000.00]\n");
+  EXPECT_EQ(Office().read("year,iso2,carats,usd,source\n2020,BW,100,2000,KP\n"),
+            "BW[stats.production 2020 100.00 2000.00 KP]\n");
+  EXPECT_EQ(Office().read("Period,Production (ct),Production (USD)\n2020H1,100,2000\n"),
+            "[stats.production 2020H1 100.00 2000.00]\n");
 }
 
 TEST(Statistics, AScaleInAHeadingIsNamed) {
@@ -142,16 +148,19 @@ TEST(Statistics, AScaleInAHeadingIsNamed) {
 }
 
 TEST(Statistics, TotalsAreNeverAddedToTheirParts) {
-  const std::string mines = "Period,Mine,Production (carats),Value (USD)\n2025H1,North,100,2000\n2025H1,South,200,3000\n";
+  const std::string mines =
+      "Period,Mine,Production (carats),Value (USD)\n2025H1,North,100,2000\n2025H1,South,200,3000\n";
   const std::string report = "[stats.production 2025H1 300.00 5000.00]\n";
   EXPECT_EQ(Office().read(mines + "2025H1,All mines,300,5000\n"), report + "+ 2 3 4\n");
   EXPECT_EQ(Office().read(mines + "Total,,300,5000\n"), report + "+ 2 3\n- 4 total\n");
   EXPECT_THAT(Office().read(mines + "Total,,999,5000\n"), HasSubstr("?? totals 999"));
   Office office;
-  EXPECT_EQ(office.read(mines + "2025H1,East,300,5000\n"), "! 2 carats\n? rows equal sums in 2025H1: row_is_sum\n+ 2 3 4\n");
+  EXPECT_EQ(office.read(mines + "2025H1,East,300,5000\n"),
+            "! 2 carats\n? rows equal sums in 2025H1: row_is_sum\n+ 2 3 4\n");
   office.answer("rows", "equal sums in 2025H1", "join");
   EXPECT_THAT(office.read(mines + "2025H1,East,300,5000\n"), HasSubstr("600.00 10000.00"));
-  EXPECT_THAT(Office().read("Period,Production (carats),Value (USD)\n2025Q1,1,2\n2025Q2,2,3\n2025H1,4,6\n"), HasSubstr("! 2 period"));
+  EXPECT_THAT(Office().read("Period,Production (carats),Value (USD)\n2025Q1,1,2\n2025Q2,2,3\n2025H1,4,6\n"),
+              HasSubstr("! 2 period"));
   EXPECT_THAT(Office().read(kTrade + "2026Q1,Export,European Union,710231,2,9,9\n2026Q1,Export,Belgium,710231,1,5,5\n"),
               HasSubstr("! 2 period"));
 }
@@ -169,7 +178,8 @@ TEST(Statistics, AReportIsNotSentWithoutOneOfItsRows) {
 
 TEST(Statistics, TextAroundTheTableMayChangeWhoseFiguresTheyAre) {
   const std::string table = "Period,Production (carats),Value (USD)\n2025H1,100,2000\n";
-  EXPECT_EQ(Office().read("Botswana: rough diamond production\n" + table), "[stats.production 2025H1 100.00 2000.00]\n");
+  EXPECT_EQ(Office().read("Botswana: rough diamond production\n" + table),
+            "[stats.production 2025H1 100.00 2000.00]\n");
   EXPECT_THAT(Office().read("Namibia: rough diamond production\n" + table), HasSubstr(": note_country"));
   EXPECT_THAT(Office().read(table + "Exports,,\n2025H2,1,2\n"), HasSubstr("?? notes Exports: note_flow"));
   EXPECT_THAT(Office().read("Period,Production (carats),Value (USD)\n,'000,'000\n2025H1,100,2000\n"), HasSubstr("??"));
@@ -182,8 +192,10 @@ TEST(Statistics, ATableThatCannotBeLoadedIsRefusedWithItsCause) {
               HasSubstr("a column for each year"));
   EXPECT_THAT(Office().read("Year,Month,Flow,Carats,Value\n2026,1,Export,1,2\n"), HasSubstr("by month"));
   EXPECT_THAT(Office().read("Country,Export carats,Export value\nBW,1,2\n"), HasSubstr("no column for the period"));
-  EXPECT_EQ(Office().read("Year,Country,Flow,Carats,Value,Certificates,Partner\n2018,BW,Production,1,2,,\n2018,BW,Export,3,4,1,World\n"
-                          ).substr(0, 47),
+  EXPECT_EQ(Office()
+                .read("Year,Country,Flow,Carats,Value,Certificates,Partner\n2018,BW,Production,1,2,,\n2018,BW,Export,3,"
+                      "4,1,World\n")
+                .substr(0, 47),
             "BW[stats.production 2018 1.00 2.00]\n! 3 period\n");
 }
 

@@ -1,5 +1,5 @@
-// Tests that everything with content in a register is read, or is dismissed by the user: columns, titles, notes, further
-// heading rows, tables and sheets, and marks on rows.
+// Tests that everything with content in a register is read, or is dismissed by the user: columns, titles, notes,
+// further heading rows, tables and sheets, and marks on rows.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -39,9 +39,9 @@ TEST(UnreadColumns, AreAskedAboutOnceAndStayDismissed) {
 }
 
 TEST(UnreadColumns, ThatAddNothingNeedNoQuestion) {
-  for (const std::string& text :
-       {with_column("Remarks", "", ""), with_column("Status", "Issued", "Issued"), with_column("Office", "North", "North"),
-        with_column("Currency", "USD", "USD"), with_column("S/N", "1.", "2."), with_column("Gross", "134.52", "264.20")})
+  for (const std::string& text : {with_column("Remarks", "", ""), with_column("Status", "Issued", "Issued"),
+                                  with_column("Office", "North", "North"), with_column("Currency", "USD", "USD"),
+                                  with_column("S/N", "1.", "2."), with_column("Gross", "134.52", "264.20")})
     EXPECT_EQ(Office().read(text), kEvents) << text;
 }
 
@@ -87,10 +87,12 @@ TEST(UnreadColumns, MapsOfEarlierReleasesKeepWorkingExceptForWrongResults) {
   office.replace_map(released);
   EXPECT_EQ(office.read("Northern sorting house\n" + with_column("Remarks", "urgent", "by air")), kEvents);
   EXPECT_EQ(office.read(with_column("Remarks", "late", "")), kEvents) << "also after the map was written again";
-  EXPECT_EQ(office.read("Rand Refinery Building\n" + with_column("Remarks", "Bank draft", "G") +
-                        "Average price per carat,,,82.29,,,\nDestination,Carats,Value,,,,\nIndia,398.72,32158.20,,,,\n"),
-            kEvents + "- 5 note\n- 6 heading\n- 7 section\n");
-  EXPECT_EQ(office.read(workbook_of("#December\n" + with_column("Remarks", "", "") + "#Summary\nDestination,Carats,Value\nIndia,1,2")),
+  EXPECT_EQ(
+      office.read("Rand Refinery Building\n" + with_column("Remarks", "Bank draft", "G") +
+                  "Average price per carat,,,82.29,,,\nDestination,Carats,Value,,,,\nIndia,398.72,32158.20,,,,\n"),
+      kEvents + "- 5 note\n- 6 heading\n- 7 section\n");
+  EXPECT_EQ(office.read(workbook_of("#December\n" + with_column("Remarks", "", "") +
+                                    "#Summary\nDestination,Carats,Value\nIndia,1,2")),
             kEvents);
   EXPECT_THAT(office.read("Values in EUR\n" + with_column("Remarks", "", "Certificate cancelled")),
               AllOf(HasSubstr("?? notes Values in EUR: note_unit"), HasSubstr("?? columns Remarks: unread_cancelled")));
@@ -120,7 +122,8 @@ TEST(ReceivedWeight, AnOfficesOwnRegisterDoesNotMakeArrivalsIssues) {
   const std::string head = "Certificate No,Carats\n";
   for (int month = 0; month < 2; ++month) {
     EXPECT_EQ(office.read(head + "BW-0000001,1\n"), "BW-0000001  1.00ct $0.00 0\n");
-    EXPECT_EQ(office.read(head + "IN-0000001,1\n"), "[receipt.confirm IN-0000001 1.00]\n") << "the headings are the same";
+    EXPECT_EQ(office.read(head + "IN-0000001,1\n"), "[receipt.confirm IN-0000001 1.00]\n")
+        << "the headings are the same";
   }
 }
 
@@ -134,7 +137,8 @@ TEST(Cancellations, AreRecognizedInManyForms) {
     office.answer("columns", name, "cancelled");
     EXPECT_EQ(office.read(with_column(name, first, second)), kFirstEvent + "- 3 cancelled\n");
   }
-  EXPECT_EQ(Office().read(kHead + "\nKPC No. " + kFirstRow + "\nCANCELLED " + kSecondRow), kFirstEvent + "- 3 cancelled\n");
+  EXPECT_EQ(Office().read(kHead + "\nKPC No. " + kFirstRow + "\nCANCELLED " + kSecondRow),
+            kFirstEvent + "- 3 cancelled\n");
   EXPECT_EQ(Office().read(kHead + "\nreplaces " + kFirstRow), "! 2 number\n");
   EXPECT_THAT(Office().read(kTable + "Cancelled: BW-0000002\n"), HasSubstr("?? notes Cancelled: BW-0000002"));
 }
@@ -178,7 +182,8 @@ TEST(Cancellations, FurtherGoodsAreNotAddedToTheWrongCertificate) {
 
 TEST(Cancellations, ASectionCanBeSkipped) {
   Office office;
-  const std::string text = kHead + "\n" + kFirstRow + "\nCancelled certificates,,,,,\nJanuary,,,,,\n" + kSecondRow + "\n";
+  const std::string text =
+      kHead + "\n" + kFirstRow + "\nCancelled certificates,,,,,\nJanuary,,,,,\n" + kSecondRow + "\n";
   EXPECT_THAT(office.read(text), HasSubstr("?? notes Cancelled certificates: note_cancelled"));
   office.answer("notes", "Cancelled certificates", "skip_below");
   EXPECT_EQ(office.read(text), kFirstEvent + "- 3 note\n- 4 section\n- 5 section\n");
@@ -188,9 +193,9 @@ TEST(Cancellations, ASectionCanBeSkipped) {
 
 TEST(Titles, OrdinaryOnesNeedNoQuestion) {
   for (const std::string title :
-       {"Republic of Botswana", "Ministry of Mines of Sierra Leone", "Exports of rough diamonds: January 2027", "Week 51",
-        "Values in US dollars; weights in carats", "Registre des exportations", "Реестр сертификатов за 2026 год",
-        "2026年毛坯钻石出口登记表", "Page 1 of 3", "1st quarter 2026"})
+       {"Republic of Botswana", "Ministry of Mines of Sierra Leone", "Exports of rough diamonds: January 2027",
+        "Week 51", "Values in US dollars; weights in carats", "Registre des exportations",
+        "Реестр сертификатов за 2026 год", "2026年毛坯钻石出口登记表", "Page 1 of 3", "1st quarter 2026"})
     EXPECT_EQ(Office().read(title + "\n" + kTable), kEvents) << title;
 }
 
@@ -198,10 +203,12 @@ TEST(Titles, OthersAreAskedAbout) {
   for (const std::string title : {"(value in thousands of US dollars)", "Values in EUR", "R$", "Weights in g",
                                   "Values in Namibia dollars", "US$ '000"})
     EXPECT_THAT(Office().read(title + "\n" + kTable), HasSubstr("?? notes " + title + ": note_unit"));
-  for (const std::string title : {"Amounts in local money", "All figures x 100", "Re-exports", "Value in AU $", "ערכים באירו", "Not yet final"})
+  for (const std::string title :
+       {"Amounts in local money", "All figures x 100", "Re-exports", "Value in AU $", "ערכים באירו", "Not yet final"})
     EXPECT_THAT(Office().read(title + "\n" + kTable), HasSubstr("?? notes " + title + ": note\n"));
   EXPECT_THAT(Office().read(workbook_of("#Values in EUR\n" + kTable)), HasSubstr("?? notes Values in EUR: note_unit"));
-  EXPECT_THAT(Office().read(kTable + "Total (EUR),,398.72,32158.20,2,\n"), HasSubstr("?? notes Total (EUR): note_unit"));
+  EXPECT_THAT(Office().read(kTable + "Total (EUR),,398.72,32158.20,2,\n"),
+              HasSubstr("?? notes Total (EUR): note_unit"));
 }
 
 TEST(Titles, AnAnswerHoldsForOtherMonths) {
@@ -214,7 +221,8 @@ TEST(Titles, AnAnswerHoldsForOtherMonths) {
 }
 
 TEST(Notes, ASignatureLineIsNoFurtherRowOfTheLastCertificate) {
-  for (const std::string line : {",Signed: the registrar,,,,", ",,Prepared by A. Clerk,,Date:,2026-12-20", "Signature,,,,,", "Signed: G. Rand,,,,,"})
+  for (const std::string line : {",Signed: the registrar,,,,", ",,Prepared by A. Clerk,,Date:,2026-12-20",
+                                 "Signature,,,,,", "Signed: G. Rand,,,,,"})
     EXPECT_EQ(Office().read(kTable + ",,,,,\n" + line + "\n"), kEvents + "- 5 note\n") << line;
   EXPECT_THAT(Office().read(kTable + ",Signed; values in pula,,,,\n"), HasSubstr("note_unit"));
 }
@@ -239,7 +247,8 @@ TEST(HeadingRows, ARowOfScalesStopsTheImport) {
 
 TEST(JoinedRows, FiguresThatAreNoFurtherGoodsAreNotAdded) {
   EXPECT_EQ(Office().read(kTable + ",,399,32158.20,2,\n"), kEvents + "?? totals 399: total_differs\n- 4 total\n");
-  EXPECT_EQ(Office().read(kHead + "\n" + kFirstRow + "\n,,100,10000,,710221\n,,34.52,508.82,,710210\n"), "! 2 carats\n+ 2 3 4\n");
+  EXPECT_EQ(Office().read(kHead + "\n" + kFirstRow + "\n,,100,10000,,710221\n,,34.52,508.82,,710210\n"),
+            "! 2 carats\n+ 2 3 4\n");
 }
 
 TEST(JoinedRows, ATraderNamedTotalMakesNoTotal) {
@@ -249,13 +258,16 @@ TEST(JoinedRows, ATraderNamedTotalMakesNoTotal) {
 
 TEST(HeadingRows, ASecondRowIsPartOfTheHeadings) {
   const std::string text =
-      "Certificate No,Destination,Carats,Value,,Parcels,HS code\n,,,BWP,US$,,\nBW-0000001,IN,134.52,141869.07,10508.82,1,710231\n";
+      "Certificate No,Destination,Carats,Value,,Parcels,HS "
+      "code\n,,,BWP,US$,,\nBW-0000001,IN,134.52,141869.07,10508.82,1,710231\n";
   EXPECT_EQ(Office().read(text), kFirstEvent + "?? columns Value BWP: unread_column\n");
   EXPECT_THAT(Office().read(kHead + "\n,,g,EUR,,\n" + kFirstRow),
               AllOf(HasSubstr("?? columns Carats g: other_unit"), HasSubstr("?? columns Value EUR: other_unit")));
   EXPECT_EQ(Office().read(kHead + "\n,,ct,US$,,\n" + kFirstRow), kFirstEvent);
-  EXPECT_EQ(Office().read("Certificate No,Destination,Carats,Value (USD),Parcels,HS code\n,,ct,US$,,\n" + kFirstRow), kFirstEvent);
-  EXPECT_EQ(Office().read(kHead + "\nCertificat,Pays de destination,Poids,Valeur,Colis,Code SH\n" + kFirstRow), kFirstEvent);
+  EXPECT_EQ(Office().read("Certificate No,Destination,Carats,Value (USD),Parcels,HS code\n,,ct,US$,,\n" + kFirstRow),
+            kFirstEvent);
+  EXPECT_EQ(Office().read(kHead + "\nCertificat,Pays de destination,Poids,Valeur,Colis,Code SH\n" + kFirstRow),
+            kFirstEvent);
 }
 
 TEST(SecondTable, IsReadByItsOwnHeadings) {
@@ -299,7 +311,8 @@ TEST(JoinedRows, ARowThatLacksOnlyItsNumberIsAskedAbout) {
 TEST(EventSheets, AreAskedAboutOnlyIfAColumnOrTitleMayChangeTheirMeaning) {
   const std::string head = "event,number,carats,usd,";
   const std::string row = "\nreceipt.confirm,BW-0000001,1.00,5.00,";
-  EXPECT_EQ(Office().read("Northern port\n" + head + "Remarks" + row + "late"), "[receipt.confirm BW-0000001 1.00 5.00]\n");
+  EXPECT_EQ(Office().read("Northern port\n" + head + "Remarks" + row + "late"),
+            "[receipt.confirm BW-0000001 1.00 5.00]\n");
   EXPECT_THAT(Office().read("Values in EUR\n" + head + "Remarks" + row), HasSubstr("note_unit"));
   EXPECT_THAT(Office().read(head + "Remarks\n,,g,EUR," + row), HasSubstr("?? notes g EUR: note_unit"));
   EXPECT_EQ(Office().read(head + "Remarks\n,,ct,US$," + row + "\nTotal,,1.00,5.00,"),
