@@ -99,10 +99,11 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   SheetReading reading;
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
   const std::vector<std::string> labels = column_labels(table.names);
-  if (options.event.empty() && !has_event_column(table.names)) {
-    const RegisterMap known = saved_answers(saved, labels, sheet_answers(saved, labels).event);
-    options.event = opposite_event(table, known, options.participants, options.party);
-    if (!options.event.empty()) TRY_ASSIGN(saved, load_layout(table, options, reading));
+  const RegisterMap usual = saved_answers(saved, labels, sheet_answers(saved, labels).event);
+  const std::string opposite = opposite_event(table, usual, options.participants, options.party);
+  if (options.event.empty() && !opposite.empty() && !has_event_column(table.names)) {
+    options.event = opposite;
+    TRY_ASSIGN(saved, load_layout(table, options, reading));
   }
   RegisterMap answers = sheet_answers(saved, labels);
   if (!options.event.empty()) answers.event = options.event;
