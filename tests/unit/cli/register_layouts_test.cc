@@ -31,11 +31,12 @@ class RegisterLayoutsTest : public ::testing::Test {
   [[nodiscard]] std::string home() const { return (folder_.path() / "home").string(); }
 
   /// Imports a register with these column names and returns the error output. The last column holds an office's own
-  /// country code.
-  std::string import(const std::string& names) {
+  /// country code. `before` precedes the certificate number.
+  std::string import(const std::string& names, const std::string& before = {}) {
     const auto file = folder_.path() / "register.csv";
     const auto columns = static_cast<std::size_t>(std::ranges::count(names, ','));
-    std::ofstream(file) << names << "\nBW-0000001,12.50" << std::string(columns - 1, ',') << "X\n";
+    std::ofstream(file) << names << "\n"
+                        << before << "BW-0000001,12.50" << std::string(columns - 1 - before.size(), ',') << "X\n";
     std::ostringstream errors;
     run({"--home", home(), "--timeout", "1", "import", file.string()}, out_, errors);
     return errors.str();
@@ -58,8 +59,8 @@ TEST_F(RegisterLayoutsTest, ReusesColumnMappingsAcrossLayouts) {
   EXPECT_THAT(import("Certificate,Carats,Ort"), HasSubstr("nothing was sent, because"));
   ASSERT_EQ(layouts().size(), 1U);
   std::string text = *test::must(read_file(layouts().front()));
-  EXPECT_THAT(text, HasSubstr("\"Ort\" = \"\""));
-  text.replace(text.find("\"Ort\" = \"\""), 10, "\"Ort\" = \"importer\"");
+  ASSERT_THAT(text, HasSubstr("\"Ort\" = \"?\""));
+  text.replace(text.find("\"Ort\" = \"?\""), 11, "\"Ort\" = \"importer\"");
   ASSERT_TRUE(replace_file(layouts().front(), text));
   EXPECT_THAT(import("Certificate,Carats,Ort"), Not(HasSubstr("nothing was sent, because")))
       << "the saved column map has been reviewed";
@@ -69,7 +70,9 @@ TEST_F(RegisterLayoutsTest, ReusesColumnMappingsAcrossLayouts) {
   ASSERT_EQ(layouts().size(), 2U);
   EXPECT_THAT(*test::must(read_file(layouts().back())), HasSubstr("\"Ort\" = \"importer\""));
   // A third layout needs no review, because the other layouts define all its columns.
-  EXPECT_THAT(import("Certificate,Carats,Visa"), Not(HasSubstr("nothing was sent, because")));
+  EXPECT_THAT(import("Visa,Certificate,Carats,Ort", ","), Not(HasSubstr("nothing was sent, because")));
+  // The column Visa was ignored only because it was empty.
+  EXPECT_THAT(import("Certificate,Carats,Visa"), HasSubstr("This column was ignored (empty), but now it has cells"));
 }
 
 }  // namespace
