@@ -1,5 +1,6 @@
 #include "cli/network/founding.h"
 
+#include <absl/strings/str_cat.h>
 #include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/message_differencer.h>
 
@@ -66,10 +67,12 @@ Result<void> check_offers(const std::map<std::string, const OfferFile*>& by_code
     if (typed.empty()) continue;
     TRY_ASSIGN(const auto address, canonical_node_address(typed, offer->file));
     if (const auto [first, is_new] = by_address.emplace(address, offer); !is_new)
-      return fail(Reason::BAD_CONFIGURATION, offer->file,
-                  code + " has the same node address as " + first->second->part.participants(0).code() + " in " +
-                      first->second->file + ": " + address +
-                      ". Each node needs its own address. Ask the participant whose address is wrong for a new offer.");
+      return fail(
+          Reason::BAD_CONFIGURATION, offer->file,
+          absl::StrCat(
+              code, " has the same node address as ", first->second->part.participants(0).code(), " in ",
+              first->second->file, ": ", address,
+              ". Each node needs its own address. Ask the participant whose address is wrong for a new offer."));
   }
   return {};
 }

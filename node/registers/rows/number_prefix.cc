@@ -1,5 +1,7 @@
 #include "node/registers/rows/number_prefix.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 
 #include "node/registers/mapping/columns.h"
@@ -48,9 +50,9 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
                    labels[column],
                    "no_prefix",
                    {{"digits", digits}},
-                   "The certificate number " + digits + " on line " + std::to_string(row.line) +
-                       " has no prefix. Which two letters precede such numbers on the certificates, as in BW-" +
-                       digits + "?",
+                   absl::StrCat("The certificate number ", digits, " on line ", row.line,
+                                " has no prefix. Which two letters precede such numbers on the certificates, as in BW-",
+                                digits, "?"),
                    {},
                    false});
     }

@@ -33,7 +33,8 @@ class Parser {
       TRY(read_row(row));
       if (is_blank(row)) continue;
       if (rows++ > kRowsMax) return std::unexpected(too_many_rows_error());
-      if ((cells += row.cells.size()) > kCellsMax)
+      cells += row.cells.size();
+      if (cells > kCellsMax)
         return fail(Reason::BAD_REQUEST, "file",
                     "the file has more than " + std::to_string(kCellsMax) + " cells. Split it into smaller files.");
     }

@@ -101,8 +101,8 @@ bool SideText::take_data_row(Row& row, const Table& table) {
   if (!names_event && (!has_certificate(row) || is_note_on_certificate(row))) {
     const bool is_table = looks_like_headings(row);
     const bool is_text = is_table || figures_in(row) == 0;
-    auto order = is_text ? order_of_headings(row, table) : std::nullopt;
-    if (order) order_ = *std::move(order);
+    const auto order = is_text ? order_of_headings(row, table) : std::nullopt;
+    if (order) order_ = *order;
     if (order || is_column_numbers(row)) {
       reading_.skip(row.line, "heading");
       return false;

@@ -170,7 +170,7 @@ class StatisticsReader {
 
   Result<std::string> actor_of(const Row& row) {
     const std::string text = text_of(row, "actor");
-    if (!has("actor") && text.empty()) return text;
+    if (!has("actor") && text.empty()) return std::string();
     if (text.empty())
       return fail(Reason::BAD_REQUEST, "actor", "the row names no country. Enter one, such as Botswana.");
     const auto country = country_of(text, options_.participants);

@@ -114,7 +114,7 @@ std::string workbook_of(const std::string& text) {
     std::string merges;
   };
   std::vector<Sheet> sheets;
-  for (std::string line : std::vector<std::string>(absl::StrSplit(text, '\n'))) {
+  for (const std::string& line : std::vector<std::string>(absl::StrSplit(text, '\n'))) {
     if (line.starts_with("#merge ")) {
       sheets.back().merges += "<mergeCell ref='" + line.substr(7) + "'/>";
     } else if (line.starts_with('#')) {
