@@ -26,6 +26,8 @@ void Connections::add(Endpoint& endpoint) {
       Endpoint& receiver = *endpoints_[to];
       if (!receiver.up() || receiver.key() != frame->to || !receiver.has_peer(frame->from) || !connection(from, to).up)
         return;
+      // TLS binds a connection to both keys, so a frame of the sender's previous key cannot arrive on a newer one.
+      if (endpoints_[from]->key() != frame->from) return;
       receiver.received(frame->from, frame->bytes);
     });
     world_.on_lost([this](NodeId from, NodeId to) { lost(from, to); });
