@@ -41,6 +41,7 @@
 #include "node/runtime/sync/state_snapshots.h"
 #include "proto/epoch_chain.h"
 #include "proto/genesis.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::v1 {
 class PeerMessage;
@@ -272,6 +273,7 @@ class Core {
   void forget_decided();
 
   // Peer messages (core_peers.cc).
+  [[nodiscard]] bool peer_supports(std::size_t peer, RulesFeature feature) const;
   void send_initial_state(std::size_t peer);
   void receive(std::size_t peer, const consensus::Message& message, Epoch message_epoch);
   void send(const consensus::Outgoing& outgoing);

@@ -15,7 +15,6 @@
 #include "node/runtime/peers/range_response.h"
 #include "proto/base/assert.h"
 #include "proto/envelope.h"
-#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -49,6 +48,12 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   if (!announced_voting_) send_voting_status(peer);
   send_initial_state(peer);
   eligibility_.reevaluate();
+}
+
+// A peer that has never connected supports no optional message.
+bool Core::peer_supports(std::size_t peer, RulesFeature feature) const {
+  const auto info = peer_info_.find(peer);
+  return info != peer_info_.end() && has_feature(info->second.rules, feature);
 }
 
 void Core::send_initial_state(std::size_t peer) {
@@ -245,7 +250,7 @@ void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t
   for (const std::size_t each : peer ? std::set{*peer} : connections_.peers())
     connections_.network().send(
         each, net::Priority::kEnvelope,
-        has_feature(peer_info_.at(each).rules, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
+        peer_supports(each, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
 }
 
 void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
