@@ -15,6 +15,7 @@
 #include "node/runtime/peers/range_response.h"
 #include "proto/base/assert.h"
 #include "proto/envelope.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 namespace {

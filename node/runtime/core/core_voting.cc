@@ -9,6 +9,7 @@
 #include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 
