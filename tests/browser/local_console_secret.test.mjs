@@ -10,7 +10,8 @@ import {after, before, test} from 'node:test';
 import {Browser} from './browser.mjs';
 import {LocalConsole} from './local_console.mjs';
 
-/// A home folder that other accounts can read, except for its keys.
+/// A home folder that other accounts can read, except for its keys. It is in /tmp because other accounts cannot enter
+/// the test run's own temporary folder, which would hide a secret that the product left readable.
 const home = mkdtempSync('/tmp/kimberlite-desk-test-');
 const programs = join(home, 'programs');
 const opened = join(home, 'opened');
