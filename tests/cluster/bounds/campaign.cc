@@ -1,6 +1,7 @@
 #include "tests/cluster/bounds/campaign.h"
 
 #include <algorithm>
+#include <boost/json.hpp>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
@@ -20,6 +21,7 @@ constexpr std::int64_t kWaitTimeoutMs = 60'000;
 constexpr std::int64_t kHttpMs = 20'000;
 constexpr std::chrono::seconds kResponseTimeout{5};
 constexpr std::chrono::milliseconds kSampleEvery{50};
+constexpr std::chrono::milliseconds kTablesPollEvery{250};
 constexpr std::uint64_t kTargetFirstNumber = 5'000'000;  // Avoids the other clients' certificate numbers.
 constexpr std::uint64_t kBigFirstNumber = 8'000'000;
 constexpr std::size_t kBigEnvelopes = 24;
@@ -67,6 +69,20 @@ std::int64_t growth(std::uint64_t before, std::uint64_t after) {
   return static_cast<std::int64_t>(after) - static_cast<std::int64_t>(before);
 }
 
+/// Waits until the node's query tables have the block that is final now. A node fills them in the background, so after
+/// heavy load they can be tens of megabytes behind, and they catch up at different times on different nodes.
+void wait_for_tables(cluster::DaemonNetwork& network, const std::string& code) {
+  const auto status = network.client(code).status();
+  if (!status) throw std::runtime_error(status.error().to_string());
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kWaitTimeoutMs);
+  while (std::chrono::steady_clock::now() < deadline) {
+    const auto page = cli::HttpGet(network.address(code).http, kHttpMs).get("/v1/published");
+    if (page && boost::json::parse(*page).at("height").to_number<std::uint64_t>() >= status->final_height()) return;
+    std::this_thread::sleep_for(kTablesPollEvery);
+  }
+  throw std::runtime_error("the query tables of " + code + " did not catch up");
+}
+
 /// Resident bytes of the target and of another node, with the bytes that the attack had sent by then.
 struct MemoryReading {
   std::uint64_t sent{};
@@ -105,8 +121,9 @@ Campaign::Campaign(const CampaignOptions& options)
   run_load(kWarmUpSeconds);
 }
 
-std::filesystem::path Campaign::data_folder(const std::string& code) const {
-  return network_.folder() / "nodes" / code / "data";
+std::uint64_t Campaign::data_folder_bytes(const std::string& code) {
+  wait_for_tables(network_, code);
+  return cluster::folder_bytes(network_.folder() / "nodes" / code / "data");
 }
 
 // Picks the first f nodes in connection order as attackers, because the target accepts connections from them.
@@ -197,8 +214,8 @@ Sample Campaign::attack(const Attack& attack) {
   sample.others_before = LoadResults::of(before.others);
   sample.target_before = LoadResults::of(before.target);
   const auto counted = counters(network_, context_.target);
-  const std::uint64_t folder = cluster::folder_bytes(data_folder(context_.target));
-  const std::uint64_t folder_other = cluster::folder_bytes(data_folder(context_.honest.front()));
+  const std::uint64_t folder = data_folder_bytes(context_.target);
+  const std::uint64_t folder_other = data_folder_bytes(context_.honest.front());
   for (const pid_t process : {target, other}) cluster::reset_memory_peak(process);
   sample.memory_before = cluster::memory_of(target).resident_bytes;
   const LoadResults under = run_load_under_attack(attack, sample);
@@ -210,8 +227,8 @@ Sample Campaign::attack(const Attack& attack) {
   sample.memory_peak = cluster::memory_of(target).resident_peak_bytes;
   sample.memory_peak_other = cluster::memory_of(other).resident_peak_bytes;
   settle(sample);
-  sample.folder_growth = growth(folder, cluster::folder_bytes(data_folder(context_.target)));
-  sample.folder_growth_other = growth(folder_other, cluster::folder_bytes(data_folder(context_.honest.front())));
+  sample.folder_growth = growth(folder, data_folder_bytes(context_.target));
+  sample.folder_growth_other = growth(folder_other, data_folder_bytes(context_.honest.front()));
   sample.refused = difference(counters(network_, context_.target), counted);
   return sample;
 }

@@ -51,7 +51,7 @@ class Campaign {
   LoadResults run_load_under_attack(const Attack& attack, Sample& sample);
   void settle(Sample& sample);
   [[nodiscard]] std::uint64_t count_lost();
-  [[nodiscard]] std::filesystem::path data_folder(const std::string& code) const;
+  [[nodiscard]] std::uint64_t data_folder_bytes(const std::string& code);
 
   CampaignOptions options_;
   cluster::DaemonNetwork network_;
