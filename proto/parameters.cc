@@ -34,6 +34,8 @@ constexpr std::array kRanges{
     ParameterRange{"late_entry_days", 0, 365},
     ParameterRange{"rule_notice_days", 0, kDaysMax},
     ParameterRange{"daily_kilobytes", 0, 1'000'000},
+    ParameterRange{"meeting_notice_days", 0, 365},
+    ParameterRange{"motion_valid_days", 1, kDaysMax},
 };
 
 const FieldDescriptor& field_of(std::string_view name) {

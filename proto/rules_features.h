@@ -14,11 +14,11 @@ namespace kimberlite {
 
 /// The oldest rules version, which has no RulesFeature. It applies wherever a version is absent or 0.
 inline constexpr std::uint32_t kFirstRulesVersion = 1;
-/// The rules version of a new network, unless its founders choose another. The previous release supports it too.
+/// The rules version of a network whose template names none, and of the networks that released commands create.
 inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 /// The newest version in this release. Call ledger::newest_supported_rules_version() to read it: tests replace that
 /// function to simulate the next release.
-inline constexpr std::uint32_t kNewestRulesVersion = 3;
+inline constexpr std::uint32_t kNewestRulesVersion = 4;
 
 /// A behaviour that one rules version introduced and all later versions keep.
 enum class RulesFeature : std::uint8_t {
@@ -191,6 +191,74 @@ enum class RulesFeature : std::uint8_t {
   /// The peer accepts the quorum certificate of a disaster recovery, which has signatures by root keys instead of
   /// validators' votes.
   kPeerDisasterRecovery,
+
+  // Version 4: motions and meetings.
+
+  /// A meeting needs `meeting_notice_days` of notice, and is in session for at most seven days.
+  kMeetingNotice,
+  /// A motion on a reserved matter needs the written quorum and the full `objection_days`, even if a meeting decides
+  /// it.
+  /// Absent participants can support it and object to it.
+  kReservedMatters,
+  /// A motion stays open for at most 90 days, and its author cannot withdraw it after its deadline.
+  kMotionDurationLimit,
+  /// An adopted motion can be carried out only within `motion_valid_days` of its deadline, and only if it contains its
+  /// event. The dates in that event are checked again when it is carried out.
+  kMotionsLapse,
+  /// Support and objections count only for those that are participants at the motion's deadline.
+  kVotesOfMembersOnly,
+  /// Changes of one parameter apply in the order of their dates, not in the order in which they were carried out.
+  kParameterChangesByDate,
+  /// Nobody can block an adopted motion by taking or ending something that its event names. If the event's id has been
+  /// taken, the new record gets an id that derives from the motion's id.
+  kMotionsCannotBePreempted,
+  /// An id that contains a party's code, such as "RV-CA-2007", can name only a record of, or about, that party.
+  kIdsNameOnlyTheirParty,
+  /// Only the Chair opens a round of review visits. A past review names only parties that exist, and counts after its
+  /// leader or the Chair has confirmed it.
+  kReviewRounds,
+  /// A delegate can sign in place of the root key wherever the event's schema lists delegates.
+  kDelegatesDoClericalWork,
+
+  // Version 4: keys and membership.
+
+  /// Every new key must sign its own registration, and no registration replaces another.
+  kEveryKeyProvesPossession,
+  /// A recovery key ends with the key that it can replace, also if a motion replaced that key.
+  kRecoveryKeyEndsWithItsKey,
+  /// Recovery keys are indexed by party, so that one party cannot occupy another's. Applicants have none.
+  kRecoveryKeysPerParty,
+  /// A first recovery key also takes effect only after `key_delay_days`, so that a motion can act before a thief.
+  kEveryRecoveryKeyIsDelayed,
+  /// `participant.withdraw` takes effect after `key_delay_days`.
+  kDelayedWithdrawal,
+  /// Replacing a root key cancels a pending withdrawal, ends a recent self-suspension and revokes the delegates. A key
+  /// that a motion is replacing cannot repeat these acts or set a recovery key.
+  kRecoveryUndoesRecentActs,
+  /// Each event sees the changes that the envelope's earlier events made to the signing key.
+  kSignerCheckedForEachEvent,
+  /// The write quota does not apply to revocations, one key replacement a day and first objections. Each participant
+  /// also has a reserve that its offices and traders cannot use.
+  kQuotaSparesRemedies,
+  /// An office can register and revoke the keys of traders. A key's record names the key that registered it.
+  kOfficesManageTraders,
+
+  // Version 4: certificates.
+
+  /// Only a current participant can report a duplicate, and only a current participant or an observer can raise an
+  /// indication.
+  kOnlyMembersAccuse,
+  /// Once the exporter has answered a party's report of a duplicate, that party's reports cause only a warning.
+  kAnsweredDuplicateIsWarning,
+  /// A certificate or shipment that is entered late must also have been allowed on its own date. The certificate may
+  /// have expired since.
+  kLateEntriesCheckedOnTheirDay,
+  /// A certificate records the local dates of its shipment and its receipt.
+  kShipAndReceiptDays,
+  /// The importing trader can correct its acknowledgement until an office confirms the receipt.
+  kRestatedAcknowledgements,
+  /// The ledger accepts no envelope before the genesis time.
+  kNothingBeforeGenesisTime,
 };
 
 /// One row of the feature table.
@@ -262,6 +330,31 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kSaltedRecords, "salted_records", 3},
     {RulesFeature::kWriteQuota, "write_quota", 3},
     {RulesFeature::kPeerDisasterRecovery, "peer_disaster_recovery", 3},
+    {RulesFeature::kMeetingNotice, "meeting_notice", 4},
+    {RulesFeature::kReservedMatters, "reserved_matters", 4},
+    {RulesFeature::kMotionDurationLimit, "motion_duration_limit", 4},
+    {RulesFeature::kMotionsLapse, "motions_lapse", 4},
+    {RulesFeature::kVotesOfMembersOnly, "votes_of_members_only", 4},
+    {RulesFeature::kParameterChangesByDate, "parameter_changes_by_date", 4},
+    {RulesFeature::kMotionsCannotBePreempted, "motions_cannot_be_preempted", 4},
+    {RulesFeature::kIdsNameOnlyTheirParty, "ids_name_only_their_party", 4},
+    {RulesFeature::kReviewRounds, "review_rounds", 4},
+    {RulesFeature::kDelegatesDoClericalWork, "delegates_do_clerical_work", 4},
+    {RulesFeature::kEveryKeyProvesPossession, "every_key_proves_possession", 4},
+    {RulesFeature::kRecoveryKeyEndsWithItsKey, "recovery_key_ends_with_its_key", 4},
+    {RulesFeature::kRecoveryKeysPerParty, "recovery_keys_per_party", 4},
+    {RulesFeature::kEveryRecoveryKeyIsDelayed, "every_recovery_key_is_delayed", 4},
+    {RulesFeature::kDelayedWithdrawal, "delayed_withdrawal", 4},
+    {RulesFeature::kRecoveryUndoesRecentActs, "recovery_undoes_recent_acts", 4},
+    {RulesFeature::kSignerCheckedForEachEvent, "signer_checked_for_each_event", 4},
+    {RulesFeature::kQuotaSparesRemedies, "quota_spares_remedies", 4},
+    {RulesFeature::kOfficesManageTraders, "offices_manage_traders", 4},
+    {RulesFeature::kOnlyMembersAccuse, "only_members_accuse", 4},
+    {RulesFeature::kAnsweredDuplicateIsWarning, "answered_duplicate_is_warning", 4},
+    {RulesFeature::kLateEntriesCheckedOnTheirDay, "late_entries_checked_on_their_day", 4},
+    {RulesFeature::kShipAndReceiptDays, "ship_and_receipt_days", 4},
+    {RulesFeature::kRestatedAcknowledgements, "restated_acknowledgements", 4},
+    {RulesFeature::kNothingBeforeGenesisTime, "nothing_before_genesis_time", 4},
 });
 
 static_assert(

@@ -94,6 +94,14 @@ const EventKind* event_kind_of(const Descriptor& type) {
   return found == kByType.end() ? nullptr : found->second;
 }
 
+std::vector<int> signers_of(const EventKind& event, std::uint32_t rules_version) {
+  std::vector<int> signers{event.option->signed_by()};
+  signers.insert(signers.end(), event.option->also_signed_by().begin(), event.option->also_signed_by().end());
+  for (const v1::EventOption::LaterSigner& later : event.option->later_signed_by())
+    if (later.since() <= rules_version) signers.push_back(later.signer());
+  return signers;
+}
+
 std::span<const RecordKind> record_kinds() {
   static const std::vector<RecordKind> kKinds = find_record_kinds();
   return kKinds;

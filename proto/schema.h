@@ -38,6 +38,10 @@ const EventKind* event_kind_named(std::string_view name);
 /// Returns the event kind of a message type, or null if the type is not an event.
 const EventKind* event_kind_of(const google::protobuf::Descriptor& type);
 
+/// Returns the kinds of key that may sign the event under a rules version, as values of v1::EventOption::Signer. The
+/// usual signer comes first.
+std::vector<int> signers_of(const EventKind& event, std::uint32_t rules_version);
+
 /// One kind of record in the state map.
 struct RecordKind {
   const google::protobuf::Descriptor* type{};

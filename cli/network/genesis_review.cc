@@ -35,6 +35,10 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   parameters.set_late_entry_days(kLateEntryDaysDefault);
   parameters.set_rule_notice_days(kRuleNoticeDaysDefault);
   parameters.set_daily_kilobytes(static_cast<std::int32_t>(ledger::daily_quota_bytes(network) / kKilobyte));
+  if (has_feature(genesis.rules(), RulesFeature::kMeetingNotice))
+    parameters.set_meeting_notice_days(kMeetingNoticeDaysDefault);
+  if (has_feature(genesis.rules(), RulesFeature::kMotionsLapse))
+    parameters.set_motion_valid_days(kMotionValidDaysDefault);
   parameters.MergeFrom(genesis.parameters());
   *genesis.mutable_parameters() = std::move(parameters);
   genesis.set_rules(std::max(genesis.rules(), kFirstRulesVersion));

@@ -5,6 +5,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
@@ -14,11 +15,6 @@ namespace {
 
 std::unexpected<Error> refuse(const std::string& why) {
   return fail(Reason::PASS_REFUSED, "pass", why);
-}
-
-bool is_member_at(const ledger::Transaction& state, std::string_view party, TimeMs time) {
-  const auto participant = state.find<v1::ParticipantRecord>(party);
-  return participant && participant->admitted_ms() <= time.value && participant->withdrawn_ms() == 0;
 }
 
 /// Returns whether a former participant applied again with this key after it left.
@@ -34,7 +30,8 @@ bool has_reapplied(const ledger::Transaction& state, const v1::KeyRecord& key) {
 Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& key, TimeMs time) {
   const auto participant = state.find<v1::ParticipantRecord>(key.party());
   const auto observer = state.find<v1::ObserverRecord>(key.party());
-  const bool left = (participant && participant->withdrawn_ms() != 0) || (observer && observer->left_ms() != 0);
+  const bool left = (participant && participant->withdrawn_ms() != 0 && participant->withdrawn_ms() <= time.value) ||
+                    (observer && observer->left_ms() != 0);
   if (left && !has_reapplied(state, key))
     return refuse(key.party() +
                   " has left the Kimberley Process, so its keys no longer give read access. Use the key of a current "
@@ -43,8 +40,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& 
     case v1::KEY_KIND_ROOT:
     case v1::KEY_KIND_BODY:
     case v1::KEY_KIND_NODE:
-      return is_member_at(state, key.party(), time) ? Reader{AccessScope::kEverything}
-                                                    : Reader{AccessScope::kOwnApplication, key.party()};
+      return ledger::is_member_at(state, key.party(), time) ? Reader{AccessScope::kEverything}
+                                                            : Reader{AccessScope::kOwnApplication, key.party()};
     case v1::KEY_KIND_TRADER:
       return Reader{AccessScope::kOwnParcels, key.party(), key.holder()};
     case v1::KEY_KIND_OBSERVER:
@@ -60,8 +57,9 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& 
 Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state,
                              TimeMs block_time) {
   const ledger::Transaction records(state);
-  const TimeMs time = ledger::current_time(records, ledger::load_network(records), block_time);
-  const auto record = ledger::key_in_force(records, key, party, time);
+  const v1::NetworkRecord network = ledger::load_network(records);
+  const TimeMs time = ledger::current_time(records, network, block_time);
+  const auto record = ledger::key_in_force(records, key, party, time, network.rules().number());
   auto reader = record ? reader_of(records, *record, time) : refuse(record.error().message);
   if (reader) reader->key = key;
   return reader;
@@ -69,7 +67,7 @@ Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const
 
 bool is_member(std::string_view party, const StateReader& state, TimeMs block_time) {
   const ledger::Transaction records(state);
-  return is_member_at(records, party, ledger::current_time(records, ledger::load_network(records), block_time));
+  return ledger::is_member_at(records, party, ledger::current_time(records, ledger::load_network(records), block_time));
 }
 
 // Caches verified tokens, because event streams and the web console send the same token many times.

@@ -12,7 +12,7 @@ namespace kimberlite::guidance {
 
 v1::Parameters parameters_in_force(const StateReader& state, TimeMs ledger_time) {
   v1::NetworkRecord network = ledger::load_network(ledger::Transaction(state));
-  ledger::apply_due_parameter_changes(network, ledger_time);
+  ledger::apply_due_parameter_changes(network, ledger_time, network.rules().number());
   return std::move(*network.mutable_parameters());
 }
 

@@ -4,8 +4,10 @@
 #include <ranges>
 #include <utility>
 
+#include "node/ledger/certificate/incident.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/rules.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/schema.h"
@@ -56,10 +58,15 @@ void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
   if (other.verdict > worst.verdict) worst = std::move(other);
 }
 
-bool has_open_incident(const StateReader& state, std::string_view number) {
-  v1::IncidentRecord incident;
-  const auto value = state.get(ledger::key_of<v1::IncidentRecord>(number));
-  return value && incident.ParseFromString(*value) && incident.closed_ms() == 0;
+/// Returns the verdict that reports of a duplicate cause, which is VALID if none is open.
+v1::PaperVerdict verdict_on_duplicates(const StateReader& state, const v1::CertificateRecord& certificate) {
+  if (certificate.second_papers() == 0) return v1::PAPER_VERDICT_VALID;
+  const auto incident = ledger::Transaction(state).find<v1::IncidentRecord>(certificate.number());
+  if (!incident || incident->closed_ms() != 0) return v1::PAPER_VERDICT_VALID;
+  const bool is_warning =
+      has_feature(ledger::newest_rules(state).number(), RulesFeature::kAnsweredDuplicateIsWarning) &&
+      !ledger::has_unanswered_report(*incident, certificate.exporter());
+  return is_warning ? v1::PAPER_VERDICT_DUPLICATE_ANSWERED : v1::PAPER_VERDICT_SECOND_PAPER;
 }
 
 }  // namespace
@@ -108,10 +115,12 @@ CertificateAssessment assess_printed_certificate(const StateReader& state, TimeM
   if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
   if (may_follow("cert.ship", certificate.state()) && !ledger::check_may_trade(state, block_time, certificate))
     keep_worse(worst, make_assessment(v1::PAPER_VERDICT_NOT_CLEARED));
-  if (certificate.second_papers() > 0 && has_open_incident(state, printed.number))
-    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_SECOND_PAPER));
+  const v1::PaperVerdict duplicates = verdict_on_duplicates(state, certificate);
+  if (duplicates == v1::PAPER_VERDICT_SECOND_PAPER) keep_worse(worst, make_assessment(duplicates));
   if (printed.stated_centicarats)
     keep_worse(worst, assess_weight(certificate, *printed.stated_centicarats, printed.earlier_centicarats));
+  if (duplicates == v1::PAPER_VERDICT_DUPLICATE_ANSWERED && worst.verdict == v1::PAPER_VERDICT_VALID)
+    return make_assessment(duplicates);
   return worst;
 }
 

@@ -12,7 +12,7 @@ namespace kimberlite::guidance {
 std::optional<WriteQuota> write_quota_of(const StateReader& state, std::string_view party, TimeMs ledger_time) {
   const ledger::Transaction records(state);
   v1::NetworkRecord network = ledger::load_network(records);
-  ledger::apply_due_parameter_changes(network, ledger_time);
+  ledger::apply_due_parameter_changes(network, ledger_time, network.rules().number());
   const std::int64_t daily = ledger::daily_quota_bytes(network);
   if (!has_feature(network.rules().number(), RulesFeature::kWriteQuota) || daily == 0) return std::nullopt;
   return WriteQuota{ledger::remaining_quota(records, network, party, ledger_time), daily};

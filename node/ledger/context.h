@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "node/ledger/transaction.h"
@@ -24,6 +25,8 @@ namespace kimberlite::ledger {
 struct Decision {
   /// When the motion was opened. If the event requires advance notice, the notice counts from this time.
   TimeMs opened;
+  std::string motion;  ///< The motion's id.
+  bool is_dry_run{};   ///< True while the motion is being opened, and false when its event is carried out.
 };
 
 struct Context {
@@ -41,8 +44,16 @@ struct Context {
   std::string_view event_name;  ///< The name of the current event, such as "cert.ship".
   const Decision* decision{};   ///< Set if an adopted motion contains the current event; otherwise null.
 
+  /// True if a delegate signs, and the current event accepts a delegate in place of the root key.
+  bool delegate_acts_as_root{};
+
   /// Returns true if the rules version in force has `feature`.
   [[nodiscard]] bool has(RulesFeature feature) const { return has_feature(rules_version, feature); }
+  /// Returns true if the current event carries out an adopted motion, and the rules version protects that motion from
+  /// changes that other parties have made since it was opened.
+  [[nodiscard]] bool carries_out_protected_motion() const {
+    return decision != nullptr && !decision->is_dry_run && has(RulesFeature::kMotionsCannotBePreempted);
+  }
 };
 
 }  // namespace kimberlite::ledger

@@ -9,13 +9,12 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/legacy/handlers.h"
-#include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/key_proofs.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/proposals.h"
-#include "node/ledger/state_key.h"
+#include "node/ledger/motions/record_ids.h"
 #include "node/ledger/subjects.h"
 #include "proto/base/assert.h"
-#include "proto/base/formats.h"
 #include "proto/schema.h"
 
 namespace kimberlite::ledger {
@@ -70,42 +69,31 @@ bool matches_key_kind(Signer::Signer signer, v1::KeyKind kind) {
 /// Fails with SIGNER_NOT_AUTHORISED unless the event's schema lists the signer's kind of key. The handler then checks
 /// which party must sign.
 Result<void> check_signer(const Context& context, const EventKind& event) {
-  const Signer& option = *event.option;
   const v1::KeyKind kind = context.signer.kind();
   const auto may_sign = [&](int signer) { return matches_key_kind(static_cast<Signer::Signer>(signer), kind); };
-  if (may_sign(option.signed_by()) || std::ranges::any_of(option.also_signed_by(), may_sign)) return {};
+  if (may_sign(event.option->signed_by()) || std::ranges::any_of(signers_of(event, context.rules_version), may_sign))
+    return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
               concat({describe_signer(context.signer), " is not a kind of key that may sign the event ", event.name,
                       ". Run `kimberlite help events` to see which key must sign."}));
 }
 
-/// Fails with WRONG_PARTY if the event creates a record whose id starts with another party's code.
-Result<void> check_id_owner(const Context& context, const EventContent& event) {
-  const auto* id = event.kind->type->FindFieldByName("id");
-  const bool creates_record =
-      id != nullptr && event.kind->option->on().empty() && field_option(*id).form() == v1::FieldOption::RECORD_ID;
-  if (!creates_record) return {};
-  const std::string text = event.message->GetReflection()->GetString(*event.message, id);
-  const std::string owner = text.substr(0, text.find('-'));
-  if (owner == text || owner == context.signer.party() || !is_party_code(owner)) return {};
-  const bool known = owner == kSecurityCouncil || context.transaction.contains(key_of<v1::ParticipantRecord>(owner)) ||
-                     context.transaction.contains(key_of<v1::ObserverRecord>(owner));
-  if (!known) return {};
-  return fail(Reason::WRONG_PARTY, "id",
-              concat({"ids that begin with ", owner, "- are reserved for ", owner,
-                      ". Use another id, such as one that begins with your own code."}));
-}
-
 }  // namespace
 
 Result<void> apply_event(Context& context, const EventContent& event) {
+  context.delegate_acts_as_root = false;
   TRY_ASSIGN(const std::optional<Decision> decision, find_decision(context, event));
-  // Any participant may submit an event that a motion authorizes, so the checks of the signer do not apply to it.
-  if (!decision) {
-    if (context.has(RulesFeature::kSchemaSignerCheck)) TRY(check_signer(context, *event.kind));
-    if (context.has(RulesFeature::kPartyOwnedIds)) TRY(check_id_owner(context, event));
-  }
-  return run_handler(context, event, decision ? &*decision : nullptr);
+  // Any participant may submit an event that a motion authorizes, so the checks of the signer do not apply to it. Its
+  // keys were proven when the motion was opened.
+  if (decision) return run_handler(context, event, &*decision);
+  if (context.has(RulesFeature::kSchemaSignerCheck)) TRY(check_signer(context, *event.kind));
+  if (context.has(RulesFeature::kPartyOwnedIds)) TRY(check_new_id(context, event));
+  // A delegate passes check_signer() only if the schema lists delegates.
+  context.delegate_acts_as_root =
+      context.has(RulesFeature::kDelegatesDoClericalWork) && context.signer.kind() == v1::KEY_KIND_DELEGATE;
+  TRY(run_handler(context, event, nullptr));
+  return context.has(RulesFeature::kEveryKeyProvesPossession) ? check_key_proofs(context, *event.message)
+                                                              : Result<void>();
 }
 
 Result<void> run_handler(Context& context, const EventContent& event, const Decision* decision) {

@@ -11,6 +11,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/context.h"
 #include "node/ledger/dispatch.h"
+#include "node/ledger/membership/departure.h"
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/membership/write_quota.h"
 #include "node/ledger/parameters/parameters.h"
@@ -104,40 +105,40 @@ std::string event_path(const Result<EventContent>& event, int index, std::string
       {"events[", std::to_string(index), "]", kind.empty() ? "" : ".", kind, field.empty() ? "" : ".", field});
 }
 
-}  // namespace
+Result<void> check_network_has_begun(const v1::NetworkRecord& network, TimeMs now, std::uint32_t version) {
+  if (!has_feature(version, RulesFeature::kNothingBeforeGenesisTime) || now.value >= network.began_ms()) return {};
+  return std::unexpected(not_begun_error(TimeMs{network.began_ms()}));
+}
 
-std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,
-                                               const OpenedEnvelope& envelope) {
-  Transaction transaction(state);
-  v1::NetworkRecord network = load_network(transaction);
-  const TimeMs now = current_time(transaction, network, block.time_ms);
-  apply_due_parameter_changes(network, now);
+/// Applies the envelope's events in order. `signer` is the record that `context.signer` refers to.
+std::expected<void, Refusal> apply_events(Context& context, v1::KeyRecord& signer, const OpenedEnvelope& envelope) {
   const v1::Envelope& content = envelope.envelope();
-  if (Result<void> fresh = check_not_after(content, now); !fresh) return refuse(std::move(fresh.error()));
-  const Result<v1::KeyRecord> signer = key_in_force(transaction, envelope.key(), content.participant(), now);
-  const std::uint32_t version = rules_version_in_force(network, block.time_ms);
-  if (!signer && has_feature(version, RulesFeature::kUnknownPartyIsNotAParticipant))
-    return refuse(refine_signer_error(transaction, content, signer.error()));
-  if (!signer) return refuse(signer.error());
-  if (version > newest_supported_rules_version()) return refuse(rules_too_new_error(network.rules()));
-
-  if (has_feature(version, RulesFeature::kSaltedRecords)) transaction.enable_salts(signature_of(envelope));
-  if (has_feature(version, RulesFeature::kWriteQuota))
-    if (Result<void> spent =
-            charge_quota(transaction, network, content.participant(), envelope.signed_bytes().size(), now);
-        !spent)
-      return refuse(std::move(spent.error()));
-
-  Context context{transaction, network,       *signer, envelope.id(), content.chain_id(),
-                  now,         block.time_ms, version, block.epoch,   block.is_recovery,
-                  {}};
+  Transaction& transaction = context.transaction;
+  bool must_charge = context.has(RulesFeature::kWriteQuota) && daily_quota_bytes(context.network) != 0;
   for (int index = 0; index < content.events_size(); ++index) {
     const Result<EventContent> event = open_event(content.events(index));
     context.event_name = event ? event->kind->name : "";
+    // An event can replace or change the key that signed it. No event of an office or trader does.
+    if (index > 0 && context.has(RulesFeature::kSignerCheckedForEachEvent) && signer.kind() != v1::KEY_KIND_BODY &&
+        signer.kind() != v1::KEY_KIND_TRADER) {
+      auto current =
+          key_in_force(transaction, envelope.key(), content.participant(), context.now, context.rules_version);
+      if (!current) return refuse(std::move(current.error()));
+      signer = *std::move(current);
+    }
+    // The whole envelope is charged at its first event that is not exempt.
+    if (must_charge &&
+        !(event && context.has(RulesFeature::kQuotaSparesRemedies) && is_exempt_from_quota(context, *event))) {
+      must_charge = false;
+      if (Result<void> spent = charge_quota(context, envelope.signed_bytes().size()); !spent)
+        return refuse(std::move(spent.error()));
+    }
     // The work limit is checked only before each event. The size limits of an event bound the work that the last one
     // can add.
     Result<void> applied = transaction.check_work();
-    if (applied) applied = event ? check_allowed_by_version(envelope, *event, version) : std::unexpected(event.error());
+    if (applied)
+      applied =
+          event ? check_allowed_by_version(envelope, *event, context.rules_version) : std::unexpected(event.error());
     if (applied) applied = apply_event(context, *event);
     if (!applied) {
       Error& error = applied.error();
@@ -146,6 +147,41 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
                                      transaction.work_bytes()});
     }
   }
+  return {};
+}
+
+}  // namespace
+
+Error not_begun_error(TimeMs genesis_time) {
+  return {Reason::NOT_YET_IN_FORCE, "genesis_time",
+          concat({"the network begins at ", format_time(genesis_time),
+                  " and records nothing before then. Send the event after that time."})};
+}
+
+std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,
+                                               const OpenedEnvelope& envelope) {
+  Transaction transaction(state);
+  v1::NetworkRecord network = load_network(transaction);
+  const TimeMs now = current_time(transaction, network, block.time_ms);
+  const std::uint32_t version = rules_version_in_force(network, block.time_ms);
+  apply_due_parameter_changes(network, now, version);
+  const v1::Envelope& content = envelope.envelope();
+  if (Result<void> fresh = check_not_after(content, now); !fresh) return refuse(std::move(fresh.error()));
+  Result<v1::KeyRecord> signer = key_in_force(transaction, envelope.key(), content.participant(), now, version);
+  if (!signer && has_feature(version, RulesFeature::kUnknownPartyIsNotAParticipant))
+    return refuse(refine_signer_error(transaction, content, signer.error()));
+  if (!signer) return refuse(signer.error());
+  if (version > newest_supported_rules_version()) return refuse(rules_too_new_error(network.rules()));
+  if (Result<void> begun = check_network_has_begun(network, now, version); !begun)
+    return refuse(std::move(begun.error()));
+
+  if (has_feature(version, RulesFeature::kSaltedRecords)) transaction.enable_salts(signature_of(envelope));
+  Context context{transaction, network,       *signer, envelope.id(), content.chain_id(),
+                  now,         block.time_ms, version, block.epoch,   block.is_recovery,
+                  {}};
+  if (auto applied = apply_events(context, *signer, envelope); !applied)
+    return std::unexpected(std::move(applied.error()));
+  complete_departures(context);
   const std::uint64_t work_bytes = transaction.work_bytes();
   StateChanges changes = std::move(transaction).take_changes();
   if (Result<void> fit = check_sizes(content, changes); !fit) {

@@ -56,13 +56,17 @@ struct BlockInfo {
 /// - `not_after_ms` against the ledger's clock: ENVELOPE_EXPIRED, NOT_AFTER_TOO_FAR.
 /// - The key: UNKNOWN_KEY, KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED, WRONG_PARTY.
 /// - That this release supports the rules version in force: RULES_TOO_NEW.
-/// - The party's write quota: BALANCE_SPENT.
+/// - That the genesis time has come: NOT_YET_IN_FORCE.
+/// - The party's write quota, unless all events are exempt from it: BALANCE_SPENT.
 /// - For each event: the work done so far (TOO_COSTLY), that the rules version has the event (NOT_YET_IN_FORCE), and
 ///   then the handler's own checks.
 /// - The size of each written record: RECORD_FULL.
 /// The caller must check the chain id (WRONG_NETWORK) and reject envelope ids that are already in the log.
 std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,
                                                const OpenedEnvelope& envelope);
+
+/// Returns the error for an envelope that is sent before the network's genesis time.
+Error not_begun_error(TimeMs genesis_time);
 
 /// Returns the ledger's time, which is normally `block_time`. On a replay network (one with simulated time) it is the
 /// time of the latest `clock.advance`, or the genesis time if there was none.

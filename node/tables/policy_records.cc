@@ -15,7 +15,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"applications", kPublic,
      "key code name authorities laws_digest specimen_digest received recommendation admitted root_key"},
     {"applications_assessments", kPublic, "key entry by recommendation text digest at"},
-    {"balance", kMembersAndObservers, "key bytes at"},
+    {"balance", kMembersAndObservers, "key bytes at reserve_bytes reserve_at"},
     {"bans", kPublic, "key importer origin instrument from to"},
     {"candidates", kPublic, "key"},
     {"candidates_nodes", kPublic, "key entry participant node_key node_address"},
@@ -24,10 +24,13 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "expiry_date exporter_trader importer_trader private_digest coapproved_by issued shipped arrived received "
      "received_centicarats received_parcels drawn_centicarats receiving_body acknowledgement_trader "
      "acknowledgement_weight_centicarats acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at "
-     "unchecked tech replaces replaced_by zone late_cause first_weight_centicarats second_papers",
+     "unchecked tech replaces replaced_by zone late_cause first_weight_centicarats second_papers ship_date "
+     "receipt_date dispute_cause dispute_at dispute_closed_by dispute_decision dispute_closed",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_closing", kCertificates, "key entry value"},
+    {"certificates_earlier_acknowledgements", kCertificates,
+     "key entry trader weight_centicarats parcels seals_intact at", "value_cents"},
     {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id"},
     {"certificates_hs", kCertificates, "key entry hs weight_centicarats", "value_cents"},
     {"certificates_measures", kCertificates, "key entry value"},
@@ -55,6 +58,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"groups_members", kPublic, "key entry value"},
     {"groups_observers", kPublic, "key entry value"},
     {"incidents", kMembersAndObservers, "key number closed"},
+    {"incidents_answered_reporters", kMembersAndObservers, "key entry value"},
     {"incidents_answers", kMembersAndObservers, "key entry by text digest at"},
     {"incidents_reports", kMembersAndObservers,
      "key entry reporter kind claimed_exporter weight_centicarats goods at closed", "value_cents"},
@@ -63,7 +67,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"inspections", kMembersAndObservers, "key number plan by photos photos_digest finding at"},
     {"keys", kMembersAndObservers,
      "key public_key kind party holder exporting importing from to revoked private_digest next_digest replaces "
-     "successor proven later_digest later_from"},
+     "successor proven later_digest later_from registered_by registered awaits_approval approved_by root_replacements"},
     {"licences", kLicences, "key id participant kind holder area until_date revoked cause"},
     {"licences_inspections", kLicences, "key entry by finding at"},
     {"lots", kMembersAndObservers, "key lot holder origin weight_centicarats drawn_centicarats"},
@@ -83,7 +87,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"mergers_agreed", kPublic, "key entry value"},
     {"motions", kMembersAndObservers,
      "key id subject text_digest follows state opened_by opened closes closed used_for meeting supports_needed "
-     "in_words"},
+     "in_words reserved_matter valid_until created_id"},
     {"motions_objections", kMembersAndObservers, "key entry participant cause at withdrawn concerned"},
     {"motions_objectors", kMembersAndObservers, "key entry value"},
     {"motions_supporters", kMembersAndObservers, "key entry value"},
@@ -96,13 +100,17 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "parameters_node_change_rest_hours parameters_objection_days parameters_written_quorum "
      "parameters_self_objection parameters_key_delay_days parameters_receipt_withdrawal_hours "
      "parameters_late_entry_days parameters_rule_notice_days parameters_daily_kilobytes development rules_number "
-     "rules_before rules_block rules_release lists_traders began"},
+     "rules_before rules_block rules_release lists_traders began parameters_meeting_notice_days "
+     "parameters_motion_valid_days"},
+    {"network_departures", kPublic, "key entry participant at"},
     {"network_parameter_changes", kPublic, "key entry parameter value from motion"},
     {"node_change", kMembersAndObservers, "key at"},
     {"notes", kMembersAndObservers, "key number"},
     {"notes_notes", kMembersAndObservers, "key entry by text digest at"},
     {"observers", kPublic, "key code name kind admitted left decision"},
-    {"participants", kPublic, "key code name member_states role admitted decision withdrawn left_by successor"},
+    {"participants", kPublic,
+     "key code name member_states role admitted decision withdrawn left_by successor previous_decision "
+     "root_replacements root_replaced"},
     {"participants_past", kPublic, "key entry from to left_by"},
     {"participants_receipt_policies", kPublic, "key entry policy from"},
     {"plans", kMembersAndObservers, "key id participant state cause measure chair_agrees group_agrees"},
@@ -116,9 +124,10 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"recognitions", kPublic, "key importer participant from cause"},
     {"recommendations", kMembersAndObservers, "key id review text owner state due_date made_by"},
     {"recommendations_progress", kMembersAndObservers, "key entry state by text evidence_digest at"},
+    {"review_round", kPublic, "key round opened"},
     {"reviews", kReviews,
      "key id participant kind round state from_date to_date indication cause leader digest reported commented "
-     "published terms findings_digest history"},
+     "published terms findings_digest history confirmed_by"},
     {"reviews_comments", kReviewReports, "key entry text digest at"},
     {"reviews_findings", kReviewReports, "key entry section grade text"},
     {"reviews_governments", kReviews, "key entry value"},

@@ -38,7 +38,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"parameters_now", kPublic,
      "validity_days tolerance_basis_points confirmation_clock_days correction_percent issue_date_slack_days "
      "node_change_rest_hours objection_days written_quorum self_objection key_delay_days receipt_withdrawal_hours "
-     "late_entry_days rule_notice_days daily_kilobytes"},
+     "late_entry_days rule_notice_days daily_kilobytes meeting_notice_days motion_valid_days"},
     {"parcels", kDerivedView,
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels",

@@ -10,8 +10,6 @@
 namespace kimberlite {
 namespace {
 
-constexpr std::size_t kHolderCodeBytesMax = 32;
-
 bool is_capital(char c) {
   return c >= 'A' && c <= 'Z';
 }

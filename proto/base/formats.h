@@ -7,6 +7,9 @@
 
 namespace kimberlite {
 
+/// The longest code of an office or trader, and the longest id of a record.
+inline constexpr std::size_t kHolderCodeBytesMax = 32;
+
 /// Matches ^[A-Z]{2}$: the code of a participant, a territory or a number prefix.
 bool is_participant_code(std::string_view text);
 /// Matches ^[A-Z]{2,8}$: the code of a participant, an observer or another party such as UNSC.

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "proto/base/civil_time.h"
@@ -18,7 +19,7 @@ std::int32_t today(const Context& context) {
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day) {
   const bool is_history = context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
                           issue_day < day_of(joined_ledger_at(context, context.signer.party()));
-  if (is_history) return std::max(today(context) - issue_day, 0);
+  if (is_history) return std::max(today(context) - std::max(issue_day, 0), 0);
   const v1::Parameters& parameters = context.network.parameters();
   return parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;
 }
@@ -30,7 +31,13 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
   const std::int64_t issue = issue_day;
   const std::int64_t expiry = expiry_day;
   const std::int64_t slack = parameters.issue_date_slack_days();
-  if (expiry <= std::max(ledger_day, issue))
+  // The goods of a certificate that is entered late may have left in time, although it has expired since.
+  const bool may_have_expired = late_days > 0 && context.has(RulesFeature::kLateEntriesCheckedOnTheirDay);
+  if (may_have_expired && year_of(TimeMs{std::max<std::int64_t>(issue, 0) * kDayMs}) < kFirstYear)
+    return fail(Reason::BAD_DATES, "issue_day",
+                concat({"the issue date is before the Kimberley Process started in ", std::to_string(kFirstYear),
+                        ". Check the year."}));
+  if (expiry <= issue || (expiry <= ledger_day && !may_have_expired))
     return fail(Reason::BAD_DATES, "expiry_day",
                 concat({"the expiry date ", format_date(expiry_day), " must be after both the issue date (",
                         format_date(issue_day), ") and the ledger's date (", format_date(today(context)), ")"}));
@@ -46,6 +53,45 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
                 concat({"the expiry date must be at most ", std::to_string(parameters.validity_days()),
                         " days after the issue date, but is ", std::to_string(expiry - issue), " days after it"}));
   return {};
+}
+
+Result<std::int32_t> local_day(const Context& context, const StatedDay& stated, std::int32_t earliest_day) {
+  const std::int32_t ledger_day = today(context);
+  if (stated.day == 0) return std::max(ledger_day, earliest_day);
+  const auto refuse = [&](std::string_view why) {
+    return fail(Reason::BAD_DATES, std::string(stated.field), concat({"the date ", format_date(stated.day), why}));
+  };
+  if (stated.day < earliest_day) return refuse(" is before the certificate was issued. Check the date.");
+  const std::int32_t slack = context.network.parameters().issue_date_slack_days();
+  if (stated.day > ledger_day + slack)
+    return refuse(concat({" is after the ledger's date, ", format_date(ledger_day),
+                          ". Check the date, or record the event when it has happened."}));
+  if (stated.day >= ledger_day - slack) return stated.day;
+  if (!stated.has_late_cause)
+    return refuse(concat({" is before the ledger's date, ", format_date(ledger_day),
+                          ". Correct the date, or give the reason for the delay (late_cause)."}));
+  const std::int32_t late_days = late_entry_days(context, stated.day);
+  if (stated.day >= ledger_day - late_days) return stated.day;
+  return refuse(concat({" is more than ", std::to_string(late_days), " days before the ledger's date, ",
+                        format_date(ledger_day), ". Check the date, or omit it to use today's."}));
+}
+
+Result<void> require_allowed_on_day(const Context& context, std::int32_t day, std::string_view field,
+                                    const std::function<Result<void>(const Context&)>& check) {
+  if (!context.has(RulesFeature::kLateEntriesCheckedOnTheirDay) ||
+      day >= today(context) - context.network.parameters().issue_date_slack_days())
+    return {};
+  Context then = context;
+  then.now = TimeMs{day * kDayMs};
+  if (check(then)) return {};
+  then.now.value += kDayMs - 1;
+  const Result<void> allowed = check(then);
+  if (allowed) return {};
+  return fail(allowed.error().reason, std::string(field),
+              concat({"the date ", format_date(day),
+                      " is not allowed, because on that day the ledger would have "
+                      "refused this event: \"",
+                      allowed.error().message, "\". Check the date."}));
 }
 
 }  // namespace kimberlite::ledger

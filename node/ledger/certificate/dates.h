@@ -1,7 +1,10 @@
-// Validates the issue and expiry dates of a certificate. Dates are UTC days since 1970-01-01. Thread-safe: no state.
+// Validates the dates of a certificate, its shipment and its receipt. Dates are days since 1970-01-01. Thread-safe: no
+// state.
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <string_view>
 
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
@@ -14,7 +17,8 @@ std::int32_t today(const Context& context);
 /// Checks the dates of a new certificate.
 /// - The issue date must be within `issue_date_slack_days` of today, or at most `late_days` days in the past. Otherwise
 ///   fails with BAD_DATES.
-/// - The expiry date must be after both the issue date and today. Otherwise fails with BAD_DATES.
+/// - The expiry date must be after the issue date and, unless `late_days` is set, after today. Otherwise fails with
+///   BAD_DATES.
 /// - The certificate may be valid for at most `validity_days`. Otherwise fails with VALIDITY_TOO_LONG.
 Result<void> require_dates(const Context& context, std::int32_t issue_day, std::int32_t expiry_day,
                            std::int32_t late_days = 0);
@@ -22,5 +26,21 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
 /// Returns how many days after its issue a certificate may still be entered, for example after an outage. There is no
 /// limit for a certificate that was issued before the signer's participant joined the ledger.
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day);
+
+/// The local date that an event states for a shipment or a receipt.
+struct StatedDay {
+  std::int32_t day{};  ///< 0 if the event states none.
+  bool has_late_cause{};
+  std::string_view field;
+};
+
+/// Returns the stated date or, if there is none, the later of today and `earliest_day`. Fails with BAD_DATES if the
+/// date is before `earliest_day`, or differs from today by more than an issue date may.
+Result<std::int32_t> local_day(const Context& context, const StatedDay& stated, std::int32_t earliest_day);
+
+/// For an event that is entered late, runs `check` with the clock set to the start and to the end of `day`. Succeeds if
+/// either passes, because the event states no time of day. Otherwise fails with the reason of `check`, in `field`.
+Result<void> require_allowed_on_day(const Context& context, std::int32_t day, std::string_view field,
+                                    const std::function<Result<void>(const Context&)>& check);
 
 }  // namespace kimberlite::ledger

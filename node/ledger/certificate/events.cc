@@ -12,6 +12,7 @@ const Subject kCertificates =
                 v1::CertificateReplace, v1::CertificateSeize, v1::SeizureRelease, v1::SeizureForfeit,
                 v1::ReceiptAcknowledge, v1::ReceiptConfirm, v1::ReceiptSupplement, v1::ReceiptHold, v1::ReceiptRefuse,
                 v1::TechnicalIssue, v1::TechnicalClose, v1::IncidentReport, v1::ReceiptWithdraw, v1::CertificateClose,
-                v1::CertificateNote, v1::CertificateSecondPaper, v1::IncidentClose, v1::CertificateDeny>;
+                v1::CertificateNote, v1::CertificateSecondPaper, v1::IncidentClose, v1::CertificateDeny,
+                v1::ReceiptDispute, v1::ReceiptCloseDispute>;
 
 }  // namespace kimberlite::ledger

@@ -40,7 +40,8 @@ namespace kimberlite::ledger {
 /// Handles `cert.issue`, which creates a certificate. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED,
 /// EXPORTER_EMBARGOED, PREFIX_MISMATCH, DUPLICATE_NUMBER, INTRA_PARTICIPANT, IMPORTER_NOT_PARTICIPANT,
 /// IMPORTER_EMBARGOED, BAD_AMOUNT, HS_NOT_ROUGH, HS_SUM_MISMATCH, BAD_DATES, VALIDITY_TOO_LONG, ORIGIN_EMBARGOED, an
-/// error of draw_sources(), ORIGIN_NOT_PROVEN, ZONE_NOT_ALLOWED or UNKNOWN_TRADER.
+/// error of draw_sources(), ORIGIN_NOT_PROVEN, ZONE_NOT_ALLOWED, UNKNOWN_TRADER or an error of
+/// require_allowed_on_day().
 Result<void> apply(Context& context, const v1::CertificateIssue& event);
 /// Handles `cert.coapprove`, by which an expert approves a monitored export. Fails with UNKNOWN_CERTIFICATE,
 /// WRONG_STATE or SIGNER_NOT_AUTHORISED (the measure does not name the signer as an expert).
@@ -52,7 +53,8 @@ Result<void> apply(Context& context, const v1::CertificateVoid& event);
 /// credited back to the imports or lots that they came from. Fails with WRONG_STATE or NOT_EXPIRED.
 Result<void> apply(Context& context, const v1::CertificateExpire& event);
 /// Handles `cert.ship`. Membership and measures are checked again, because they may have changed since issue. Fails
-/// with CO_APPROVAL_MISSING, WRONG_STATE, CERT_EXPIRED, an error of require_may_trade(), or NOT_FOUND (a required
+/// with CO_APPROVAL_MISSING, WRONG_STATE, BAD_DATES, CERT_EXPIRED, an error of require_may_trade() for today or for
+/// the stated date, or NOT_FOUND (a required
 /// export note is missing).
 Result<void> apply(Context& context, const v1::CertificateShip& event);
 /// Handles `cert.arrive`. Fails with WRONG_STATE unless the certificate is shipped or lost.
@@ -75,11 +77,12 @@ Result<void> apply(Context& context, const v1::SeizureRelease& event);
 Result<void> apply(Context& context, const v1::SeizureForfeit& event);
 
 /// Handles `receipt.acknowledge` from the trader that the certificate names as its importer. The effect depends on the
-/// importing participant's receipt policy. Fails with UNKNOWN_CERTIFICATE, NOT_THE_IMPORTER, ALREADY_ACKNOWLEDGED,
+/// importing participant's receipt policy. Fails with UNKNOWN_CERTIFICATE, NOT_THE_IMPORTER, ALREADY_ACKNOWLEDGED
+/// (the earlier acknowledgement can no longer be corrected),
 /// NOT_SHIPPED, WRONG_STATE or BAD_AMOUNT.
 Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event);
 /// Handles `receipt.confirm` from the importing office. Fails with UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY,
-/// SIGNER_NOT_AUTHORISED, ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_AMOUNT, EXCESS_OVER_TOLERANCE,
+/// SIGNER_NOT_AUTHORISED, ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_DATES, BAD_AMOUNT, EXCESS_OVER_TOLERANCE,
 /// ACKNOWLEDGEMENT_MISSING or IMPORTER_RULE. The last check applies if the trader has already confirmed the receipt and
 /// some of the goods have been re-exported. The event then fails with WRONG_STATE if the office's weight contradicts
 /// the trader's.

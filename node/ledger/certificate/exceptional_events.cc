@@ -110,6 +110,7 @@ Result<void> apply(Context& context, const v1::CertificateNote& event) {
 }
 
 Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
+  if (context.has(RulesFeature::kOnlyMembersAccuse)) TRY(require_member(context));
   TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
   if (event.weight_centicarats() < 0 || event.weight_centicarats() > kWeightMaxCenticarats)
     return require_weight(event.weight_centicarats());
@@ -121,6 +122,9 @@ Result<void> apply(Context& context, const v1::CertificateSecondPaper& event) {
   v1::IncidentEntry& entry = *record.add_reports();
   entry.set_reporter(context.signer.party());
   entry.set_kind("SECOND_PAPER");
+  // The holder of the number's prefix may no longer be the participant that can answer for the certificate.
+  if (context.has(RulesFeature::kAnsweredDuplicateIsWarning))
+    entry.set_claimed_exporter(acting_participant(context, certificate.exporter()));
   entry.set_weight_centicarats(event.weight_centicarats());
   entry.set_value_cents(event.value_cents());
   entry.set_goods(event.found());

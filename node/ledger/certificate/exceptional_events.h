@@ -1,5 +1,5 @@
-// Event handlers for exceptions in a certificate's life cycle: withdrawn receipts, closing by agreement, denied
-// co-approval, late evidence, duplicate certificates and responses to incidents. Thread-safe: no state.
+// Event handlers for exceptions in a certificate's life cycle: disputed and withdrawn receipts, closing by agreement,
+// denied co-approval, late evidence, duplicate certificates and responses to incidents. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/certificates.pb.h"
@@ -8,6 +8,14 @@
 
 namespace kimberlite::ledger {
 
+/// The days after an office's confirmation within which the importing trader can dispute it.
+inline constexpr int kDisputeDays = 30;
+
+/// Handles `receipt.dispute`. Fails with UNKNOWN_CERTIFICATE, NOT_THE_IMPORTER, WRONG_STATE (no office has confirmed
+/// the receipt), EXISTS_ALREADY or TOO_LATE (after kDisputeDays).
+Result<void> apply(Context& context, const v1::ReceiptDispute& event);
+/// Handles `receipt.close_dispute`. Fails with an error of load_as_importer(), or WRONG_STATE (no open dispute).
+Result<void> apply(Context& context, const v1::ReceiptCloseDispute& event);
 /// Handles `receipt.withdraw`, which undoes a mistaken confirmation. Fails with an error of load_as_importer(),
 /// WRONG_STATE (not confirmed, or carats were re-exported from it), SIGNER_NOT_AUTHORISED (another office confirmed it)
 /// or TOO_LATE (after `receipt_withdrawal_hours`).
@@ -23,7 +31,7 @@ Result<void> apply(Context& context, const v1::CertificateDeny& event);
 /// NOT_A_PARTICIPANT (neither a member nor an observer) or RECORD_FULL.
 Result<void> apply(Context& context, const v1::CertificateNote& event);
 /// Handles `cert.second_paper`, which reports a second printed certificate with the number of a genuine one. Fails with
-/// UNKNOWN_CERTIFICATE, BAD_AMOUNT or RECORD_FULL.
+/// NOT_A_PARTICIPANT, UNKNOWN_CERTIFICATE, BAD_AMOUNT or RECORD_FULL.
 Result<void> apply(Context& context, const v1::CertificateSecondPaper& event);
 /// Handles `cert.close_incident`, which responds to a report of a forged certificate. The signer is the reporter, or
 /// the exporter that the certificate claims to come from. The incident is closed once both have responded to every

@@ -25,8 +25,7 @@ namespace {
 constexpr std::ptrdiff_t kReportsPerPartyMax = 4;
 
 Result<void> check_incident(const Context& context, const v1::IncidentReport& event) {
-  if (!is_member(context, context.signer.party()))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not currently a participant"}));
+  TRY(require_member(context));
   if (!is_root_key(context.signer) && !is_importing_office(context.signer))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
                 concat({"this event must be signed by a root key or an importing office, not by ",
@@ -48,9 +47,21 @@ bool concerns(const Context& context, const v1::IncidentRecord& record, const v1
   return party == report.reporter() || party == claimed_exporter(context, record, report);
 }
 
-/// Records the signer's response, and closes each report to which both the reporter and the claimed exporter have
-/// responded. The incident is closed when all its reports are.
-Result<void> close_reports(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
+/// If the exporter of the genuine certificate signs, marks all reporters so far as answered. Returns true if that added
+/// one. A reporter that reports again stays marked, so it cannot renew the order to hold the goods.
+bool note_exporters_answer(const Context& context, v1::IncidentRecord& record) {
+  const auto certificate = context.transaction.find<v1::CertificateRecord>(record.number());
+  if (!certificate || !is_root_key(context.signer) ||
+      !acts_for(context, context.signer.party(), certificate->exporter()))
+    return false;
+  const int before = record.answered_reporters_size();
+  for (const v1::IncidentEntry& report : record.reports())
+    if (std::ranges::count(record.answered_reporters(), report.reporter()) == 0)
+      record.add_answered_reporters(report.reporter());
+  return record.answered_reporters_size() > before;
+}
+
+Result<void> check_may_respond(const Context& context, const v1::IncidentRecord& record) {
   const std::string& party = context.signer.party();
   const auto is_open = [&](const v1::IncidentEntry& report) {
     return report.closed_ms() == 0 && concerns(context, record, report, party) &&
@@ -59,6 +70,13 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
   if (!signed_by_root_or_observer(context) || std::ranges::none_of(record.reports(), is_open))
     return refuse_signer(context.signer,
                          "the root key or observer key of a reporter or claimed exporter that has not responded yet");
+  return {};
+}
+
+/// Records the signer's response, and closes each report to which both the reporter and the claimed exporter have
+/// responded. The incident is closed when all its reports are.
+void close_reports(const Context& context, const v1::IncidentClose& event, v1::IncidentRecord& record) {
+  const std::string& party = context.signer.party();
   drop_oldest_entries(*record.mutable_answers(), &v1::IncidentAnswer::by, party);
   add_incident_response(context, event, record);
   bool all_closed = true;
@@ -71,10 +89,17 @@ Result<void> close_reports(const Context& context, const v1::IncidentClose& even
     all_closed = all_closed && report.closed_ms() != 0;
   }
   if (all_closed) record.set_closed_ms(context.now.value);
-  return {};
 }
 
 }  // namespace
+
+bool has_unanswered_report(const v1::IncidentRecord& record, const std::string& exporter) {
+  return std::ranges::any_of(record.reports(), [&](const v1::IncidentEntry& report) {
+    if (report.closed_ms() != 0 || std::ranges::count(record.answered_reporters(), report.reporter()) > 0) return false;
+    // An answer under an older rules version did not mark the reporter.
+    return !record.answered_reporters().empty() || !has_responded_since(record, exporter, report.at_ms());
+  });
+}
 
 Result<v1::IncidentRecord> find_incident(const Context& context, const std::string& number) {
   if (auto record = context.transaction.find<v1::IncidentRecord>(number)) return *std::move(record);
@@ -131,7 +156,10 @@ Result<void> apply(Context& context, const v1::IncidentReport& event) {
 
 Result<void> apply(Context& context, const v1::IncidentClose& event) {
   TRY_ASSIGN(v1::IncidentRecord record, find_incident(context, event.number()));
-  TRY(close_reports(context, event, record));
+  const bool answers_new_reporter =
+      context.has(RulesFeature::kAnsweredDuplicateIsWarning) && note_exporters_answer(context, record);
+  if (!answers_new_reporter) TRY(check_may_respond(context, record));
+  close_reports(context, event, record);
   context.transaction.store(key_of<v1::IncidentRecord>(event.number()), record);
   return {};
 }

@@ -12,6 +12,9 @@
 
 namespace kimberlite::ledger {
 
+/// Returns true if an open report comes from a party that the certificate's exporter has never answered.
+bool has_unanswered_report(const v1::IncidentRecord& record, const std::string& exporter);
+
 /// Returns the incident for a certificate number. Fails with NOT_FOUND if the number was never reported.
 Result<v1::IncidentRecord> find_incident(const Context& context, const std::string& number);
 

@@ -10,6 +10,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/key_roles.h"
@@ -172,6 +173,10 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_traders(context, event));
 
   v1::CertificateRecord record = record_of(context, event);
+  TRY(require_allowed_on_day(context, event.issue_day(), "issue_day", [&](const Context& then) -> Result<void> {
+    TRY(require_may_trade(then, record));
+    return require_own_number(then, event.number());
+  }));
   await_coapproval_if_monitored(context, record);
   store_certificate(context, record);
   return {};

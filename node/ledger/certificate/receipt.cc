@@ -1,10 +1,13 @@
 #include "node/ledger/certificate/receipt.h"
 
+#include <algorithm>
 #include <string>
 
 #include "node/ledger/certificate/amounts.h"
+#include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"
 
@@ -21,7 +24,22 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
     return fail(Reason::NOT_SHIPPED, "number",
                 concat({"the certificate is ", state_label(certificate.state()),
                         " and has not been shipped. The exporter must record the shipment first."}));
+  // The schema also lists the confirmed states, in which the callers allow only a check or a correction.
+  if (is_confirmed(certificate))
+    return fail(Reason::WRONG_STATE, "number",
+                concat({"the certificate is ", state_label(certificate.state()),
+                        ", but this event requires the state shipped, arrived or held"}));
   return require_state(context, certificate);
+}
+
+Result<void> require_importing_trader(const Context& context, const v1::CertificateRecord& certificate) {
+  const v1::KeyRecord& signer = context.signer;
+  const bool named = signer.kind() == v1::KEY_KIND_TRADER && signer.party() == certificate.importer() &&
+                     signer.holder() == certificate.importer_trader();
+  if (named) return {};
+  return fail(Reason::NOT_THE_IMPORTER, "number",
+              concat({"this event must be signed by the importing trader on the certificate (", certificate.importer(),
+                      " ", certificate.importer_trader(), "), not by ", describe_signer(signer)}));
 }
 
 Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures) {
@@ -64,6 +82,8 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
   certificate.set_state(is_incomplete(context, certificate, figures) ? v1::CERTIFICATE_STATE_CONFIRMED_SHORT
                                                                      : v1::CERTIFICATE_STATE_CONFIRMED);
   certificate.set_received_ms(context.now.value);
+  if (context.has(RulesFeature::kShipAndReceiptDays))
+    certificate.set_receipt_day(figures.day != 0 ? figures.day : std::max(today(context), certificate.ship_day()));
   certificate.set_received_centicarats(figures.weight_centicarats);
   certificate.set_received_value_cents(figures.value_cents);
   certificate.set_received_parcels(figures.parcels);
@@ -73,6 +93,7 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
 void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.set_unchecked(false);
   certificate.clear_received_ms();
+  certificate.clear_receipt_day();
   certificate.clear_received_centicarats();
   certificate.clear_received_value_cents();
   certificate.clear_received_parcels();

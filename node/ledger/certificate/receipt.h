@@ -16,13 +16,16 @@ struct ReceivedFigures {
   std::int64_t weight_centicarats{};
   std::int64_t value_cents{};
   std::uint32_t parcels{};
+  std::int32_t day{};  ///< The local date of the receipt, in days since 1970-01-01, or 0 if none is stated.
 };
 
 /// Returns true if receipt of the goods is confirmed, whether the shipment was complete or not.
 bool is_confirmed(const v1::CertificateRecord& certificate);
-/// Fails with NOT_SHIPPED before shipment, and with WRONG_STATE if the certificate's state does not allow the current
-/// event.
+/// Fails with NOT_SHIPPED before shipment, and with WRONG_STATE if the receipt is confirmed or the certificate's
+/// state does not allow the current event.
 Result<void> require_receivable(const Context& context, const v1::CertificateRecord& certificate);
+/// Fails with NOT_THE_IMPORTER unless the trader that the certificate names as its importer signs.
+Result<void> require_importing_trader(const Context& context, const v1::CertificateRecord& certificate);
 /// Fails with BAD_AMOUNT unless all figures are positive and within their limits. Old rules versions allow a value or a
 /// parcel count of zero.
 Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures);

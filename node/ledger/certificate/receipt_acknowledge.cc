@@ -4,29 +4,34 @@
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
-#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 
 namespace kimberlite::ledger {
 namespace {
 
-Result<void> require_importing_trader(const Context& context, const v1::CertificateRecord& certificate) {
-  const v1::KeyRecord& signer = context.signer;
-  const bool named = signer.kind() == v1::KEY_KIND_TRADER && signer.party() == certificate.importer() &&
-                     signer.holder() == certificate.importer_trader();
-  if (named) return {};
-  return fail(Reason::NOT_THE_IMPORTER, "number",
-              concat({"this event must be signed by the importing trader on the certificate (", certificate.importer(),
-                      " ", certificate.importer_trader(), "), not by ", describe_signer(signer)}));
-}
+/// How often a trader can correct its acknowledgement. The limit leaves space in the record for other parties.
+constexpr int kRestatementsMax = 3;
 
-Result<void> check_acknowledgement(const Context& context, const v1::CertificateRecord& certificate,
-                                   const ReceivedFigures& figures) {
-  TRY(require_importing_trader(context, certificate));
-  if (certificate.has_acknowledgement())
-    return fail(Reason::ALREADY_ACKNOWLEDGED, "number", "the importing trader has already acknowledged receipt");
-  TRY(require_receivable(context, certificate));
-  return require_valid_figures(context, figures);
+/// Moves the trader's acknowledgement to the earlier ones, so that it can give a new one. If that acknowledgement alone
+/// confirmed the receipt, undoes the receipt.
+Result<void> retract_acknowledgement(const Context& context, v1::CertificateRecord& certificate) {
+  const auto refuse = [](std::string_view more) {
+    return fail(Reason::ALREADY_ACKNOWLEDGED, "number",
+                concat({"the importing trader has already acknowledged receipt", more}));
+  };
+  if (!context.has(RulesFeature::kRestatedAcknowledgements)) return refuse("");
+  if (is_confirmed(certificate) && !certificate.unchecked())
+    return refuse(", and an office has confirmed it. If you disagree, dispute the receipt (event receipt.dispute).");
+  if (is_confirmed(certificate) && (!can_hold_unchecked(certificate) || !certificate.supplements().empty()))
+    return refuse(", and a re-export or a later delivery relies on it. Ask the importing office to check the receipt.");
+  if (certificate.earlier_acknowledgements_size() >= kRestatementsMax)
+    return refuse(concat({", and has corrected it ", std::to_string(kRestatementsMax),
+                          " times, which is the maximum. Give the right figures to the importing office."}));
+  *certificate.add_earlier_acknowledgements() = certificate.acknowledgement();
+  if (!is_confirmed(certificate)) return {};
+  clear_receipt(certificate);
+  certificate.set_state(certificate.arrived_ms() == 0 ? v1::CERTIFICATE_STATE_SHIPPED : v1::CERTIFICATE_STATE_ARRIVED);
+  return {};
 }
 
 /// Updates the certificate's state after the trader's acknowledgement, according to the importing participant's receipt
@@ -54,7 +59,10 @@ void apply_policy(const Context& context, v1::CertificateRecord& certificate, co
 Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
-  TRY(check_acknowledgement(context, certificate, figures));
+  TRY(require_importing_trader(context, certificate));
+  if (certificate.has_acknowledgement()) TRY(retract_acknowledgement(context, certificate));
+  TRY(require_receivable(context, certificate));
+  TRY(require_valid_figures(context, figures));
 
   v1::Acknowledgement& acknowledgement = *certificate.mutable_acknowledgement();
   acknowledgement.set_trader(context.signer.holder());

@@ -3,6 +3,7 @@
 #include <cstdint>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
@@ -68,7 +69,10 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   TRY(require_named_office(context.signer, event.body()));
   TRY(require_unconfirmed(context, certificate));
-  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
+  // The importer's date can be behind the exporter's.
+  const std::int32_t earliest_day = certificate.issue_day() - context.network.parameters().issue_date_slack_days();
+  TRY(local_day(context, {event.receipt_day(), !event.late_cause().empty(), "receipt_day"}, earliest_day));
+  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day()};
   TRY(require_valid_figures(context, figures));
   TRY(require_no_excess(context, certificate, figures.weight_centicarats));
   TRY(require_acknowledgement(context, certificate, event));
@@ -79,7 +83,8 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
     TRY(check_importers_receipt(context, certificate, figures, event.body()));
   else
     confirm_with(context, certificate, figures, event.body());
-  store_certificate(context, certificate, event.cause());
+  const bool has_both_causes = !event.cause().empty() && !event.late_cause().empty();
+  store_certificate(context, certificate, concat({event.cause(), has_both_causes ? "; " : "", event.late_cause()}));
   return {};
 }
 

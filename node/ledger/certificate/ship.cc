@@ -16,16 +16,21 @@ Result<void> apply(Context& context, const v1::CertificateShip& event) {
                 "co-approved it. Ask one of the experts named in the measure to approve the export. If approval was "
                 "denied, void the certificate.");
   TRY(require_state(context, certificate));
-  if (today(context) > certificate.expiry_day())
+  TRY_ASSIGN(const std::int32_t day,
+             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day"}, certificate.issue_day()));
+  if (day > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",
                 concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
   TRY(require_may_trade(context, certificate));
+  TRY(require_allowed_on_day(context, day, "ship_day",
+                             [&](const Context& then) { return require_may_trade(then, certificate); }));
   if (context.has(RulesFeature::kExportNotes)) TRY(require_notes(context, certificate));
 
   certificate.set_state(v1::CERTIFICATE_STATE_SHIPPED);
   certificate.set_shipped_ms(context.now.value);
+  if (context.has(RulesFeature::kShipAndReceiptDays)) certificate.set_ship_day(day);
   *certificate.mutable_seals() = event.seals();
-  store_certificate(context, certificate);
+  store_certificate(context, certificate, event.late_cause());
   return {};
 }
 

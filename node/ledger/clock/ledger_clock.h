@@ -16,6 +16,9 @@ namespace kimberlite::ledger {
 /// The latest ledger time, 9999-12-31T23:59:59.999Z. Later dates do not fit a four-digit year.
 inline constexpr std::int64_t kLedgerTimeMaxMs = 253'402'300'799'999;
 
+/// The year in which the Kimberley Process Certification Scheme started.
+inline constexpr std::int32_t kFirstYear = 2003;
+
 /// Loads the network record, which holds the parameters and the rules version. REQUIRES: the genesis state is applied.
 v1::NetworkRecord load_network(const Transaction& transaction);
 

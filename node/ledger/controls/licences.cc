@@ -24,8 +24,7 @@ void store(Context& context, const v1::LicenceRecord& licence) {
 }  // namespace
 
 Result<void> require_member_exporting_office(const Context& context) {
-  if (!is_member(context, context.signer.party()))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({context.signer.party(), " is not currently a participant"}));
+  TRY(require_member(context));
   return require_exporting_office(context.signer);
 }
 

@@ -54,7 +54,8 @@ Result<void> require_impartial_chair(const Context& context, std::string_view pa
 }
 
 bool signed_by_root_of(const Context& context, std::string_view participant) {
-  return is_root_key(context.signer) && context.signer.party() == participant;
+  if (context.signer.party() != participant) return false;
+  return is_root_key(context.signer) || (context.delegate_acts_as_root && is_member(context, participant));
 }
 
 }  // namespace kimberlite::ledger

@@ -27,7 +27,7 @@ Result<void> require_chair_on(const Context& context, std::string_view party);
 /// Like require_chair_on(), but fails with NOT_ELIGIBLE if `party` itself signs. The Vice-Chair must therefore sign
 /// decisions about the Chair.
 Result<void> require_impartial_chair(const Context& context, std::string_view party);
-/// Returns true if the root key of `participant` signs.
+/// Returns true if the root key of `participant` signs, or a delegate that the event accepts in its place.
 bool signed_by_root_of(const Context& context, std::string_view participant);
 
 }  // namespace kimberlite::ledger

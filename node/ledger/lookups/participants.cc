@@ -12,9 +12,18 @@
 
 namespace kimberlite::ledger {
 
+bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs time) {
+  const auto participant = transaction.find<v1::ParticipantRecord>(code);
+  if (!participant) return false;
+  if (participant->admitted_ms() <= time.value)
+    return participant->withdrawn_ms() == 0 || time.value < participant->withdrawn_ms();
+  return std::ranges::any_of(participant->past(), [time](const v1::RollPeriod& period) {
+    return period.from_ms() <= time.value && time.value < period.to_ms();
+  });
+}
+
 bool is_member(const Context& context, std::string_view code) {
-  const auto participant = context.transaction.find<v1::ParticipantRecord>(code);
-  return participant && participant->admitted_ms() <= context.now.value && participant->withdrawn_ms() == 0;
+  return is_member_at(context.transaction, code, context.now);
 }
 
 // The state has no list of members, so this tries every two-letter code.
@@ -25,11 +34,15 @@ int member_count(const Context& context) {
   return count;
 }
 
-Result<void> require_participant(const Context& context) {
+Result<void> require_member(const Context& context) {
   const std::string& party = context.signer.party();
-  if (!is_member(context, party))
-    return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not currently a participant"}));
-  return require_root(context.signer);
+  if (is_member(context, party)) return {};
+  return fail(Reason::NOT_A_PARTICIPANT, "", concat({party, " is not currently a participant"}));
+}
+
+Result<void> require_participant(const Context& context) {
+  TRY(require_member(context));
+  return context.delegate_acts_as_root ? Result<void>() : require_root(context.signer);
 }
 
 Result<void> require_representative(const Context& context) {

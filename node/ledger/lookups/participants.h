@@ -11,14 +11,18 @@
 
 namespace kimberlite::ledger {
 
-/// Returns true if the participant has been admitted by the ledger's time and has not left the scheme.
+/// Returns true if `time` lies in the participant's current period of membership or in an earlier one.
+bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs time);
+/// Returns true if the participant is a member at the ledger's time. A pending withdrawal does not change that.
 bool is_member(const Context& context, std::string_view code);
 
 /// Returns the number of participants that are members now.
 int member_count(const Context& context);
 
-/// Fails with NOT_A_PARTICIPANT unless the signer's party is a member, and with SIGNER_NOT_AUTHORISED unless its root
-/// key signs.
+/// Fails with NOT_A_PARTICIPANT unless the signer's party is a member.
+Result<void> require_member(const Context& context);
+/// Like require_member(), but also fails with SIGNER_NOT_AUTHORISED unless the root key signs, or a delegate that the
+/// event accepts in its place.
 Result<void> require_participant(const Context& context);
 
 /// Like require_participant(), but also accepts a delegate key. Motions and meetings use this check.

@@ -15,4 +15,8 @@ bool is_registered_trader(const Context& context, std::string_view participant, 
   return record && record->keys() > 0;
 }
 
+bool signed_by_office_for_traders(const Context& context) {
+  return context.has(RulesFeature::kOfficesManageTraders) && context.signer.kind() == v1::KEY_KIND_BODY;
+}
+
 }  // namespace kimberlite::ledger

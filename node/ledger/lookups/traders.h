@@ -14,4 +14,7 @@ std::string trader_key(std::string_view participant, std::string_view trader);
 /// Returns true if the trader has at least one unrevoked key, or if the network has no trader registry.
 bool is_registered_trader(const Context& context, std::string_view participant, std::string_view trader);
 
+/// Returns true if an office signs, and the rules version lets offices register and revoke the keys of traders.
+bool signed_by_office_for_traders(const Context& context);
+
 }  // namespace kimberlite::ledger

@@ -11,8 +11,11 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
 #include "node/ledger/membership/departure.h"
+#include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/motions/motions.h"
+#include "node/ledger/motions/record_ids.h"
 #include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -61,6 +64,7 @@ Result<void> check_adopted(const v1::MeasureImpose& event) {
 /// participant short, because every trade in its stones reads that list.
 Result<void> check_voluntary_suspension(const Context& context, const v1::MeasureImpose& event) {
   if (!is_voluntary_suspension(context, event)) return {};
+  TRY(require_key_not_being_replaced(context));
   if (!is_member(context, event.target()))
     return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not currently a participant"}));
   if (const auto existing = self_suspension(context, event.target()))
@@ -70,9 +74,18 @@ Result<void> check_voluntary_suspension(const Context& context, const v1::Measur
   return {};
 }
 
-void store_measure(Context& context, const v1::MeasureImpose& event) {
+Result<void> check_term(const Context& context, const v1::MeasureImpose& event) {
+  if (!context.has(RulesFeature::kMotionsLapse) || event.until_ms() == 0 || event.until_ms() > context.now.value)
+    return {};
+  return fail(
+      Reason::BAD_DATES, "until_ms",
+      concat({"the measure's term ends at ", format_time(TimeMs{event.until_ms()}), ", which is not after its start, ",
+              format_time(context.now), ". Propose the measure with a later end of term."}));
+}
+
+void store_measure(Context& context, const std::string& id, const v1::MeasureImpose& event) {
   v1::MeasureRecord record;
-  record.set_id(event.id());
+  record.set_id(id);
   record.set_target(event.target());
   record.set_kind(event.kind());
   record.set_imposed_by(event.imposed_by());
@@ -80,11 +93,11 @@ void store_measure(Context& context, const v1::MeasureImpose& event) {
   record.set_from_ms(context.now.value);
   *record.mutable_zones() = event.zones();
   record.set_until_ms(event.until_ms());
-  context.transaction.store(key_of<v1::MeasureRecord>(event.id()), record);
+  context.transaction.store(key_of<v1::MeasureRecord>(id), record);
 
   std::string index_key = key_of<v1::MeasureIndex>(event.target());
   auto index = context.transaction.load<v1::MeasureIndex>(index_key).value_or(v1::MeasureIndex{});
-  index.add_measures(event.id());
+  index.add_measures(id);
   context.transaction.store(std::move(index_key), index);
 }
 
@@ -96,17 +109,19 @@ Result<void> apply(Context& context, const v1::MeasureImpose& event) {
                 "this kind of measure requires rules version 2. Choose another kind, or wait until the network has "
                 "upgraded its rules.");
   TRY(check_may_impose(context, event));
-  if (context.transaction.contains(key_of<v1::MeasureRecord>(event.id())))
+  const std::optional<std::string> id = unused_id(context, key_of<v1::MeasureRecord>(), event.id());
+  if (!id)
     return fail(Reason::DUPLICATE_MEASURE, "id", concat({"the measure ", event.id(), " is already on the ledger"}));
   TRY(check_voluntary_suspension(context, event));
   if (needs_motion(context, event)) {
     TRY(use_adopted_motion(context, event));
     TRY(check_adopted(event));
   }
-  store_measure(context, event);
+  TRY(check_term(context, event));
+  store_measure(context, *id, event);
   const bool leaves = context.has(RulesFeature::kRemovalEndsMembership) && event.kind() == v1::MEASURE_KIND_REMOVAL &&
                       is_member(context, event.target());
-  return leaves ? end_membership(context, event.target(), v1::ROLL_EXIT_REMOVAL, event.id()) : Result<void>();
+  return leaves ? end_membership(context, event.target(), v1::ROLL_EXIT_REMOVAL, *id) : Result<void>();
 }
 
 }  // namespace kimberlite::ledger

@@ -17,11 +17,15 @@ namespace kimberlite::ledger {
 /// BAD_DATES (the meeting ends before the deadline).
 Result<int> supports_in_meeting(const Context& context, const std::string& id, TimeMs closes);
 
+/// Checks the deadline of a reserved matter that is to close at meeting `id`. Fails with NOT_FOUND, or with BAD_DATES
+/// if the meeting is not in session at `closes`.
+Result<void> require_deadline_in_meeting(const Context& context, const std::string& id, TimeMs closes);
+
 /// Fails with SIGNER_NOT_AUTHORISED unless the signer's party has signed in to the meeting.
 Result<void> require_presence(const Context& context, const std::string& id);
 
-/// Handles `meeting.convene`. Fails with NOT_CHAIR, EXISTS_ALREADY or BAD_DATES (the meeting ends before it begins, or
-/// is already over).
+/// Handles `meeting.convene`. Fails with NOT_CHAIR, EXISTS_ALREADY, BAD_DATES (the meeting ends before it begins, is
+/// already over, or lasts too long) or PERIOD_TOO_SHORT (less than `meeting_notice_days` of notice).
 Result<void> apply(Context& context, const v1::MeetingConvene& event);
 /// Handles `meeting.sign_in` from a participant's root key or delegate, or from an observer. Fails with
 /// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, NOT_FOUND, WRONG_STATE (not in session) or EXISTS_ALREADY.

@@ -42,6 +42,8 @@ Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& 
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
   if (context.has(RulesFeature::kApplicantKeys) && !returns && own && known->revoked_ms() == 0)
     return {};  // The participant may keep the key that it applied with.
+  // The Chair may have replaced the application, and so revoked its key, after the motion was opened.
+  if (context.carries_out_protected_motion() && !returns && own && known->successor().empty()) return {};
   if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is already registered");
   if (returns && !(own && known->revoked_ms() == 0))
     return fail(Reason::UNKNOWN_KEY, "root_key",
@@ -67,7 +69,8 @@ Result<void> check_other_keys(const Context& context, const v1::ParticipantAdmit
 
 Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& event) {
   const std::string& parent = event.splits_from();
-  if (!parent.empty() && !is_member(context, parent))
+  // The parent must not be able to block an adopted admission by leaving.
+  if (!parent.empty() && !context.carries_out_protected_motion() && !is_member(context, parent))
     return fail(
         Reason::NOT_A_PARTICIPANT, "splits_from",
         concat({parent, " is not currently a participant. Name the participant that the new one separates from."}));
@@ -124,6 +127,8 @@ Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
 void store_admission(Context& context, const v1::ParticipantAdmit& event, std::optional<v1::ParticipantRecord> before) {
   v1::ParticipantRecord record = admitted_participant(context, event);
   if (before) {
+    record.set_root_replacements(before->root_replacements());
+    record.set_root_replaced_ms(before->root_replaced_ms());
     *record.mutable_past() = before->past();
     v1::RollPeriod& period = *record.add_past();
     period.set_from_ms(before->admitted_ms());
@@ -140,6 +145,14 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
     application->set_admitted_ms(context.now.value);
     context.transaction.store(key_of<v1::ApplicationRecord>(event.code()), *application);
   }
+}
+
+/// Removes a returning participant's recovery keys, so that the one in its admission replaces them or is set again.
+void clear_recovery_keys(Context& context, v1::KeyRecord& root) {
+  root.clear_next_digest();
+  root.clear_later_digest();
+  root.clear_later_from_ms();
+  context.transaction.store(signing_key_key(root.public_key()), root);
 }
 
 Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event) {
@@ -200,7 +213,8 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
     register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   }
   if (!event.next_root_digest().empty()) {
-    const auto root = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
+    auto root = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
+    if (context.has(RulesFeature::kRecoveryKeysPerParty)) clear_recovery_keys(context, *root);
     Result<void> stored = set_recovery_key(context, *root, event.next_root_digest());
     if (!stored) return fail(stored.error().reason, "next_root_digest", stored.error().message);
   }

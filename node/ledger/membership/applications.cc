@@ -20,7 +20,8 @@ constexpr std::string_view kParticipationCommittee = "PC";
 Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   const auto known = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
-  if (own) return {};
+  // A revoked key can sign nothing, and naming it would leave the applicant's current key out of the application.
+  if (own && (known->revoked_ms() == 0 || !context.has(RulesFeature::kMotionsCannotBePreempted))) return {};
   if (known || context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
     return fail(Reason::KEY_EXISTS, "root_key",
                 concat({"either this key is already registered, or ", event.code(),
@@ -29,6 +30,15 @@ Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   end_application_key(context, event.code(), event.root_key());
   register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   return {};
+}
+
+/// Returns the root key for the new application. A first-time applicant keeps its earlier key if the event names none,
+/// because its admission must find that key to revoke it.
+std::string application_key(const Context& context, const v1::RollApply& event) {
+  if (!event.root_key().empty() || !context.has(RulesFeature::kMotionsCannotBePreempted) ||
+      context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
+    return event.root_key();
+  return context.transaction.find<v1::ApplicationRecord>(event.code()).value_or(v1::ApplicationRecord()).root_key();
 }
 
 }  // namespace
@@ -46,6 +56,11 @@ Result<void> apply(Context& context, const v1::RollApply& event) {
   TRY(require_chair(context));
   if (is_member(context, event.code()))
     return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is already a participant"}));
+  // The applicant's key would otherwise sign in the observer's name.
+  if (context.has(RulesFeature::kMotionsCannotBePreempted) &&
+      context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
+    return fail(Reason::PARTICIPANT_EXISTS, "code",
+                concat({event.code(), " is already the code of an observer. Choose another code."}));
   if (!event.root_key().empty()) TRY(register_applicant(context, event));
   v1::ApplicationRecord record;
   record.set_code(event.code());
@@ -54,7 +69,7 @@ Result<void> apply(Context& context, const v1::RollApply& event) {
   record.set_laws_digest(event.laws_digest());
   record.set_specimen_digest(event.specimen_digest());
   record.set_received_ms(context.now.value);
-  record.set_root_key(event.root_key());
+  record.set_root_key(application_key(context, event));
   context.transaction.store(key_of<v1::ApplicationRecord>(event.code()), record);
   return {};
 }

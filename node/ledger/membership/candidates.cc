@@ -6,6 +6,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
@@ -65,7 +66,18 @@ std::optional<v1::ValidatorEntry> drop_candidate(Context& context, const std::st
   return dropped;
 }
 
+bool set_candidate_address(Context& context, const std::string& participant, const std::string& address) {
+  v1::CandidatesRecord candidates = load_candidates(context);
+  const auto found = candidate_of(candidates, participant);
+  if (found == candidates.mutable_nodes()->end()) return false;
+  found->set_node_address(address);
+  context.transaction.store(key_of<v1::CandidatesRecord>(), candidates);
+  return true;
+}
+
 Result<void> apply(Context& context, const v1::NodeReady& event) {
+  // A withdrawal can take effect before complete_departures() has dropped the participant's candidate.
+  if (context.has(RulesFeature::kDelayedWithdrawal)) TRY(require_member(context));
   const std::optional<v1::ValidatorEntry> candidate = drop_candidate(context, context.signer.party());
   const std::string& key = context.signer.public_key();
   if (!candidate || candidate->node_key() != key || event.public_key() != key)

@@ -25,8 +25,11 @@ Result<void> add_candidate(Context& context, v1::ValidatorEntry entry);
 /// key.
 std::optional<v1::ValidatorEntry> drop_candidate(Context& context, const std::string& participant);
 
-/// Handles `node.ready`, which moves a candidate into the validator set. Fails with SIGNER_NOT_AUTHORISED (not the
-/// candidate's key) or an error of put_validator().
+/// Changes the address of the participant's candidate. Returns false if it has none.
+bool set_candidate_address(Context& context, const std::string& participant, const std::string& address);
+
+/// Handles `node.ready`, which moves a candidate into the validator set. Fails with NOT_A_PARTICIPANT,
+/// SIGNER_NOT_AUTHORISED (not the candidate's key) or an error of put_validator().
 Result<void> apply(Context& context, const v1::NodeReady& event);
 
 }  // namespace kimberlite::ledger

@@ -14,4 +14,8 @@ namespace kimberlite::ledger {
 /// participant is a member.
 Result<void> end_membership(Context& context, const std::string& code, v1::RollExit how, const std::string& decision);
 
+/// Removes the nodes of participants whose withdrawal has taken effect. No event marks that moment, so this runs after
+/// every envelope. It reads nothing unless a withdrawal is due.
+void complete_departures(Context& context);
+
 }  // namespace kimberlite::ledger

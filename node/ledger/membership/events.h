@@ -7,27 +7,37 @@
 
 namespace kimberlite::v1 {
 class EvidenceReport;
+class KeyApprove;
 class KeyRegister;
 class KeyRevoke;
 class NodeRegister;
 class NodeRetire;
+class NodeSetAddress;
 class ParticipantAdmit;
 class ParticipantWithdraw;
 }  // namespace kimberlite::v1
 
 namespace kimberlite::ledger {
 
-/// Handles `key.register`, by which a root key registers the key of an office, a trader or a delegate. Fails with
-/// SIGNER_NOT_AUTHORISED (not a root key), FIELD_OUT_OF_RANGE (invalid kind or roles), BAD_DATES (an empty validity
-/// period), NOT_A_PARTICIPANT, PROOF_INVALID or KEY_EXISTS (for any party, even if revoked).
+/// Handles `key.register`, by which a root key registers the key of an office, a trader or a delegate. An office can
+/// register the key of a trader; if the trader exists already, the key then waits for `key.approve`. Fails with
+/// SIGNER_NOT_AUTHORISED, FIELD_OUT_OF_RANGE (invalid kind or roles), BAD_DATES (an empty validity period),
+/// NOT_A_PARTICIPANT, KEY_EXISTS (for any party, even if revoked) or an error of check_key_proofs().
 Result<void> apply(Context& context, const v1::KeyRegister& event);
-/// Handles `key.revoke`. Events that the key signed earlier stay valid. Fails with SIGNER_NOT_AUTHORISED (not a root
-/// key), UNKNOWN_KEY, SIGNER_NOT_AUTHORISED (another party's key, or a root or node key) or KEY_REVOKED.
+/// Handles `key.approve`. Fails with NOT_A_PARTICIPANT, UNKNOWN_KEY, WRONG_STATE (the key is not waiting),
+/// SIGNER_NOT_AUTHORISED (the signer registered the key) or KEY_REVOKED (the registering key was revoked).
+Result<void> apply(Context& context, const v1::KeyApprove& event);
+/// Handles `key.revoke`. Events that the key signed earlier stay valid. Fails with SIGNER_NOT_AUTHORISED (neither a
+/// root key nor an office), UNKNOWN_KEY, SIGNER_NOT_AUTHORISED (another party's key, a root or node key, or an office
+/// that revokes more than a trader's key) or KEY_REVOKED.
 Result<void> apply(Context& context, const v1::KeyRevoke& event);
 /// Handles `node.register`. The participant's previous node key is revoked when the new node joins the validator set.
 /// Fails with SIGNER_NOT_AUTHORISED (not a root key), NOT_A_PARTICIPANT, KEY_EXISTS, MISSING_FIELD (a first node
 /// without an address) or an error listed in validators.h.
 Result<void> apply(Context& context, const v1::NodeRegister& event);
+/// Handles `node.set_address`, for the participant's validator and candidate. Fails with NOT_A_PARTICIPANT,
+/// NO_VOTING_NODE, EXISTS_ALREADY (the address is unchanged) or an error listed in validators.h.
+Result<void> apply(Context& context, const v1::NodeSetAddress& event);
 /// Handles `node.retire`, which removes the participant's validator and candidate. Fails with SIGNER_NOT_AUTHORISED
 /// (not a root key), NO_VOTING_NODE or an error listed in validators.h.
 Result<void> apply(Context& context, const v1::NodeRetire& event);
@@ -37,9 +47,10 @@ Result<void> apply(Context& context, const v1::NodeRetire& event);
 /// former participant with a different root key), KEY_EXISTS, NOT_A_PARTICIPANT (`splits_from` names a non-member),
 /// EXISTS_ALREADY (another participant's territory) or an error of add_candidate().
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event);
-/// Handles `participant.withdraw`. The participant's offices can still complete shipments in transit, but it can no
-/// longer issue certificates or be named as an importer. Fails with SIGNER_NOT_AUTHORISED (not a root key),
-/// NOT_A_PARTICIPANT (already withdrawn) or an error of end_membership().
+/// Handles `participant.withdraw`, which takes effect after `key_delay_days`. The participant's offices can then still
+/// complete shipments in transit, but it can no longer issue certificates or be named as an importer. Fails with
+/// SIGNER_NOT_AUTHORISED (not a root key, or one that is being replaced), NOT_A_PARTICIPANT (already withdrawn),
+/// EXISTS_ALREADY (a withdrawal is pending) or an error of end_membership().
 Result<void> apply(Context& context, const v1::ParticipantWithdraw& event);
 /// Handles `evidence.report`, which records proof that a node signed two conflicting votes or checkpoints. It imposes
 /// no penalty; the participants decide on that. Fails with NOT_A_PARTICIPANT (the reporter), SIGNER_NOT_AUTHORISED

@@ -6,6 +6,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/traders.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/new_key.h"
@@ -17,7 +18,8 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
   std::string key = signing_key_key(event.public_key());
   std::optional<v1::KeyRecord> record = context.transaction.load<v1::KeyRecord>(key);
   if (record && veto_assigned_key(context, *record)) return {};
-  TRY(require_root(context.signer));
+  const bool by_office = signed_by_office_for_traders(context);
+  if (!by_office) TRY(require_root(context.signer));
   if (!record)
     return fail(Reason::UNKNOWN_KEY, "public_key", "this key is not registered on this network. Check the public key.");
   if (record->party() != context.signer.party())
@@ -25,6 +27,9 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
                 concat({"the key belongs to ", record->party(),
                         ", and only that participant's root key can revoke it. Check the public key, or ask its owner "
                         "to revoke it."}));
+  if (by_office && record->kind() != v1::KEY_KIND_TRADER)
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
+                "an office can revoke only the keys of traders. Sign with the participant's root key.");
   if (!is_registered_by_event(*record))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
                 "a root key can revoke only the keys of offices, traders and delegates. To replace a node key, see "
@@ -35,7 +40,8 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
 
   record->set_revoked_ms(context.now.value);
   context.transaction.store(std::move(key), *record);
-  if (record->kind() == v1::KEY_KIND_TRADER) count_trader_key(context, record->party(), record->holder(), -1);
+  if (record->kind() == v1::KEY_KIND_TRADER && !record->awaits_approval())
+    count_trader_key(context, record->party(), record->holder(), -1);
   return {};
 }
 

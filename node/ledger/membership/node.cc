@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
@@ -43,6 +44,22 @@ Result<void> apply(Context& context, const v1::NodeRetire& /*event*/) {
   }
   TRY(record_node_change(context, participant));
   return remove_validator(context, participant);
+}
+
+Result<void> apply(Context& context, const v1::NodeSetAddress& event) {
+  TRY(require_participant(context));
+  const std::string& participant = context.signer.party();
+  const bool has_candidate = set_candidate_address(context, participant, event.node_address());
+  const auto validator = find_validator(context, participant);
+  if (validator && validator->node_address() != event.node_address()) {
+    TRY(record_node_change(context, participant));
+    return set_validator_address(context, participant, event.node_address());
+  }
+  if (has_candidate) return {};
+  if (validator)
+    return fail(Reason::EXISTS_ALREADY, "node_address", "the node already has this address. No action is needed.");
+  return fail(Reason::NO_VOTING_NODE, "",
+              concat({participant, " has no node. Register one with its address (event node.register)."}));
 }
 
 }  // namespace kimberlite::ledger

@@ -36,6 +36,8 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
   record.set_admitted_ms(context.now.value);
   record.set_decision(event.motion());
   context.transaction.store(key_of<v1::ObserverRecord>(event.code()), record);
+  // The Chair may have recorded an application, with a key of its own, under the new observer's code.
+  if (context.has(RulesFeature::kMotionsCannotBePreempted)) end_application_key(context, event.code(), "");
   register_key(context, event.public_key(), v1::KEY_KIND_OBSERVER, event.code(), "");
   return {};
 }

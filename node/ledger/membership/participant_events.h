@@ -17,7 +17,7 @@ inline constexpr std::string_view kCivilSociety = "civil_society";
 inline constexpr std::array<std::string_view, 3> kKindsOfObservers{kIndustry, kCivilSociety, "other"};
 
 /// Handles `roll.apply`, by which the Chair records an application for membership. It replaces any earlier application.
-/// Fails with NOT_CHAIR, ALREADY_ON_ROLL or KEY_EXISTS.
+/// Fails with NOT_CHAIR, ALREADY_ON_ROLL, PARTICIPANT_EXISTS (an observer has the code) or KEY_EXISTS.
 Result<void> apply(Context& context, const v1::RollApply& event);
 /// Revokes the root key in the latest application of the participant `code`, unless it is the key `next`, which the
 /// participant uses from now on.

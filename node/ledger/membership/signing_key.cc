@@ -10,18 +10,36 @@
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
+namespace {
+
+/// Sets the revocation time of a delegate's key if its participant's root key was replaced after its registration. The
+/// state has no list of delegates, so the replacement itself cannot change their records.
+void revoke_if_root_was_replaced(const Transaction& transaction, v1::KeyRecord& key) {
+  if (key.kind() != v1::KEY_KIND_DELEGATE || key.revoked_ms() != 0) return;
+  const auto participant = transaction.find<v1::ParticipantRecord>(key.party());
+  if (participant && participant->root_replacements() != key.root_replacements())
+    key.set_revoked_ms(participant->root_replaced_ms());
+}
+
+}  // namespace
 
 Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicKey& key, std::string_view party,
-                                   TimeMs now) {
+                                   TimeMs now, std::uint32_t rules_version) {
   std::optional<v1::KeyRecord> record = transaction.load<v1::KeyRecord>(signing_key_key(key.view()));
-  if (!record) record = find_recovery_key(transaction, key, now);
+  if (!record) record = find_recovery_key(transaction, key, party, now, rules_version);
   if (!record)
     return fail(Reason::UNKNOWN_KEY, "public_key",
                 concat({"the key ", key.hex(), " is not registered on this network"}));
+  if (has_feature(rules_version, RulesFeature::kRecoveryUndoesRecentActs))
+    revoke_if_root_was_replaced(transaction, *record);
   if (record->revoked_ms() != 0)
     return fail(
         Reason::KEY_REVOKED, "public_key",
         concat({"the key of ", record->party(), " was revoked at ", format_time(TimeMs{record->revoked_ms()})}));
+  if (record->awaits_approval())
+    return fail(Reason::KEY_NOT_YET_VALID, "public_key",
+                concat({"this key of ", record->holder(), " still needs a second approval. Ask another office of ",
+                        record->party(), " to approve it (event key.approve)."}));
   if (now.value < record->from_ms())
     return fail(Reason::KEY_NOT_YET_VALID, "public_key",
                 concat({"the key is valid from ", format_time(TimeMs{record->from_ms()}), ", but the ledger's time is ",

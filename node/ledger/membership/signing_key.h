@@ -14,10 +14,10 @@ class KeyRecord;
 
 namespace kimberlite::ledger {
 
-/// Returns the key's record if the key may sign for `party` at `now`: it is not revoked, and its validity period [from,
-/// to) includes `now`. Only the ledger's time counts, never a time that the signer claims. Fails with UNKNOWN_KEY,
-/// KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED or WRONG_PARTY, in that order.
+/// Returns the key's record if the key may sign for `party` at `now`: it is not revoked, needs no approval,
+/// and its validity period [from, to) includes `now`. Only the ledger's time counts, never a time that the signer
+/// claims. Fails with UNKNOWN_KEY, KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED or WRONG_PARTY, in that order.
 Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicKey& key, std::string_view party,
-                                   TimeMs now);
+                                   TimeMs now, std::uint32_t rules_version);
 
 }  // namespace kimberlite::ledger

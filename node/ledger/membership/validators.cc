@@ -108,6 +108,14 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
   return {};
 }
 
+Result<void> set_validator_address(Context& context, const std::string& participant, const std::string& address) {
+  TRY_ASSIGN(auto set, begin_change(context));
+  const auto entry = entry_of(set, participant);
+  KIMBERLITE_ASSERT(entry != set.mutable_validators()->end(), "the participant whose address changes has a validator");
+  entry->set_node_address(address);
+  return finish_change(context, set);
+}
+
 Result<void> record_node_change(Context& context, const std::string& participant) {
   const std::int64_t rest_ms = context.network.parameters().node_change_rest_hours() * kHourMs;
   if (rest_ms == 0) return {};
@@ -134,10 +142,16 @@ Result<void> remove_validator(Context& context, const std::string& participant) 
   return {};
 }
 
-void remove_departed(Context& context) {
+bool remove_departed(Context& context) {
   const v1::ValidatorsRecord set = load_set(context);
-  for (const v1::ValidatorEntry& entry : set.validators())
-    if (!is_member(context, entry.participant()) && !remove_validator(context, entry.participant())) return;
+  // A client's dry run can pair a state with the epoch of another block.
+  if (set.epoch() != context.epoch.value && set.epoch() != context.epoch.value + 1) return false;
+  for (const v1::ValidatorEntry& entry : set.validators()) {
+    if (is_member(context, entry.participant())) continue;
+    if (const Result<void> removed = remove_validator(context, entry.participant()); !removed)
+      return removed.error().reason != Reason::TOO_MANY_CHANGES;
+  }
+  return true;
 }
 
 }  // namespace kimberlite::ledger

@@ -25,11 +25,16 @@ inline constexpr int kValidatorsMax = 128;
 /// address, and fails with MISSING_FIELD if there is none.
 Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry);
 
+/// Changes the address of the participant's validator. Nodes read addresses when an epoch starts, so this counts as a
+/// change of the set. REQUIRES: the participant has a validator.
+Result<void> set_validator_address(Context& context, const std::string& participant, const std::string& address);
+
 /// Removes the participant's validator from the set and revokes its key. REQUIRES: the participant has a validator.
 Result<void> remove_validator(Context& context, const std::string& participant);
 /// Removes the validators of former members, until the limit on changes per epoch or the minimum size of the set is
-/// reached. The remaining ones are removed at a later change of the set.
-void remove_departed(Context& context);
+/// reached. The remaining ones are removed at a later change of the set. Returns false if a later epoch could remove
+/// more of them.
+bool remove_departed(Context& context);
 
 /// Records that the participant changed its node. Fails with TOO_MANY_CHANGES if its last change was less than
 /// `node_change_rest_hours` ago, so that one participant cannot force constant epoch changes. Does nothing if that

@@ -7,11 +7,13 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/meetings/session.h"
 #include "node/ledger/motions/proposals.h"
+#include "node/ledger/motions/reserved_matters.h"
 #include "node/ledger/subjects.h"
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
@@ -25,6 +27,9 @@ namespace {
 /// measure instead.
 constexpr std::array<std::string_view, 3> kMeasureSubjectPrefixes{"lift:", "amend:", "renew:"};
 
+/// The longest time for which a motion stays open, unless `objection_days` requires more.
+constexpr std::int64_t kMotionOpenDaysMax = 90;
+
 using Codes = google::protobuf::RepeatedPtrField<std::string>;
 
 /// Loads a motion that is still open, and checks that the signer may support it or object to it.
@@ -36,7 +41,7 @@ Result<v1::MotionRecord> load_open_motion(const Context& context, const std::str
     return fail(Reason::MOTION_CLOSED, "id",
                 concat({"the motion ", id, " is no longer open (its closing time was set to ",
                         format_time(TimeMs{motion->closes_ms()}), ")"}));
-  if (!motion->meeting().empty()) TRY(require_presence(context, motion->meeting()));
+  if (!motion->meeting().empty() && !motion->reserved_matter()) TRY(require_presence(context, motion->meeting()));
   return *std::move(motion);
 }
 
@@ -55,17 +60,6 @@ void add_code(Codes& codes, const std::string& code) {
   std::ranges::sort(codes);
 }
 
-/// Returns the participant that a motion with this subject is about, or "" if there is none.
-std::string party_concerned(const Context& context, const std::string& subject) {
-  const std::size_t colon = subject.find(':');
-  if (colon == std::string::npos) return "";
-  std::string about = subject.substr(colon + 1);
-  if (std::ranges::find(kMeasureSubjectPrefixes, subject.substr(0, colon + 1)) == kMeasureSubjectPrefixes.end())
-    return about;
-  const auto measure = context.transaction.find<v1::MeasureRecord>(about);
-  return measure ? measure->target() : "";
-}
-
 int supports_needed(const Context& context) {
   const v1::Parameters& parameters = context.network.parameters();
   return parameters.has_written_quorum() ? parameters.written_quorum() : member_count(context) / 2 + 1;
@@ -77,9 +71,37 @@ int supports_for(const Context& context, const v1::MotionRecord& motion) {
   return motion.has_supports_needed() ? motion.supports_needed() : supports_needed(context);
 }
 
+/// Returns how many of the supporters or objectors in `codes` count for the motion's result.
+std::ptrdiff_t counted(const Context& context, const v1::MotionRecord& motion, const Codes& codes) {
+  if (!context.has(RulesFeature::kVotesOfMembersOnly)) return codes.size();
+  return std::ranges::count_if(codes, [&](const std::string& code) {
+    return is_member_at(context.transaction, code, TimeMs{motion.closes_ms()});
+  });
+}
+
 v1::MotionState result_of(const Context& context, const v1::MotionRecord& motion) {
-  if (!motion.objectors().empty()) return v1::MOTION_STATE_BLOCKED;
-  return motion.supporters_size() >= supports_for(context, motion) ? v1::MOTION_STATE_ADOPTED : v1::MOTION_STATE_LAPSED;
+  if (counted(context, motion, motion.objectors()) > 0) return v1::MOTION_STATE_BLOCKED;
+  return counted(context, motion, motion.supporters()) >= supports_for(context, motion) ? v1::MOTION_STATE_ADOPTED
+                                                                                        : v1::MOTION_STATE_LAPSED;
+}
+
+/// Returns true if the signer may withdraw the motion. After the deadline its result is fixed, and a withdrawal would
+/// let its author undo a decision of all participants.
+bool may_withdraw(const Context& context, const v1::MotionRecord& motion) {
+  if (!signed_by_representative_of(context, motion.opened_by())) return false;
+  return !context.has(RulesFeature::kMotionDurationLimit) ||
+         (context.now.value < motion.closes_ms() && is_member(context, motion.opened_by()));
+}
+
+/// Stores when the power to carry out the event of a newly adopted motion lapses.
+void set_valid_until(const Context& context, v1::MotionRecord& motion) {
+  if (!context.has(RulesFeature::kMotionsLapse) || motion.state() != v1::MOTION_STATE_ADOPTED ||
+      !context.transaction.contains(key_of<v1::ProposalRecord>(motion.id())))
+    return;
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int32_t days =
+      parameters.has_motion_valid_days() ? parameters.motion_valid_days() : kMotionValidDaysDefault;
+  motion.set_valid_until_ms(motion.closes_ms() + days * kDayMs);
 }
 
 /// Returns true if the motion replaces the signer's key or chooses its successor as Chair. The signer may not object to
@@ -90,20 +112,40 @@ bool has_conflict_of_interest(const Context& context, const v1::MotionRecord& mo
          (motion.subject().starts_with("chair:") && party == acting_chair(context));
 }
 
+/// Checks that a motion which all participants decide stays open neither too briefly nor too long.
+Result<void> check_duration(const Context& context, const v1::MotionOpen& event) {
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int64_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
+  const std::int64_t open_ms = event.closes_ms() - context.now.value;
+  if (open_ms < days * kDayMs)
+    return fail(
+        Reason::PERIOD_TOO_SHORT, "closes_ms",
+        concat({"a motion must stay open for at least ", std::to_string(days), " days from the ledger's time, ",
+                format_time(context.now),
+                event.meeting().empty()
+                    ? ""
+                    : ". A meeting cannot shorten that time for this decision, because absent participants "
+                      "must be able to object. Open the motion without a meeting, or long enough before one."}));
+  const std::int64_t days_max = std::max(kMotionOpenDaysMax, days + 1);
+  if (!context.has(RulesFeature::kMotionDurationLimit) || open_ms <= days_max * kDayMs) return {};
+  return fail(Reason::BAD_DATES, "closes_ms",
+              concat({"a motion can stay open for at most ", std::to_string(days_max), " days. Set its deadline to ",
+                      format_time(TimeMs{context.now.value + days_max * kDayMs}), " or earlier."}));
+}
+
 /// Checks the motion's deadline, and stores the deciding meeting (if any) and the number of supporters needed.
 Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::MotionRecord& motion) {
-  if (!event.meeting().empty()) {
-    TRY_ASSIGN(const int supports, supports_in_meeting(context, event.meeting(), TimeMs{event.closes_ms()}));
-    motion.set_meeting(event.meeting());
+  const TimeMs closes{event.closes_ms()};
+  motion.set_meeting(event.meeting());
+  motion.set_reserved_matter(context.has(RulesFeature::kReservedMatters) && !event.event().empty() &&
+                             is_reserved_matter(context.transaction, proposed_event(event)));
+  if (!event.meeting().empty() && !motion.reserved_matter()) {
+    TRY_ASSIGN(const int supports, supports_in_meeting(context, event.meeting(), closes));
     motion.set_supports_needed(supports);
     return {};
   }
-  const v1::Parameters& parameters = context.network.parameters();
-  const std::int32_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
-  if (event.closes_ms() - context.now.value < days * kDayMs)
-    return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
-                concat({"a motion must stay open for at least ", std::to_string(days), " days from the ledger's time, ",
-                        format_time(context.now)}));
+  TRY(check_duration(context, event));
+  if (!event.meeting().empty()) TRY(require_deadline_in_meeting(context, event.meeting(), closes));
   if (context.has(RulesFeature::kSupportsFixedAtOpening)) motion.set_supports_needed(supports_needed(context));
   return {};
 }
@@ -137,6 +179,23 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
 
 }  // namespace
 
+std::string party_concerned(const Context& context, const std::string& subject) {
+  const std::size_t colon = subject.find(':');
+  if (colon == std::string::npos) return "";
+  std::string about = subject.substr(colon + 1);
+  if (std::ranges::find(kMeasureSubjectPrefixes, subject.substr(0, colon + 1)) == kMeasureSubjectPrefixes.end())
+    return about;
+  const auto measure = context.transaction.find<v1::MeasureRecord>(about);
+  return measure ? measure->target() : "";
+}
+
+TimeMs motion_valid_until(const v1::MotionRecord& motion) {
+  // A motion that was closed under an older rules version does not store the time.
+  return TimeMs{motion.valid_until_ms() != 0
+                    ? motion.valid_until_ms()
+                    : std::min(motion.closes_ms(), kLedgerTimeMaxMs) + kMotionValidDaysDefault * kDayMs};
+}
+
 Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
   const auto refuse = [&](std::string_view why) {
     return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", motion.id(), why}));
@@ -147,6 +206,10 @@ Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
         "new motion.");
   if (!motion.used_for().empty())
     return refuse(concat({" has already been used for ", motion.used_for(), ". Open a new motion."}));
+  if (const TimeMs end = motion_valid_until(motion); context.has(RulesFeature::kMotionsLapse) && context.now >= end)
+    return fail(Reason::TOO_LATE, "motion",
+                concat({"the motion ", motion.id(), " could be carried out only until ", format_time(end),
+                        ". Open a new motion."}));
   motion.set_used_for(std::string(context.event_name));
   store_motion(context, motion);
   return {};
@@ -165,6 +228,11 @@ Result<void> use_adopted_motion(Context& context, const google::protobuf::Messag
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   if (!motion || motion->subject() != subject || motion->in_words())
     return refuse(concat({", but ", id, " is not such a motion"}));
+  if (context.has(RulesFeature::kMotionsLapse))
+    return fail(Reason::NO_ADOPTED_MOTION, "motion",
+                concat({"the motion ", id,
+                        " does not contain the event that it would authorize, so it lapsed when the network upgraded "
+                        "its rules. Open a new motion: run this command with `--propose`."}));
   return mark_motion_used(context, *motion);
 }
 
@@ -241,8 +309,7 @@ Result<void> apply(Context& context, const v1::MotionSupport& event) {
 
 Result<void> close_motion(Context& context, const v1::MotionClose& event, CloserCheck check_closer) {
   std::optional<v1::MotionRecord> motion = context.transaction.find<v1::MotionRecord>(event.id());
-  const bool withdraws = event.result() == v1::MOTION_STATE_WITHDRAWN && motion &&
-                         signed_by_representative_of(context, motion->opened_by());
+  const bool withdraws = event.result() == v1::MOTION_STATE_WITHDRAWN && motion && may_withdraw(context, *motion);
   TRY(check_closer(context, withdraws));
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", event.id(), " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN)
@@ -254,14 +321,16 @@ Result<void> close_motion(Context& context, const v1::MotionClose& event, Closer
                   concat({"the motion is open for objections until ", format_time(TimeMs{motion->closes_ms()})}));
     const v1::MotionState result = result_of(context, *motion);
     if (event.result() != result)
-      return fail(Reason::WRONG_RESULT, "result",
-                  concat({"the motion has ", std::to_string(motion->supporters_size()), " supporters (",
-                          std::to_string(supports_for(context, *motion)), " needed) and ",
-                          std::to_string(motion->objectors_size()), " objections, so its result must be ",
-                          value_name(*v1::MotionState_descriptor()->FindValueByNumber(result))}));
+      return fail(
+          Reason::WRONG_RESULT, "result",
+          concat({"the motion has ", std::to_string(counted(context, *motion, motion->supporters())), " supporters (",
+                  std::to_string(supports_for(context, *motion)), " needed) and ",
+                  std::to_string(counted(context, *motion, motion->objectors())), " objections, so its result must be ",
+                  value_name(*v1::MotionState_descriptor()->FindValueByNumber(result))}));
   }
   motion->set_state(event.result());
   motion->set_closed_ms(context.now.value);
+  set_valid_until(context, *motion);
   store_motion(context, *motion);
   return {};
 }

@@ -7,6 +7,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/dispatch.h"
+#include "node/ledger/lookups/key_proofs.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
@@ -44,14 +45,15 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
   return {};
 }
 
-/// Applies the event to a copy of the transaction, with the clock set to the motion's deadline `closes`. Discards the
+/// Applies the event to a copy of the transaction, with the clock set to the motion's deadline. Discards the
 /// writes, but counts the work towards the envelope's limit.
-Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeMs closes) {
+Result<void> dry_run_proposal(Context& context, const EventContent& event, const v1::MotionOpen& motion) {
+  const TimeMs closes{motion.closes_ms()};
   Transaction transaction = context.transaction;
   Context future_context{
       transaction,        context.network,       context.signer, context.envelope_id, context.chain_id, closes,
       context.block_time, context.rules_version, context.epoch,  context.is_recovery, event.kind->name};
-  const Decision decision{context.now};
+  const Decision decision{.opened = context.now, .motion = motion.id(), .is_dry_run = true};
   Result<void> dry_run = run_handler(future_context, event, &decision);
   context.transaction.count_work_of(transaction);
   return dry_run;
@@ -59,16 +61,24 @@ Result<void> dry_run_proposal(Context& context, const EventContent& event, TimeM
 
 }  // namespace
 
-Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion) {
+v1::Event proposed_event(const v1::MotionOpen& motion) {
   v1::Event event;
   KIMBERLITE_ASSERT(event.ParseFromString(motion.event()),
                     "the event in a motion was validated when the envelope was opened");
+  return event;
+}
+
+Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion) {
+  const v1::Event event = proposed_event(motion);
   const Result<EventContent> content = open_event(event);
   KIMBERLITE_ASSERT(content, "the event in a motion was validated when the envelope was opened");
   if (Result<void> sound = check_content(context, motion, *content); !sound) return std::unexpected(sound.error());
-  const Result<void> dry_run = dry_run_proposal(context, *content, TimeMs{motion.closes_ms()});
+  const Result<void> dry_run = dry_run_proposal(context, *content, motion);
   const bool passes = dry_run || std::ranges::find(kTemporaryErrors, dry_run.error().reason) != kTemporaryErrors.end();
   if (!passes) return proposal_error(*content, dry_run.error());
+  if (context.has(RulesFeature::kEveryKeyProvesPossession))
+    if (const Result<void> proven = check_key_proofs(context, *content->message); !proven)
+      return proposal_error(*content, proven.error());
 
   v1::ProposalRecord proposal;
   proposal.set_event(motion.event());
@@ -92,7 +102,7 @@ Result<std::optional<Decision>> find_decision(Context& context, const EventConte
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   KIMBERLITE_ASSERT(motion, "a proposal is stored with its motion");
   TRY(mark_motion_used(context, *motion));
-  return Decision{TimeMs{motion->opened_ms()}};
+  return Decision{.opened = TimeMs{motion->opened_ms()}, .motion = id, .is_dry_run = false};
 }
 
 }  // namespace kimberlite::ledger

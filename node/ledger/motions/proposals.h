@@ -13,15 +13,19 @@
 
 namespace kimberlite::ledger {
 
+/// Returns the event that the motion contains. REQUIRES: it contains one, and its envelope has been validated.
+v1::Event proposed_event(const v1::MotionOpen& motion);
+
 /// Stores the event that a new motion contains, and returns the motion's subject, such as "admit:VE". First dry-runs
 /// the event as if the motion were adopted at its deadline. Fails with NOT_YET_IN_FORCE, FIELD_OUT_OF_RANGE (the event
-/// needs no motion, or names another one), or the dry run's error unless that error is temporary.
+/// needs no motion, or names another one), the dry run's error unless that error is temporary, or an error of
+/// check_key_proofs().
 Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion);
 
 /// Checks whether the event is the one that an adopted motion contains. If so, marks the motion as used and returns the
 /// authorization. Any participant's root key or delegate may submit such an event. Returns nullopt if the event names
-/// no motion, or a motion that contains no event. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED or
-/// NO_ADOPTED_MOTION.
+/// no motion, or a motion that contains no event. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED,
+/// NO_ADOPTED_MOTION or TOO_LATE (the motion has lapsed).
 Result<std::optional<Decision>> find_decision(Context& context, const EventContent& event);
 
 }  // namespace kimberlite::ledger

@@ -18,9 +18,22 @@
 
 namespace kimberlite::ledger {
 
-void apply_due_parameter_changes(v1::NetworkRecord& network, TimeMs now) {
+namespace {
+
+/// Returns true if another change of `parameter` has taken effect after `from_ms` and by `now`.
+bool is_superseded(const v1::NetworkRecord& network, const std::string& parameter, std::int64_t from_ms, TimeMs now) {
+  return std::ranges::any_of(network.parameter_changes(), [&](const v1::ParameterChange& other) {
+    return other.from_ms() > from_ms && other.from_ms() <= now.value && other.parameter() == parameter;
+  });
+}
+
+}  // namespace
+
+void apply_due_parameter_changes(v1::NetworkRecord& network, TimeMs now, std::uint32_t rules_version) {
+  const bool by_date = has_feature(rules_version, RulesFeature::kParameterChangesByDate);
   for (const v1::ParameterChange& change : network.parameter_changes()) {
     if (change.from_ms() > now.value) continue;
+    if (by_date && is_superseded(network, change.parameter(), change.from_ms(), now)) continue;
     const Result<void> set = set_parameter(*network.mutable_parameters(), change.parameter(), change.value());
     KIMBERLITE_ASSERT(set, "a recorded parameter change is valid");
   }
@@ -48,6 +61,12 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   // record. Also, the copy in the context has the scheduled changes applied to its parameters, which must not be
   // stored.
   v1::NetworkRecord network = load_network(context.transaction);
+  // A change that is carried out after its date starts at once. It must not override one that was decided for later.
+  if (context.has(RulesFeature::kParameterChangesByDate) &&
+      is_superseded(network, event.parameter(), event.from_ms(), context.now))
+    return fail(Reason::BAD_DATES, "from_ms",
+                concat({"a later change of ", event.parameter(),
+                        " has already taken effect. To change the parameter again, open a new motion."}));
   v1::ParameterChange& change = *network.add_parameter_changes();
   change.set_parameter(event.parameter());
   change.set_value(event.value());

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
@@ -23,8 +24,6 @@ namespace {
 /// The largest reported amount, in hundredths: a hundred billion carats or dollars, which is far above the world's
 /// annual production.
 constexpr std::int64_t kReportedMax = 10'000'000'000'000;
-/// The year in which the Kimberley Process Certification Scheme started.
-constexpr std::int32_t kFirstYear = 2003;
 constexpr std::size_t kYearDigits = 4;
 
 std::string report_id(std::string_view participant, std::string_view period) {

@@ -44,6 +44,7 @@ Result<void> check_open(const v1::IndicationRecord& record, v1::IndicationState 
 Result<void> apply(Context& context, const v1::IndicationRaise& event) {
   if (!signed_by_root_or_observer(context))
     return refuse_signer(context.signer, "a participant's root key or an observer");
+  if (context.has(RulesFeature::kOnlyMembersAccuse) && is_root_key(context.signer)) TRY(require_member(context));
   if (context.transaction.contains(key_of<v1::IndicationRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id",
                 concat({"the indication ", event.id(),
@@ -116,6 +117,6 @@ Result<void> apply(Context& context, const v1::IndicationNote& event) {
 const Subject kReviews =
     handlers_of<v1::ReviewInvite, v1::ReviewHistory, v1::ReviewCall, v1::ReviewAnswer, v1::ReviewTeam, v1::ReviewRecuse,
                 v1::ReviewReport, v1::ReviewSign, v1::ReviewComment, v1::ReviewPublish, v1::IndicationRaise,
-                v1::IndicationWeigh, v1::IndicationNote>;
+                v1::IndicationWeigh, v1::IndicationNote, v1::ReviewOpenRound, v1::ReviewConfirm>;
 
 }  // namespace kimberlite::ledger

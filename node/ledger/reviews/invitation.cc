@@ -1,3 +1,4 @@
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -7,6 +8,7 @@
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
+#include "node/ledger/motions/record_ids.h"
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/state_key.h"
@@ -25,13 +27,13 @@ Result<void> check_dates(const Context& context, std::int32_t from_day, std::int
   return {};
 }
 
-Result<void> check_destination(const Context& context, const v1::ReviewCall& event, bool applies) {
+Result<void> check_destination(const Context& context, const v1::ReviewCall& event, bool applies, bool id_is_taken) {
   if (event.kind() == v1::REVIEW_KIND_VISIT)
     return fail(
         Reason::FIELD_OUT_OF_RANGE, "kind",
         "the Chair cannot call a review visit, because a visit needs an invitation from the participant to be "
         "reviewed. Choose another kind of review, or ask the participant for an invitation (event review.invite).");
-  if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
+  if (id_is_taken)
     return fail(Reason::EXISTS_ALREADY, "id",
                 concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
   if (is_member(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
@@ -87,6 +89,7 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event) {
     if (!postpones) TRY(check_state(*before, v1::REVIEW_STATE_INVITED));
     record = *before;
   }
+  if (event.round() != record.round()) TRY(require_open_round(context, event.round()));
   record.set_id(event.id());
   record.set_participant(context.signer.party());
   record.set_kind(v1::REVIEW_KIND_VISIT);
@@ -98,47 +101,11 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event) {
   return {};
 }
 
-Result<void> apply(Context& context, const v1::ReviewHistory& event) {
-  TRY(require_participant(context));
-  const std::string& participant = context.signer.party();
-  if (context.transaction.contains(key_of<v1::ReviewRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
-  if (event.to_day() < event.from_day())
-    return fail(Reason::BAD_DATES, "to_day", "the last day of the review must not be before its first day");
-  const std::int32_t first = day_of(joined_ledger_at(context, participant));
-  if (event.to_day() >= first)
-    return fail(Reason::BAD_DATES, "to_day",
-                concat({"this event is only for reviews that ended before ", format_date(first),
-                        ", when the participant joined the ledger. Check the dates. To arrange a new review, use the "
-                        "event review.invite or review.call."}));
-  const bool is_visit = event.kind() == v1::REVIEW_KIND_UNSPECIFIED || event.kind() == v1::REVIEW_KIND_VISIT;
-  if (is_visit != (event.round() > 0))
-    return fail(Reason::MISSING_FIELD, "round",
-                "the round does not fit this kind of review. A review visit needs the number of the round of visits "
-                "that it belonged to, such as 1. Other kinds of review must not have a round. Add or remove the round, "
-                "or change the kind.");
-  v1::ReviewRecord record;
-  record.set_id(event.id());
-  record.set_participant(participant);
-  record.set_kind(is_visit ? v1::REVIEW_KIND_VISIT : event.kind());
-  record.set_round(event.round());
-  record.set_state(v1::REVIEW_STATE_PUBLISHED);
-  record.set_from_day(event.from_day());
-  record.set_to_day(event.to_day());
-  record.set_leader(event.leader());
-  *record.mutable_governments() = event.governments();
-  *record.mutable_observers() = event.observers();
-  record.set_digest(event.digest());
-  record.set_history(true);
-  store(context, record);
-  return {};
-}
-
 Result<void> apply(Context& context, const v1::ReviewCall& event) {
   TRY(require_impartial_chair(context, event.participant()));
   const bool applies = context.transaction.contains(key_of<v1::ApplicationRecord>(event.participant()));
-  TRY(check_destination(context, event, applies));
+  const std::optional<std::string> id = unused_id(context, key_of<v1::ReviewRecord>(), event.id());
+  TRY(check_destination(context, event, applies, !id));
   TRY(check_dates(context, event.from_day(), event.to_day()));
   if (!event.indication().empty() && !context.transaction.contains(key_of<v1::IndicationRecord>(event.indication())))
     return fail(Reason::NOT_FOUND, "indication",
@@ -147,7 +114,7 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
                         "review, or leave it out."}));
   if (event.kind() == v1::REVIEW_KIND_MISSION) TRY(use_adopted_motion(context, event));
   v1::ReviewRecord record;
-  record.set_id(event.id());
+  record.set_id(id.value());
   record.set_participant(event.participant());
   record.set_kind(event.kind());
   // An applicant is not a member yet. Its application counts as its consent to the review.

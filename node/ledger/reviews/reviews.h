@@ -15,13 +15,23 @@ constexpr int report_days(v1::ReviewKind kind) {
 /// The number of days that team members have to sign a report, and that the reviewed participant has to comment on it.
 inline constexpr int kReviewCommentDays = 21;
 
+/// Handles `review.open_round`. Fails with NOT_CHAIR or EXISTS_ALREADY (the number is not higher than the newest).
+Result<void> apply(Context& context, const v1::ReviewOpenRound& event);
+/// Fails with FIELD_OUT_OF_RANGE if `round` is later than both round 1 and the newest round that the Chair has opened.
+/// Does nothing under old rules versions.
+Result<void> require_open_round(const Context& context, std::uint32_t round);
+
 /// Handles `review.invite`, by which a participant invites or reschedules a visit. Fails with NOT_A_PARTICIPANT,
 /// SIGNER_NOT_AUTHORISED (not a root key), BAD_DATES, EXISTS_ALREADY (the id belongs to a mission or to another
-/// participant) or WRONG_STATE.
+/// participant), WRONG_STATE or an error of require_open_round().
 Result<void> apply(Context& context, const v1::ReviewInvite& event);
 /// Handles `review.record`, which records a review that took place before the participant joined the ledger. Fails with
-/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY, BAD_DATES or MISSING_FIELD (`round`).
+/// NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY, BAD_DATES, MISSING_FIELD (`round`), NOT_ELIGIBLE or
+/// NOT_FOUND (a team member), or an error of require_open_round().
 Result<void> apply(Context& context, const v1::ReviewHistory& event);
+/// Handles `review.confirm`, by which the team's leader or the Chair confirms a past review. Fails with
+/// NOT_A_PARTICIPANT, NOT_FOUND, WRONG_STATE, NOT_ELIGIBLE (a review of the signer) or NOT_CHAIR.
+Result<void> apply(Context& context, const v1::ReviewConfirm& event);
 /// Handles `review.call`, by which the Chair calls a review mission or an expert mission. The Vice-Chair signs if the
 /// Chair is to be reviewed. Fails with NOT_ELIGIBLE (a review of the signer), NOT_CHAIR, FIELD_OUT_OF_RANGE (the kind
 /// is a visit), EXISTS_ALREADY, NOT_A_PARTICIPANT (an applicant can receive only an expert mission), BAD_DATES,

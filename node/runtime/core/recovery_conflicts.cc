@@ -9,6 +9,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/rules.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
 #include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
@@ -125,8 +126,9 @@ bool RecoveryConflicts::signers_are_current(const consensus::QuorumCertificate& 
   const storage::Snapshot& state = parts_.execution.final_state();
   const ledger::Transaction records(state);
   const TimeMs now = ledger::ledger_time(state, state.tip().block_time_ms);
+  const std::uint32_t rules_version = ledger::newest_rules(state).number();
   const auto current = std::ranges::count_if(recovery_signers(message_of(recovery)), [&](const Validator& signer) {
-    const auto record = ledger::key_in_force(records, signer.key, signer.participant, now);
+    const auto record = ledger::key_in_force(records, signer.key, signer.participant, now, rules_version);
     return record || (record.error().reason != Reason::KEY_REVOKED && record.error().reason != Reason::KEY_EXPIRED);
   });
   return std::cmp_greater_equal(current, validators_of(parts_.genesis, state, recovery.epoch).quorum_size());

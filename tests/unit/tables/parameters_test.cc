@@ -17,7 +17,7 @@ using namespace kimberlite::test;
 /// Returns the rules' parameters as "name=value" pairs. The value is empty if the network does not set the parameter.
 std::string by_rules(const World& world) {
   auto network = world.state().record<v1::NetworkRecord>("network");
-  ledger::apply_due_parameter_changes(network, world.now());
+  ledger::apply_due_parameter_changes(network, world.now(), network.rules().number());
   const v1::Parameters& parameters = network.parameters();
   std::string text;
   for (int index = 0; index < v1::Parameters::descriptor()->field_count(); ++index) {

@@ -1,0 +1,27 @@
+#include "node/ledger/lookups/key_proofs.h"
+
+#include <string>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
+#include "proto/key_claim.h"
+
+namespace kimberlite::ledger {
+
+Result<void> check_key_proofs(const Context& context, const google::protobuf::Message& event) {
+  for (const NewKey& key : new_keys_in(event, context.chain_id, context.signer.party())) {
+    if (key.proof.empty() && context.has(RulesFeature::kEveryKeyProvesPossession))
+      return fail(Reason::MISSING_FIELD, std::string(key.field),
+                  concat({"the new key for ", key.description,
+                          " must prove that its holder agrees to the registration. Give the key's file instead of its "
+                          "public key, or have its holder run `kimberlite keys prove` and add that proof."}));
+    if (!key.proof.empty() && !is_proven(key))
+      return fail(
+          Reason::PROOF_INVALID, std::string(key.field),
+          concat({"the proof of ownership is invalid, because it is not the new key's signature for ", key.description,
+                  ". Have the key's holder create the proof again, for this network, participant and holder name."}));
+  }
+  return {};
+}
+
+}  // namespace kimberlite::ledger
