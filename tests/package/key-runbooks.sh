@@ -10,7 +10,9 @@ template_parameters+=("node_change_rest_hours = 0")
 readonly WITH_PASSPHRASE='s/^ *kimberlite /&--passphrase-file passphrase /'
 
 # Prints the public key that the last step created.
-created_key() { sed -n 's/^public key //p' "$folder/output"; }
+created_key() { grep -m 1 -oP '^public key +\K[0-9a-f]{64}' "$folder/output"; }
+# Prints the proof of possession that the last step created.
+created_proof() { grep -m 1 -oE '[0-9a-f]{128}' "$folder/output"; }
 # public_key CODE FILE
 public_key() { at "$1" <<<"kimberlite keys show $2" | grep -oE '[0-9a-f]{64}' | sed -n 1p; }
 
@@ -33,14 +35,15 @@ wait_until_all_vote() {
 
 crash_node() { kill -9 "$(cat "$folder/$1/run/kimberlited.pid")" && rm "$folder/$1/run/kimberlited.pid"; }
 
-# register_node_offline CODE PUBLIC_KEY: signs on ZA's machine, which has no node yet, and submits on BW's node.
+# register_node_offline CODE: registers the key that the last step created. Signs on ZA's machine, which has no node
+# yet, and submits on BW's node.
 register_node_offline() {
   local offline="$folder/ZA/root/offline"
   mkdir -p "$offline/keys/$1"
   cp "$folder/$1/root/genesis.json" "$offline/"
   cp "$folder/$1/root/keys/$1/root.key" "$offline/keys/$1/"
   run_step ZA keys.md "Sign with an offline root key" 1 \
-    "s/\\bZA\\b/$1/g; s/node register PUBLIC_KEY/--home offline node register $2/"
+    "s/\\bZA\\b/$1/g; s/node register PUBLIC_KEY/--home offline node register $(created_key)/; s/PROOF/$(created_proof)/"
   rm -r "$offline"
   send "$1.registration" ZA BW
   run_step BW keys.md "Sign with an offline root key" 2 "s/BW.registration/$1.registration/"
@@ -56,7 +59,7 @@ replace_node_key() {
 start_with_new_node_key() {
   local epoch
   run_step "$1" recover.md "Replace a lost machine" 1
-  register_node_offline "$1" "$(created_key)"
+  register_node_offline "$1"
   epoch=$(at BW <<<"kimberlite status" | grep -oP 'epoch \K\d+(?=, rules)')
   run_step "$1" recover.md "Replace a lost machine" 2
   # On an idle network, a node that has reached the current epoch can miss that epoch's blocks. The runbook advises a
@@ -73,7 +76,7 @@ test_office_and_root_keys() {
   at BW <<<"umask 077; echo 'seven quiet rivers at dawn' >passphrase"
   run_step BW keys.md "Register an office or a trader" 1 "$WITH_PASSPHRASE"
   key=$(created_key)
-  run_step BW keys.md "Register an office or a trader" 2 "s/PUBLIC_KEY/$key/"
+  run_step BW keys.md "Register an office or a trader" 2 "s/PUBLIC_KEY/$key/; s/PROOF/$(created_proof)/"
   run_step BW keys.md "Set a passphrase" 1 "$WITH_PASSPHRASE"
   run_step BW keys.md "Secure the recovery key" 1
   [ "$(grep -c "$(awk '/next.key/ { print $3 }' "$folder/output")" "$folder/output")" -eq 2 ] ||
@@ -100,14 +103,15 @@ test_office_and_root_keys() {
 
 # propose_root_key DEADLINE: opens a motion that assigns a new root key to AE, and supports it.
 propose_root_key() {
-  local new old closes=$1 code
+  local new proof old closes=$1 code
   heading "The participants propose a new root key"
   at AE <<<"umask 077; echo 'seven quiet rivers at dawn' >passphrase"
   run_step AE lost-keys.md "Both keys" 1 "$WITH_PASSPHRASE"
   new=$(created_key)
+  proof=$(created_proof)
   old=$(public_key AE keys/AE/root.key)
   run_step EC lost-keys.md "Both keys" 2 \
-    "s/assign EC/assign AE --closes $closes/; s/OLD_PUBLIC_KEY/$old/; s/NEW_PUBLIC_KEY/$new/"
+    "s/assign EC/assign AE --closes $closes/; s/OLD_PUBLIC_KEY/$old/; s/NEW_PUBLIC_KEY/$new/; s/PROOF/$proof/"
   for code in BW EC IN; do run_step "$code" lost-keys.md "Both keys" 3 "s/--as IN/--as $code/"; done
 }
 
@@ -119,7 +123,7 @@ test_node_keys() {
 
   # EC keeps its original key throughout. Without such a peer, each new node needs ten seconds to find the current keys.
   run_step BW keys.md "Replace the node key manually" 1
-  register_node_offline BW "$(created_key)"
+  register_node_offline BW
   for step in 2 3 4; do run_step BW keys.md "Replace the node key manually" "$step"; done
   wait_until_all_vote
 }
