@@ -103,7 +103,7 @@ std::string describe_unknown_word(const CLI::App& command, const std::string& wo
       for (const CLI::Option* option : at->get_options())
         if (option->nonpositional()) names.insert(option->get_name());
   } else {
-    for (const CLI::App* each : command.get_subcommands([](const CLI::App*) { return true; }))
+    for (const CLI::App* each : command.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); }))
       names.insert(each->get_name());
   }
   const std::string meant = nearest_name(typed, names);

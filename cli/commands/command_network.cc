@@ -1,4 +1,4 @@
-// The command `network new`, which creates the genesis document, keys and configuration of a local network.
+// The command `network create`, which creates the genesis document, keys and configuration of a local network.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <memory>
@@ -35,7 +35,11 @@ struct NewOptions {
   std::string name;
   std::string out;
   std::optional<std::uint16_t> base_port;
+  std::optional<std::uint32_t> rules;
 };
+
+/// The rules version of a network if neither the options nor the template state one.
+enum class UnstatedRules : std::uint8_t { kNewest, kReleasedDefault };
 
 Result<NetworkTemplate> wanted_network(const NewOptions& options) {
   if (options.template_file.empty()) {
@@ -89,14 +93,19 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
       << "Next: start the nodes, then run `kimberlite --home " << options.out << " status`.\n";
 }
 
-ExitCode make_network(const Context& context, const NewOptions& options) {
+ExitCode make_network(const Context& context, const NewOptions& options, UnstatedRules unstated) {
   auto wanted = wanted_network(options);
   if (!wanted) return context.report(wanted.error(), ExitCode::kUsage);
+  if (unstated == UnstatedRules::kNewest)
+    if (const auto chosen = choose_rules_version(*wanted, options.rules); !chosen)
+      return context.report(chosen.error(), ExitCode::kUsage);
   if (!options.name.empty()) wanted->genesis->set_network_name(options.name);
   const auto port = options.base_port ? *options.base_port : free_base_port(wanted->validators.size());
   if (!port) return context.report(port.error(), ExitCode::kUsage);
   const auto network = write_network(*wanted, options.out, *port);
   if (!network) return context.report(network.error(), ExitCode::kUsage);
+  if (unstated == UnstatedRules::kReleasedDefault && !wanted->states_rules)
+    context.err << "warning: " << default_rules_warning("`network new`", "use `kimberlite network create`") << '\n';
   constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses
   if (*port + kPorts > kOutgoingPortsFrom)
     context.err << "warning: the system uses ports from " << kOutgoingPortsFrom
@@ -106,14 +115,9 @@ ExitCode make_network(const Context& context, const NewOptions& options) {
   return ExitCode::kOk;
 }
 
-}  // namespace
-
-void add_network_commands(CLI::App& app, Context& context) {
-  auto* network =
-      app.add_subcommand("network", "Create a network, check its genesis document, or sign a disaster recovery")
-          ->require_subcommand(1);
-  auto* make = network->add_subcommand(
-      "new", "Create the genesis document, keys and configuration for a test network on this machine");
+CLI::App* add_create_command(CLI::App& network, Context& context, const std::string& name, UnstatedRules unstated) {
+  auto* make = network.add_subcommand(
+      name, "Create the genesis document, keys and configuration for a test network on this machine");
   const auto options = std::make_shared<NewOptions>();
   auto* from_template =
       make->add_option("--template", options->template_file, "TOML file that describes the network")->type_name("FILE");
@@ -139,8 +143,24 @@ void add_network_commands(CLI::App& app, Context& context) {
                    "First port number. Node i uses BASE+i for peers, BASE+100+i for gRPC and BASE+200+i for HTTP "
                    "(default: the first free range from 7100)")
       ->check(CLI::Range(1, 65535));
-  make->callback(
-      [&context, options] { context.action = [&context, options] { return make_network(context, *options); }; });
+  if (unstated == UnstatedRules::kNewest)
+    make->add_option("--rules", options->rules,
+                     "Rules version under which the network starts (default: the template's, or else the newest)");
+  make->callback([&context, options, unstated] {
+    context.action = [&context, options, unstated] { return make_network(context, *options, unstated); };
+  });
+  return make;
+}
+
+}  // namespace
+
+void add_network_commands(CLI::App& app, Context& context) {
+  auto* network =
+      app.add_subcommand("network", "Create a network, check its genesis document, or sign a disaster recovery")
+          ->require_subcommand(1);
+  add_create_command(*network, context, "create", UnstatedRules::kNewest);
+  // Scripts rely on the rules version that the released command gives them. The empty group hides it from the help.
+  add_create_command(*network, context, "new", UnstatedRules::kReleasedDefault)->group("");
 }
 
 }  // namespace kimberlite::cli

@@ -45,7 +45,7 @@ std::string overview(const CLI::App& app) {
   text += format_help_entry("kimberlite help commands", "All commands, with descriptions");
   text += format_help_entry("kimberlite help options", "Global options, such as --home and --json");
   text += format_help_entry("kimberlite help --help", "Other topics, such as exit codes");
-  return text + "\nTo try Kimberlite on this machine, run `kimberlite sandbox`.\n";
+  return text + "\nTo try Kimberlite on this machine, run `kimberlite sandbox start`.\n";
 }
 
 }  // namespace

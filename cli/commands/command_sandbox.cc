@@ -1,9 +1,11 @@
-// The command `sandbox`, which runs a local test network until it is interrupted.
+// The command `sandbox start`, which runs a local test network until it is interrupted.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <chrono>
 #include <csignal>
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "cli/commands/commands.h"
@@ -42,16 +44,35 @@ bool wait_for_stop_signal(const sigset_t& signals) {
   return sigtimedwait(&signals, nullptr, &kSignalPollInterval) > 0;
 }
 
+struct SandboxOptions {
+  std::string out = "kimberlite-sandbox";
+  std::optional<std::uint32_t> rules;
+  bool released_default = false;  ///< A new network gets kDefaultRulesVersion, and `rules` is unused.
+};
+
+/// Fails if the existing sandbox in `home` was not created under `rules`.
+Result<void> check_sandbox_rules(const GlobalOptions& home, std::uint32_t rules) {
+  TRY_ASSIGN(const auto document, load_home_genesis(home));
+  const std::uint32_t existing = starting_rules_version(*document.genesis);
+  if (existing == rules) return {};
+  return fail(Reason::BAD_REQUEST, "--rules",
+              "the sandbox in " + home.home + " was created under rules version " + std::to_string(existing) +
+                  ". Omit --rules to resume it, or choose another folder with --out.");
+}
+
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
-Result<ClientConfig> open_sandbox(const std::filesystem::path& folder) {
+Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const SandboxOptions& sandbox) {
   std::error_code status;
   if (std::filesystem::exists(folder / "genesis.json", status)) {
     GlobalOptions options;
     options.home = folder.string();
+    if (sandbox.rules) TRY(check_sandbox_rules(options, *sandbox.rules));
     return load_client_config(options, false);
   }
+  NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
+  if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
   TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));
-  TRY_ASSIGN(auto made, write_network(simple_network(kSandboxNodes, "wall"), folder, port));
+  TRY_ASSIGN(auto made, write_network(wanted, folder, port));
   return std::move(made.client);
 }
 
@@ -100,9 +121,12 @@ void print_sandbox(const Context& context, const ClientConfig& config, const std
       << std::flush;
 }
 
-ExitCode run_sandbox(const Context& context, const std::string& out, const std::string& example) {
-  const std::filesystem::path folder = std::filesystem::absolute(out).lexically_normal();
-  const auto config = open_sandbox(folder);
+ExitCode run_sandbox(const Context& context, const SandboxOptions& options, const std::string& example) {
+  if (options.released_default)
+    context.err << "warning: " << default_rules_warning("`sandbox` without `start`", "use `kimberlite sandbox start`")
+                << '\n';
+  const std::filesystem::path folder = std::filesystem::absolute(options.out).lexically_normal();
+  const auto config = open_sandbox(folder, options);
   if (!config) return context.report(config.error(), ExitCode::kUsage);
   const sigset_t signals = block_stop_signals();
   NodeProcesses processes;
@@ -121,14 +145,21 @@ ExitCode run_sandbox(const Context& context, const std::string& out, const std::
 }  // namespace
 
 void add_sandbox_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("sandbox", "Run a four-node test network on this machine");
-  const auto out = std::make_shared<std::string>("kimberlite-sandbox");
-  command->add_option("--out", *out, "Folder for the sandbox's keys and data; an existing sandbox in it is resumed")
+  auto* sandbox = app.add_subcommand("sandbox", "Run a four-node test network on this machine");
+  auto* start = sandbox->add_subcommand("start", "Start a four-node test network, and run it until you press Ctrl-C");
+  const auto options = std::make_shared<SandboxOptions>();
+  start
+      ->add_option("--out", options->out,
+                   "Folder for the sandbox's keys and data; an existing sandbox in it is resumed")
       ->type_name("DIR")
       ->capture_default_str();
-  command->callback([&app, &context, out] {
-    context.action = [&app, &context, out] {
-      return run_sandbox(context, *out, example_of(*app.get_subcommand("issue")));
+  start->add_option("--rules", options->rules, "Rules version under which a new sandbox starts (default: the newest)");
+  // The released form of the command has no `start`. The empty group hides its option from the help.
+  sandbox->add_option("--out", options->out)->group("");
+  sandbox->callback([&app, &context, start, options] {
+    options->released_default = !start->parsed();
+    context.action = [&app, &context, options] {
+      return run_sandbox(context, *options, example_of(*app.get_subcommand("issue")));
     };
   });
 }

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
 #include "cli/network/founding.h"
@@ -11,6 +12,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/membership/write_quota.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -41,7 +43,7 @@ boost::json::object effective_fields(v1::Genesis genesis) {
     parameters.set_motion_valid_days(kMotionValidDaysDefault);
   parameters.MergeFrom(genesis.parameters());
   *genesis.mutable_parameters() = std::move(parameters);
-  genesis.set_rules(std::max(genesis.rules(), kFirstRulesVersion));
+  genesis.set_rules(starting_rules_version(genesis));
   return all_fields(genesis);
 }
 
@@ -113,7 +115,7 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   FieldList fields;
   fields.add("network", genesis.network_name());
   fields.add("begins", format_time(TimeMs{genesis.genesis_time_ms()}));
-  fields.add("rules version", std::to_string(std::max(genesis.rules(), kFirstRulesVersion)));
+  fields.add("rules version", std::to_string(starting_rules_version(genesis)));
   fields.add("read access", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "public" : "members only");
   fields.add("chair",
              genesis.chair().chair() +
@@ -160,6 +162,15 @@ void print_differences(const std::vector<FieldDifference>& differences, std::str
   for (const FieldDifference& one : differences)
     lines.add("* " + one.path, one.actual + "  [" + std::string(reference) + ": " + one.expected + "]");
   lines.print(out);
+}
+
+std::string old_rules_warning(const v1::Genesis& genesis) {
+  const std::uint32_t newest = ledger::newest_supported_rules_version();
+  if (starting_rules_version(genesis) >= newest) return "";
+  return absl::StrCat("the network starts under the old rules version ", starting_rules_version(genesis),
+                      ". To found it under the newest version, put `rules = ", newest,
+                      "` in the template and run `kimberlite network gather` again. If the network already runs, "
+                      "`kimberlite status` shows its current version.");
 }
 
 void print_genesis(const GenesisDocument& document, std::ostream& out) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <ostream>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -24,6 +25,9 @@ std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& docume
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
                                                                const v1::Genesis& network_template,
                                                                const std::vector<v1::Genesis>& offers);
+
+/// Returns a warning if the network starts under an older rules version than the newest, and otherwise "".
+std::string old_rules_warning(const v1::Genesis& genesis);
 
 /// Prints every field of the document, a summary, the differences from the defaults and the fingerprint.
 void print_genesis(const GenesisDocument& document, std::ostream& out);

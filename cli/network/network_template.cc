@@ -1,7 +1,9 @@
 #include "cli/network/network_template.h"
 
+#include <absl/strings/str_cat.h>
 #include <toml++/toml.h>
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <optional>
@@ -244,21 +246,23 @@ Result<json::object> read_tables(std::string_view toml_text, const std::string& 
   }
 }
 
+void set_rules_version(v1::Genesis& genesis, std::uint32_t version) {
+  // Leave version 1 unset, to match releases that had no rules versions.
+  genesis.set_rules(version == kFirstRulesVersion ? 0 : version);
+}
+
 /// Parses the network-wide fields of a template, which is everything except the participants.
 Result<NetworkTemplate> read_network(const json::object& document) {
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};
   TRY(message_from_json(document, *result.genesis));
   result.genesis->set_format(kGenesisFormat);
-  if (!document.contains("rules")) {
-    result.genesis->set_rules(kDefaultRulesVersion);
-  } else if (result.genesis->rules() > ledger::newest_supported_rules_version()) {
+  result.states_rules = document.contains("rules");
+  if (result.genesis->rules() > ledger::newest_supported_rules_version())
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "the newest rules version that this release supports is " +
                     std::to_string(ledger::newest_supported_rules_version()) +
                     ". Set a lower version in the template, or upgrade kimberlite.");
-  } else if (result.genesis->rules() == kFirstRulesVersion) {
-    result.genesis->clear_rules();  // Leave version 1 unset, to match releases that had no rules versions.
-  }
+  set_rules_version(*result.genesis, result.states_rules ? result.genesis->rules() : kDefaultRulesVersion);
   set_default_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
   if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(now().value);
   for (auto& measure : *result.genesis->mutable_measures())
@@ -267,6 +271,32 @@ Result<NetworkTemplate> read_network(const json::object& document) {
 }
 
 }  // namespace
+
+Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::uint32_t> version) {
+  const std::uint32_t newest = ledger::newest_supported_rules_version();
+  if (version && (*version < kFirstRulesVersion || *version > newest))
+    return fail(Reason::FIELD_OUT_OF_RANGE, "--rules",
+                absl::StrCat("this release supports rules versions ", kFirstRulesVersion, " to ", newest,
+                             ". Choose one of them, or omit --rules."));
+  if (!network.states_rules) {
+    set_rules_version(*network.genesis, version.value_or(newest));
+  } else if (const std::uint32_t stated = starting_rules_version(*network.genesis); version && *version != stated) {
+    return fail(Reason::BAD_REQUEST, "--rules",
+                absl::StrCat("the template states rules version ", stated, ", but --rules is ", *version,
+                             ". Omit --rules, or change `rules` in the template."));
+  }
+  return {};
+}
+
+std::uint32_t starting_rules_version(const v1::Genesis& genesis) {
+  return std::max(genesis.rules(), kFirstRulesVersion);
+}
+
+std::string default_rules_warning(std::string_view subject, std::string_view remedy) {
+  return absl::StrCat(std::string(subject), " creates networks under the old rules version ", kDefaultRulesVersion,
+                      ". For the newest version, ", ledger::newest_supported_rules_version(), ", ", std::string(remedy),
+                      ".");
+}
 
 Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const std::string& file) {
   TRY_ASSIGN(auto document, read_tables(toml_text, file));

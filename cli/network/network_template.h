@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <set>
@@ -29,7 +30,20 @@ inline constexpr std::int64_t kTradersMax = 99;
 struct NetworkTemplate {
   std::shared_ptr<v1::Genesis> genesis;  ///< without generated keys and node addresses
   std::set<std::string> validators;      ///< codes of participants that run a voting node
+  bool states_rules = false;             ///< If false, `genesis` has kDefaultRulesVersion.
 };
+
+/// Makes the network start under rules version `version`, which is the value of `--rules`. Without a version, it keeps
+/// the one that the template states, or else uses the newest. Fails with FIELD_OUT_OF_RANGE if this release does not
+/// support the version, and with BAD_REQUEST if the template states another.
+Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::uint32_t> version);
+
+/// Returns the rules version under which the network starts.
+std::uint32_t starting_rules_version(const v1::Genesis& genesis);
+
+/// Returns the warning for a released default that keeps kDefaultRulesVersion. `subject` is the command or file that
+/// has this default, and `remedy` is the instruction for getting the newest version, without a full stop.
+std::string default_rules_warning(std::string_view subject, std::string_view remedy);
 
 /// Parses a TOML template. Fails with BAD_CONFIGURATION, UNKNOWN_FIELD, BAD_AMOUNT or BAD_DATES, naming the key's path.
 Result<NetworkTemplate> parse_network_template(std::string_view toml, const std::string& file);

@@ -1,4 +1,4 @@
-// Tests `network new`, offers, templates and client.toml. The generated files must be readable, and errors must be
+// Tests `network create`, offers, templates and client.toml. The generated files must be readable, and errors must be
 // reported before any file is written.
 #include "cli/network/network_writer.h"
 
@@ -12,12 +12,15 @@
 #include "cli/home/files.h"
 #include "cli/home/wallet.h"
 #include "cli/network/founding.h"
+#include "cli/network/genesis_review.h"
 #include "cli/run.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
+#include "proto/rules_features.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
 #include "tests/world/must.h"
+#include "tests/world/ports.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -77,6 +80,86 @@ TEST(NetworkNew, AReplayNetworkCanBeginInThePast) {
   };
   EXPECT_THAT(refusal_of({"--begin", "2007-01-01"}), ::testing::HasSubstr("--clock replay"));
   EXPECT_THAT(refusal_of({"--clock", "replay", "--begin", "2007"}), ::testing::HasSubstr("BAD_DATES --begin"));
+}
+
+/// Runs a command that creates a network. Returns the `rules` of its genesis document, or the exit code if it fails,
+/// and then the standard error. A template with one participant and the lines `template_lines` is used if they are
+/// given.
+std::string rules_created_by(std::vector<std::string> words, const std::string& template_lines = "") {
+  const TemporaryFolder folder;
+  const test::PortRange ports;
+  const auto out = folder.path() / "net";
+  words.insert(words.end(), {"--out", out.string(), "--base-port", std::to_string(ports.first())});
+  if (!template_lines.empty()) {
+    const auto file = folder.path() / "t.toml";
+    std::ofstream(file) << template_lines << R"(
+network_name = "kp.example/test"
+clock = "wall"
+log_readers = "public"
+development = true
+chair = {chair = "BW", term = 2007}
+[[participants]]
+code = "BW"
+name = "Botswana"
+role = "producer"
+member_states = 1
+validator = true
+bodies = [{code = "BW-AUTHORITY", exporting = true, importing = true}]
+receipt_policy = "authority_only"
+)";
+    words.insert(words.end(), {"--template", file.string()});
+  }
+  std::ostringstream printed;
+  std::ostringstream errors;
+  const ExitCode code = run(words, printed, errors);
+  if (code == ExitCode::kOk)
+    return std::to_string(load_genesis(out / "genesis.json").value().genesis->rules()) + errors.str();
+  EXPECT_FALSE(std::filesystem::exists(out));
+  return "exit " + std::to_string(static_cast<int>(code)) + " " + errors.str();
+}
+
+TEST(NetworkCreate, UsesTheNewestRulesUnlessAnotherVersionIsStated) {
+  const std::string newest = std::to_string(kNewestRulesVersion);
+  EXPECT_EQ(rules_created_by({"network", "create"}), newest);
+  EXPECT_EQ(rules_created_by({"network", "create", "--rules", "3"}), "3");
+  EXPECT_EQ(rules_created_by({"network", "create", "--rules", "1"}), "0");  // Version 1 is stored as unset.
+  EXPECT_EQ(rules_created_by({"network", "create"}, "# no rules"), newest);
+  EXPECT_EQ(rules_created_by({"network", "create", "--rules", "3"}, "# no rules"), "3");
+  EXPECT_EQ(rules_created_by({"network", "create"}, "rules = 2"), "2");
+  EXPECT_EQ(rules_created_by({"network", "create", "--rules", "1"}, "rules = 1"), "0");
+}
+
+TEST(NetworkCreate, RefusesAnUnsupportedOrConflictingRulesVersion) {
+  EXPECT_THAT(rules_created_by({"network", "create", "--rules", "3"}, "rules = 2"),
+              testing::HasSubstr("the template states rules version 2, but --rules is 3"));
+  for (const std::uint32_t version : {0U, kNewestRulesVersion + 1})
+    EXPECT_THAT(rules_created_by({"network", "create", "--rules", std::to_string(version)}),
+                testing::HasSubstr("FIELD_OUT_OF_RANGE --rules"));
+}
+
+TEST(NetworkNew, KeepsTheReleasedRulesVersionAndWarns) {
+  const std::string warned =
+      "2warning: `network new` creates networks under the old rules version 2. For the newest version, " +
+      std::to_string(kNewestRulesVersion) + ", use `kimberlite network create`.\n";
+  EXPECT_EQ(rules_created_by({"network", "new"}), warned);
+  EXPECT_EQ(rules_created_by({"network", "new"}, "# no rules"), warned);
+  EXPECT_EQ(rules_created_by({"network", "new"}, "rules = 3"), "3");
+}
+
+TEST(Sandbox, RefusesToResumeUnderAnotherRulesVersion) {
+  const TemporaryFolder folder;
+  const auto out = folder.path() / "net";
+  ASSERT_TRUE(write_somewhere(simple_network(4, "wall"), out));
+  std::ostringstream printed;
+  EXPECT_EQ(run({"sandbox", "start", "--rules", "3", "--out", out.string()}, printed, printed), ExitCode::kUsage);
+  EXPECT_THAT(printed.str(), testing::HasSubstr("was created under rules version 2. Omit --rules"));
+}
+
+TEST(GenesisReview, WarnsOnlyAboutAnOldRulesVersion) {
+  v1::Genesis genesis;
+  EXPECT_THAT(old_rules_warning(genesis), testing::StartsWith("the network starts under the old rules version 1."));
+  genesis.set_rules(kNewestRulesVersion);
+  EXPECT_EQ(old_rules_warning(genesis), "");
 }
 
 // After a node's folder is handed to its operator, no copy of the node key may remain.
