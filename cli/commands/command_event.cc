@@ -13,10 +13,13 @@
 #include "cli/commands/event_groups.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/event_verbs.h"
+#include "cli/event/key_review.h"
 #include "cli/home/token_key.h"
 #include "cli/terminal/colour.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/options.pb.h"
+#include "proto/base/printable.h"
+#include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
@@ -26,9 +29,12 @@ namespace {
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
-/// Prints whether the ledger accepted or refused the event, and returns the exit code.
+constexpr std::string_view kReplaceEvent = "key.replace";
+
+/// Prints whether the ledger accepted or refused the event, and returns the exit code. `more` has further members for
+/// the JSON output.
 ExitCode print_submission_result(const Context& context, EventSubmission& submission, const Verdict& verdict,
-                                 bool dry_run) {
+                                 bool dry_run, const json::object& more = {}) {
   if (context.options.json) {
     json::object object{{"outcome", verdict.refusal ? "refused"
                                     : dry_run       ? "would be accepted"
@@ -48,7 +54,9 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
     } else {
       object["height"] = verdict.height;
       object["log_index"] = verdict.log_index;
+      if (const std::string id = dry_run ? "" : submission.created_id(); !id.empty()) object["created_id"] = id;
     }
+    object.insert(more.begin(), more.end());
     context.out << object << '\n';
   }
   if (verdict.refusal) {
@@ -70,6 +78,24 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
   if (!context.out.flush())
     // Standard output failed, so report the envelope id on standard error.
     context.err << "accepted; envelope " << verdict.id.hex() << '\n';
+  return ExitCode::kOk;
+}
+
+/// Prints the result of an accepted `key.replace`, and reviews the keys that the old root key has left behind.
+ExitCode report_key_replacement(const Context& context, EventSubmission& submission, const Verdict& verdict,
+                                const EventArguments& arguments) {
+  if (!context.options.json) print_submission_result(context, submission, verdict, false);
+  const auto review = review_keys(context, {submission.party(), arguments.revoke_since, arguments.yes, verdict.node});
+  if (context.options.json)
+    print_submission_result(context, submission, verdict, false,
+                            review ? json::object{{"key_review", *review}} : json::object());
+  // Only participants have keys below their top-level key.
+  if (review || review.error().reason == Reason::NOT_FOUND) return ExitCode::kOk;
+  context.err << "warning: the root key was replaced, but the review of the other keys failed. Do not replace the key "
+                 "again. Run `kimberlite key review --as "
+              << submission.party() << "` instead.\n";
+  if (!arguments.revoke_since.empty()) return context.report(review.error());
+  context.err << "warning: " << printable(review.error().to_string()) << '\n';
   return ExitCode::kOk;
 }
 
@@ -98,6 +124,9 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
     const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
     return context.report(verdict.error(), own ? ExitCode::kUsage : code);
   }
+  if (submission.action() == kReplaceEvent && !verdict->refusal && !arguments.dry_run &&
+      has_feature(submission.rules_version(), RulesFeature::kRecoveryUndoesRecentActs))
+    return report_key_replacement(context, submission, *verdict, arguments);
   return print_submission_result(context, submission, *verdict, arguments.dry_run);
 }
 
@@ -245,8 +274,7 @@ void add_proposal(CLI::App& command, ProposalArguments& arguments) {
   auto* propose =
       command.add_option("--propose", arguments.motion,
                          "Open a motion with this id that proposes the event, instead of submitting the event. After "
-                         "the motion is adopted, repeat the command with --motion in place of --propose. From rules "
-                         "version 3, you can run `kimberlite motion carry-out` instead");
+                         "the motion is adopted, run `kimberlite motion carry-out`. Needs rules version 3 or later");
   propose->type_name("MOTION");
   command
       .add_option("--closes", arguments.closes,
@@ -255,7 +283,8 @@ void add_proposal(CLI::App& command, ProposalArguments& arguments) {
       ->needs(propose);
   command
       .add_option("--meeting", arguments.meeting,
-                  "Id of the meeting that decides the motion; the meeting must be in session")
+                  "Id of the meeting that decides the motion; the meeting must be in session. From rules version 4, "
+                  "open a reserved matter early enough for the full time for objections to end during the meeting")
       ->type_name("ID")
       ->needs(propose);
 }
@@ -281,12 +310,49 @@ void require_motion(const EventVerb& verb, const EventArguments& arguments) {
   if (arguments.texts.at(motion->flag).empty()) throw CLI::RequiredError(motion->flag);
 }
 
-void add_send_options(CLI::App& command, EventArguments& arguments) {
+void add_send_options(CLI::App& command, EventArguments& arguments, bool depends_on_rules = false) {
   command.add_flag("--yes,-y", arguments.yes, "Submit without asking for confirmation");
   command.add_flag("--dry-run", arguments.dry_run,
                    "Check whether the ledger would accept the event, without submitting it");
-  command.add_option("--save", arguments.save, "Save the signed event to this file instead of submitting it")
-      ->type_name("FILE");
+  auto* save =
+      command.add_option("--save", arguments.save, "Save the signed event to this file instead of submitting it")
+          ->type_name("FILE");
+  if (!depends_on_rules) return;
+  command
+      .add_option("--rules", arguments.rules,
+                  "The network's current rules version, for --save when no node responds (default: the version in the "
+                  "genesis document)")
+      ->type_name("N")
+      ->check(CLI::Range(kFirstRulesVersion, kNewestRulesVersion).description(""))
+      ->needs(save);
+}
+
+CLI::Option* add_revoke_since(CLI::App& command, std::string& time) {
+  return command
+      .add_option("--revoke-since", time,
+                  "Revoke the keys that the old root key, or an office that it registered, has added since this date "
+                  "or time. Needs rules version 4 or later")
+      ->type_name("TIME");
+}
+
+/// Adds --office or --trader to the command of an event that one of them can sign.
+void add_holder_option(CLI::App& command, const EventVerb& verb, std::string& holder) {
+  const v1::EventOption::Signer signer = verb.event->option->signed_by();
+  const bool by_trader = signer == v1::EventOption::TRADER;
+  if (!by_trader && !verb.group.empty() && !office_may_sign(*verb.event)) return;
+  const char* help = "Office that signs (default: the signing party's first office that may sign this event)";
+  if (by_trader)
+    help = is_about_certificate(verb) ? "Trader that signs (default: the trader named on the certificate)"
+                                      : "Trader that signs (default: the trader whose key is in the home folder)";
+  else if (verb.group == "key")
+    help = "Office that signs instead of the root key, which is possible only for the key of a trader";
+  command.add_option(by_trader ? "--trader,--body" : "--office,--body", holder, help)->type_name("NAME");
+}
+
+/// Returns whether the client builds the event differently under different rules versions: as a motion, or with a proof
+/// of possession.
+bool built_for_rules_version(const EventKind& event) {
+  return !event.option->decides().empty() || event.type->FindFieldByName("proof") != nullptr;
 }
 
 void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
@@ -297,23 +363,14 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const auto arguments = std::make_shared<EventArguments>();
   command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, argument_help(*verb.first))
       ->required();
-  const bool named = event.signed_by() == v1::EventOption::OWN_KEY || verb.about_no_certificate;
+  const bool named = needs_signing_party(verb);
   command
       ->add_option("--as", arguments->party,
                    std::string("Code of the party that signs, such as BW") +
                        (named ? "" : " (default: the party responsible for this event)"))
       ->type_name("CODE")
       ->required(named);
-  const bool by_trader = event.signed_by() == v1::EventOption::TRADER;
-  if (verb.group.empty() || by_trader) {
-    command
-        ->add_option(
-            by_trader ? "--trader,--body" : "--office,--body", arguments->holder,
-            !by_trader ? "Office that signs (default: the signing party's first office that may sign this event)"
-            : is_about_certificate(verb) ? "Trader that signs (default: the trader named on the certificate)"
-                                         : "Trader that signs (default: the trader whose key is in the home folder)")
-        ->type_name("NAME");
-  }
+  add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
   if (verb.event->name == kAdmissionEvent) {
     for (const EventOption& option : verb.options)
@@ -325,7 +382,9 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
         ->type_name("FILE");
   }
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
-  add_send_options(*command, *arguments);
+  add_send_options(*command, *arguments, built_for_rules_version(*verb.event));
+  if (verb.event->name == kReplaceEvent)
+    add_revoke_since(*command, arguments->revoke_since)->excludes("--save")->excludes("--dry-run");
   const auto others = std::make_shared<std::vector<std::string>>();
   if (accepts_several_certificates(verb))
     command
@@ -354,6 +413,29 @@ void add_carry_out(CLI::App& app, Context& context) {
   });
 }
 
+/// Adds `key review`. REQUIRES: the `key` command exists.
+void add_key_review(CLI::App& app, Context& context) {
+  auto* command = app.get_subcommand("key")->add_subcommand(
+      "review", "List the keys that your previous root key registered, and revoke those that you do not trust");
+  const auto arguments = std::make_shared<KeyReviewArguments>();
+  command->add_option("--as", arguments->party, "Code of the participant whose root key was replaced")
+      ->type_name("CODE")
+      ->required();
+  add_revoke_since(*command, arguments->revoke_since);
+  command->add_flag("--yes,-y", arguments->yes, "Do not ask which keys to revoke");
+  command->footer(
+      "Keys from the genesis document, from an admission or from before rules version 4 have no registration time. The "
+      "command lists them, but --revoke-since never revokes them.");
+  command->callback([&context, arguments] {
+    context.action = [&context, arguments] {
+      const auto review = review_keys(context, *arguments);
+      if (!review) return context.report(review.error());
+      if (context.options.json) context.out << *review << '\n';
+      return ExitCode::kOk;
+    };
+  });
+}
+
 }  // namespace
 
 void add_event_commands(CLI::App& app, Context& context) {
@@ -372,6 +454,7 @@ void add_event_commands(CLI::App& app, Context& context) {
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::submit_raw, *arguments); };
   });
   add_carry_out(app, context);
+  add_key_review(app, context);
 }
 
 }  // namespace kimberlite::cli

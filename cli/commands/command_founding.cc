@@ -1,5 +1,6 @@
 // The commands `offer`, `network gather` and `network check`, with which participants found a network without sharing
 // secret keys.
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <google/protobuf/util/json_util.h>
 
@@ -8,6 +9,7 @@
 #include <boost/json.hpp>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -37,7 +39,7 @@ namespace {
 
 namespace json = boost::json;
 
-/// Room for the blank line and the signature line that end an offer.
+/// Room for one of the lines that end an offer: its signature, or the proof of one key.
 constexpr std::size_t kOfferSignatureBytesMax = 128;
 
 struct OfferArguments {
@@ -51,6 +53,7 @@ struct OfferArguments {
   std::vector<std::string> offices;
   std::vector<std::string> traders;
   std::vector<std::string> lots;
+  std::vector<std::string> proofs;
   std::string out;
 };
 
@@ -136,11 +139,58 @@ Result<v1::Genesis> checked_offer(const OfferArguments& arguments, const PublicK
   }
   TRY(add_keys(key_of, arguments, participant));
   TRY(check_offer(part, kNewestRulesVersion, file));
-  if (format_genesis(part).size() + kOfferSignatureBytesMax > kNoteBytesMax)
+  const std::size_t keys = keys_in_offer(part).size();
+  const std::size_t signatures = 1 + (keys <= kOfferProofsMax ? keys : 0);
+  if (format_genesis(part).size() + signatures * kOfferSignatureBytesMax > kNoteBytesMax)
     return fail(Reason::BAD_REQUEST, file,
                 "the offer would be larger than the limit of " + std::to_string(kNoteBytesMax) +
                     " bytes. Register some of the traders later, or combine lots.");
   return part;
+}
+
+/// Parses and verifies the values of --proof, each of which is "KEY:SIGNATURE" for one of the keys in `part`.
+Result<ProofsByKey> typed_offer_proofs(const std::vector<std::string>& values, const v1::Genesis& part) {
+  std::vector<NewKey> keys = keys_in_offer(part);
+  ProofsByKey proofs;
+  for (const std::string& typed : values) {
+    const std::size_t colon = typed.find(':');
+    const auto key = std::ranges::find(keys, from_hex(typed.substr(0, colon)).value_or(""), &NewKey::public_key);
+    if (colon == std::string::npos || key == keys.end())
+      return fail(Reason::BAD_REQUEST, "--proof",
+                  "each proof must have the form KEY:SIGNATURE, where KEY is a public key that you gave with "
+                  "--node-key, --office or --trader. Check the public key.");
+    key->proof = from_hex(typed.substr(colon + 1)).value_or("");
+    if (!is_proven(*key))
+      return fail(Reason::BAD_REQUEST, "--proof",
+                  absl::StrCat("the proof for ", key->description,
+                               " is not valid. Have the key's holder create it with `kimberlite keys prove` and the "
+                               "option --admission."));
+    proofs.emplace(key->public_key, Signature::from_bytes(key->proof).value());
+  }
+  return proofs;
+}
+
+/// The keys in the home folder that an offer uses, by public key.
+using OfferKeys = std::map<std::string, const SecretKey*>;
+
+/// Adds the proofs of the keys in the home folder to those that were `typed`, and warns about keys that have none.
+ProofsByKey complete_offer_proofs(const Context& context, const v1::Genesis& part, const OfferKeys& own,
+                                  ProofsByKey typed) {
+  const std::vector<NewKey> keys = keys_in_offer(part);
+  if (keys.size() > kOfferProofsMax) return {};  // Such an offer can only found a network, which needs no proofs.
+  std::vector<std::string> unproven;
+  for (const NewKey& key : keys) {
+    if (const auto secret = own.find(key.public_key); secret != own.end())
+      typed.emplace(key.public_key, secret->second->sign_tagged(kKeyClaimTag, key.claim));
+    if (!typed.contains(key.public_key)) unproven.push_back(key.description);
+  }
+  if (!unproven.empty())
+    context.err << "warning: the offer has no proof of possession for these keys: " << absl::StrJoin(unproven, ", ")
+                << ". You can found a network with it. To join a network under rules version "
+                << first_version_with(RulesFeature::kEveryKeyProvesPossession)
+                << " or later, have each key's holder run `kimberlite keys prove` with --admission, and write the "
+                   "offer again with --proof KEY:SIGNATURE.\n";
+  return typed;
 }
 
 Result<void> write_offer(const Context& context, const OfferArguments& arguments, const std::string& file) {
@@ -149,15 +199,17 @@ Result<void> write_offer(const Context& context, const OfferArguments& arguments
     return fail(Reason::BAD_REQUEST, file, "this file already exists. Choose another file name with --out.");
   // Check with placeholder keys first, so that a rejected offer leaves no key files behind.
   const auto placeholder = [](const std::string& name) { return std::string(sha256(name).view()); };
-  TRY(checked_offer(arguments, placeholder, file));
+  TRY_ASSIGN(const auto draft, checked_offer(arguments, placeholder, file));
+  TRY_ASSIGN(const auto typed_proofs, typed_offer_proofs(arguments.proofs, draft));
+  OfferKeys own;
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   const auto home_key = [&](const std::string& name) -> Result<std::string> {
     TRY_ASSIGN(const auto signer, wallet.find_or_create(arguments.code, name, true));
-    return std::string(signer.key->public_key().view());
+    return own.emplace(signer.key->public_key().view(), signer.key).first->first;
   };
   TRY_ASSIGN(const auto part, checked_offer(arguments, home_key, file));
   TRY_ASSIGN(const auto root, wallet.root(arguments.code));
-  return write_new_file(file, format_offer(part, *root.key));
+  return write_new_file(file, format_offer(part, *root.key, complete_offer_proofs(context, part, own, typed_proofs)));
 }
 
 ExitCode make_offer(const Context& context, OfferArguments arguments) {
@@ -206,11 +258,17 @@ Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& argument
   return genesis_from_offers(wanted, offers);
 }
 
+void warn_about_old_rules(const Context& context, const GenesisDocument& document) {
+  if (const std::string warning = old_rules_warning(*document.genesis); !warning.empty())
+    context.err << "warning: " << warning << '\n';
+}
+
 ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
   const auto document = genesis_from_offer_files(arguments);
   if (!document) return context.report(document.error(), ExitCode::kUsage);
   if (const auto written = write_new_file(arguments.out, document->bytes); !written)
     return context.report(written.error());
+  warn_about_old_rules(context, *document);
   if (context.options.json) {
     context.out << json::object{{"file", arguments.out}, {"chain_id", document->chain_id.hex()}} << '\n';
     return ExitCode::kOk;
@@ -334,6 +392,8 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
   }
   if (const std::string warning = changed_genesis_warning(*document); !warning.empty())
     context.err << "warning: " << warning << '\n';
+  // A running network may have been upgraded since its genesis.
+  if (!arguments.joining) warn_about_old_rules(context, *document);
   if (comparison->problems.empty()) return ExitCode::kOk;
   const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
   if (!comparison->contradicts)
@@ -391,6 +451,11 @@ void add_offer(CLI::App& app, Context& context) {
       ->type_name("NAME[:KEY]");
   command->add_option("--trader", arguments->traders, "Trader to register, optionally with its public key (repeatable)")
       ->type_name("NAME[:KEY]");
+  command
+      ->add_option("--proof", arguments->proofs,
+                   "Proof of possession for a key that you gave as a public key, from `kimberlite keys prove` with "
+                   "--admission (repeatable)")
+      ->type_name("KEY:SIGNATURE");
   command
       ->add_option("--lot", arguments->lots,
                    "Lot of rough diamonds that the participant already has when it joins, such as OPEN-BW:BW:1000.00 "

@@ -1,7 +1,8 @@
-// The commands `keys new`, `token`, `protect`, `unprotect` and `show`, which manage local key files, and `whoami`. They
-// never transmit a secret key and never overwrite one key with another.
+// The commands `keys new`, `token`, `protect`, `unprotect`, `show` and `prove`, which work on local key files, and
+// `whoami`. They never transmit a secret key and never overwrite one key with another.
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <memory>
@@ -16,7 +17,10 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
 #include "proto/digest.h"
+#include "proto/key_claim.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -143,6 +147,74 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files) {
   return ExitCode::kOk;
 }
 
+struct KeyProofArguments {
+  std::string file;
+  std::string party;
+  std::string use;  ///< one of kKeyUses, or the code of an office, trader or delegate
+  bool admission = false;
+};
+
+constexpr std::array kKeyUses{kRootKeyUse, kNodeKeyUse, kObserverKeyUse, kAssignedKeyUse};
+
+/// Returns the claim that the key must sign for the given party and use.
+Result<std::string> claim_to_prove(const Context& context, const KeyProofArguments& arguments) {
+  const bool is_holder = std::ranges::find(kKeyUses, arguments.use) == kKeyUses.end();
+  if (!is_party_code(arguments.party))
+    return fail(Reason::BAD_REQUEST, "--party",
+                "this is not the code of a party. Give the code in capital letters, such as BW.");
+  if (is_holder && !is_holder_code(arguments.use))
+    return fail(Reason::BAD_REQUEST, "--for",
+                "this is not a use of a key. Give root, node, observer or assigned, or the code of an office, a trader "
+                "or a delegate in capital letters, such as BW-AUTHORITY.");
+  if (!is_holder || arguments.admission) return key_claim({}, arguments.party, arguments.use);
+  auto genesis = load_home_genesis(context.options);
+  if (genesis) return key_claim(genesis->chain_id.view(), arguments.party, arguments.use);
+  return fail(genesis.error().reason, genesis.error().field,
+              "a proof for `kimberlite key register` names the network, so it needs a valid genesis.json in the home "
+              "folder. Choose that folder with --home. If the key is for an offer or an admission, add --admission.");
+}
+
+ExitCode prove_key(const Context& context, const KeyProofArguments& arguments) {
+  const auto claim = claim_to_prove(context, arguments);
+  if (!claim) return context.report(claim.error(), ExitCode::kUsage);
+  const auto key = load_key(arguments.file, context.err);
+  if (!key) return context.report(key.error());
+  const std::string public_key = key->public_key().hex();
+  const std::string proof = to_hex(key->sign_tagged(kKeyClaimTag, *claim).view());
+  if (context.options.json) {
+    context.out << json::object{{"file", arguments.file}, {"public_key", public_key}, {"proof", proof}} << '\n';
+    return ExitCode::kOk;
+  }
+  context.out << proof << '\n' << std::flush;
+  context.err << "Next: send this proof and the public key " << public_key
+              << " to the person who registers the key, who adds the option "
+              << (arguments.admission ? "--proof KEY:PROOF" : "--proof PROOF") << ". Neither is secret.\n";
+  return ExitCode::kOk;
+}
+
+void add_key_proof_command(CLI::App& keys, Context& context) {
+  auto* command =
+      keys.add_subcommand("prove", "Print a proof that you hold a key, so that another person can register it");
+  const auto arguments = std::make_shared<KeyProofArguments>();
+  command->add_option("FILE", arguments->file, "File of the new key")->required();
+  command->add_option("--party", arguments->party, "Code of the party for which the key will sign, such as BW")
+      ->type_name("CODE")
+      ->required();
+  command
+      ->add_option("--for", arguments->use,
+                   "Use of the key: root (an applicant's root key), node, observer, assigned (a key that a motion "
+                   "assigns), or the code of an office, a trader or a delegate")
+      ->type_name("USE")
+      ->required();
+  command->add_flag("--admission", arguments->admission,
+                    "The key is for `kimberlite offer` or `kimberlite participant admit`");
+  command->footer(
+      "The command needs no network connection. For an office, a trader or a delegate, it needs genesis.json in the "
+      "home folder, unless you add --admission.");
+  command->callback(
+      [&context, arguments] { context.action = [&context, arguments] { return prove_key(context, *arguments); }; });
+}
+
 /// Prints the owner and permissions that the ledger records for each key in the home folder.
 ExitCode who_am_i(const Context& context) {
   auto config = load_client_config(context.options);
@@ -215,6 +287,7 @@ void add_key_commands(CLI::App& app, Context& context) {
   const auto files = std::make_shared<std::vector<std::string>>();
   show->add_option("FILE", *files, "Key files to show (default: all key files in the home folder)");
   show->callback([&context, files] { context.action = [&context, files] { return show_keys(context, *files); }; });
+  add_key_proof_command(*keys, context);
 }
 
 }  // namespace kimberlite::cli

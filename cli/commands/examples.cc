@@ -17,12 +17,13 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 /// Hand-written examples: the command's path, and the example without the program name.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 50> kExamples{{
-    {"network new", "network new --nodes 4 --out ledger"},
-    {"sandbox", "sandbox"},
+constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"network create", "network create --nodes 4 --out ledger"},
+    {"sandbox start", "sandbox start"},
     {"keys new", "keys new new-node.key"},
     {"keys protect", "keys protect keys/BW/root.key"},
     {"keys unprotect", "keys unprotect node.key"},
+    {"keys prove", "keys prove node.key --party BW --for node"},
     {"keys show", "keys show keys/BW/root.key"},
     {"import", "import --check register.csv"},
     {"completion", "completion bash"},
@@ -61,6 +62,11 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 50> kExample
     {"review team", "review team RV-BW-2007 --leader IN --government EC --observer WDC --observer CSC"},
     {"key register", "key register new.key --as BW --kind body --holder BW-AUTHORITY --exporting"},
     {"key replace", "key replace next-again.key --as BW"},
+    {"key review", "key review --as BW --revoke-since 2007-03-01"},
+    {"key approve", "key approve trader.key --as BW --office BW-CUSTOMS"},
+    {"node set-address", "node set-address node.example:7100 --as BW"},
+    {"receipt dispute", "receipt dispute BW-0002601 --cause 'one parcel never arrived'"},
+    {"receipt close-dispute", "receipt close-dispute BW-0002601 --cause 'the weight was checked again'"},
     {"node ready", "node ready new-node.key --as BW"},
     {"measure impose", "measure impose M-CI-2005 --as UNSC --target CI --kind embargo_origin --imposed-by UNSC"},
     {"plan progress", "plan progress AP-GH-2006 --as GH --step 1 --state done"},
@@ -71,7 +77,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 50> kExample
     {"acknowledge", "acknowledge BW-0002601 --carats 8.00 --seals-intact"},
     {"log-keys", "log-keys"},
     {"log-policy", "log-policy"},
-}};
+});
 
 std::string example_value(const FieldDescriptor& field);
 
@@ -155,7 +161,7 @@ std::string example_of(const EventVerb& verb) {
   std::string example = example_in_help(field_option(*verb.first).help());
   if (example.empty()) example = example_record_id(verb.group, verb.first->name());
   if (example.empty()) example = example_value(*verb.first);
-  if (verb.event->option->signed_by() == v1::EventOption::OWN_KEY || verb.about_no_certificate) example += " --as BW";
+  if (needs_signing_party(verb)) example += " --as BW";
   for (const EventOption& option : verb.options) {
     // Also include optional fields with fixed choices, because most events need one of the choices.
     if (!option.required && field_option(*option.field).choices().empty()) continue;

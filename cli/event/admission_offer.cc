@@ -22,7 +22,7 @@ std::vector<std::string> keys_of(const google::protobuf::RepeatedPtrField<v1::Ge
 
 }  // namespace
 
-Result<void> fill_from_offer(const std::string& file, EventArguments& arguments) {
+Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arguments) {
   TRY_ASSIGN(const auto offer_text, read_file(file, kOfferFileBytesMax));
   TRY_ASSIGN(const auto offer, read_offer(offer_text, file));
   const v1::GenesisParticipant& own = offer.participants(0);
@@ -52,7 +52,7 @@ Result<void> fill_from_offer(const std::string& file, EventArguments& arguments)
   for (const v1::GenesisLot& lot : offer.lots())
     stock.push_back(lot.lot() + ":" + lot.origin() + ":" + format_hundredths(lot.weight_centicarats()));
   fill_list("--stock", std::move(stock));
-  return {};
+  return proofs_in_offer(offer_text, offer);
 }
 
 Result<void> check_offer_address_is_free(const EventArguments& arguments, const ClientConfig& config,

@@ -5,13 +5,15 @@
 #include <string>
 
 #include "cli/event/event_submission.h"
+#include "cli/network/founding.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
-/// Fills the arguments that were not typed from the offer in `file`. Fails with BAD_REQUEST if the offer belongs to a
-/// different participant, or with the errors of read_offer and canonical_node_address.
-Result<void> fill_from_offer(const std::string& file, EventArguments& arguments);
+/// Fills the arguments that were not typed from the offer in `file`, and returns the offer's proofs of possession.
+/// Fails with BAD_REQUEST if the offer belongs to a different participant, or with the errors of read_offer and
+/// canonical_node_address.
+Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arguments);
 
 /// Fails with BAD_REQUEST, naming the offer's file, if another participant's validator or candidate has the node
 /// address in `arguments`. Skips the check if no node responds, because the event may be signed offline.

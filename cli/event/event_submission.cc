@@ -8,6 +8,7 @@
 
 #include "cli/event/admission_offer.h"
 #include "cli/event/confirmation.h"
+#include "cli/event/key_review.h"
 #include "cli/event/next_step.h"
 #include "cli/event/slow_response_notice.h"
 #include "cli/event/trader_names.h"
@@ -26,7 +27,6 @@
 #include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/genesis_copy.h"
-#include "proto/key_claim.h"
 #include "proto/offer_check.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_countries.h"
@@ -44,8 +44,39 @@ TimeMs wall_clock_now() {
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(since_epoch).count()};
 }
 
-/// Converts the command-line arguments to the event's JSON form.
-Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments) {
+/// Like resolve_file_value(), and notes in `sources` which key file a public key came from.
+Result<std::string> resolve_argument(const FieldDescriptor& field, const std::string& text, ProofSources& sources) {
+  auto value = resolve_file_value(field, text);
+  if (value && *value != text && field_option(field).form() == v1::FieldOption::PUBLIC_KEY)
+    sources.key_files.emplace(*value, text);
+  return value;
+}
+
+/// Replaces each key file in a list entry, such as "LR-AUTHORITY:office.key", with its public key.
+Result<void> resolve_key_files(const FieldDescriptor& list, json::value& entry, ProofSources& sources) {
+  const auto* type = list.message_type();
+  for (int index = 0; type != nullptr && index < type->field_count(); ++index) {
+    const FieldDescriptor& part = *type->field(index);
+    if (field_option(part).form() != v1::FieldOption::PUBLIC_KEY) continue;
+    json::value& key = entry.as_object()[json_name(part)];
+    TRY_ASSIGN(const auto resolved, resolve_argument(part, json_text(key), sources));
+    key = resolved;
+  }
+  return {};
+}
+
+/// Fails if the arguments contain a node address to which no node can connect. The ledger checks only its form.
+Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments) {
+  if (field_option(*verb.first).form() == v1::FieldOption::HOST_PORT && is_host_port(arguments.first))
+    TRY(canonical_node_address(arguments.first, json_name(*verb.first)));
+  if (const auto address = arguments.texts.find("--node-address");
+      address != arguments.texts.end() && is_host_port(address->second))
+    TRY(canonical_node_address(address->second, address->first));
+  return {};
+}
+
+/// Converts the command-line arguments to the event's JSON form, and adds the key files among them to `sources`.
+Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources) {
   json::object fields{{"action", verb.event->name}};
   const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
     if (text.empty()) return {};
@@ -54,7 +85,7 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
       fields[json_name(field)] = std::move(parts);
       return {};
     }
-    TRY_ASSIGN(const auto value, resolve_file_value(field, text));
+    TRY_ASSIGN(const auto value, resolve_argument(field, text, sources));
     fields[json_name(field)] = value;
     return {};
   };
@@ -69,6 +100,7 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
       for (const auto& entry : arguments.lists.at(option.flag)) {
         auto value = entry_from_text(*option.field, entry);
         if (!value) return fail(value.error().reason, option.flag, value.error().message);
+        TRY(resolve_key_files(*option.field, *value, sources));
         list.push_back(std::move(*value));
       }
       if (!list.empty()) fields[json_name(*option.field)] = std::move(list);
@@ -134,14 +166,20 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
 }
 
-Result<void> EventSubmission::fetch_ledger_time() {
+Result<void> EventSubmission::fetch_ledger_time(std::uint32_t stated_rules) {
   const auto status = call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
   // With --save, an event may be signed offline. In that case the local clock substitutes for the ledger's time.
   const bool offline = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
   if (!status && !offline) return std::unexpected(status.error());
   if (status) status_ = *status;
   ledger_time_ = offline ? wall_clock_now() : TimeMs{status->ledger_time_ms()};
-  rules_version_ = offline ? std::max(genesis_.genesis->rules(), kFirstRulesVersion) : status->rules();
+  const std::uint32_t known = std::max(offline ? genesis_.genesis->rules() : status->rules(), kFirstRulesVersion);
+  if (stated_rules != 0 && (offline ? stated_rules < known : stated_rules != known))
+    return fail(Reason::BAD_REQUEST, "--rules",
+                std::string(offline ? "the network began under" : "the network uses") + " rules version " +
+                    std::to_string(known) + ". Correct --rules, or omit it.");
+  rules_version_ = std::max(known, stated_rules);
+  rules_assumed_ = offline && stated_rules == 0;
   return {};
 }
 
@@ -157,18 +195,20 @@ Error EventSubmission::explain_missing_key(const std::string& party, Error missi
 
 Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& event, const json::object& typed,
                                           std::string holder) {
-  if (event.has_receipt_acknowledge() && holder.empty()) {
-    TRY_ASSIGN(const auto certificate, completion_.certificate(party, event.receipt_acknowledge().number()));
+  if ((event.has_receipt_acknowledge() || event_name(event) == "receipt.dispute") && holder.empty()) {
+    TRY_ASSIGN(const auto certificate, completion_.certificate(party, event_certificate_number(event)));
     holder = certificate.importer_trader();
   }
   if (const std::string notice = normalize_countries(participant_names(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
-  const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder);
+  const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
+                                     rules_assumed_ ? kNewestRulesVersion : rules_version_);
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
   TRY_ASSIGN(auto completed, completion_.complete(*signer, ledger_time_, event, typed));
   event = std::move(completed);
   event_warnings_ = completion_.warnings_about(*signer, event);
-  TRY(add_key_proof(party, event));
+  party_ = party;
+  signing_key_ = signer->key->public_key().view();
   event_ = event;
   action_ = event_name(event);
   number_ = event_certificate_number(event);
@@ -290,8 +330,18 @@ Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   return DryRunLedger(node, genesis_.chain_id, *status).submit(envelope, {});
 }
 
+RemoteState EventSubmission::state_after_event() {
+  return RemoteState([this](const std::string& key) { return submitter_.record(key, party_); });
+}
+
+std::string EventSubmission::created_id() {
+  return state_after_event().read([&](const StateReader& state) { return created_id_of(state, event_); }).value_or("");
+}
+
 std::string EventSubmission::next_step_text() {
-  if (number_.empty()) return next_step(action_);
+  const auto from_ledger = [&](const StateReader& state) { return next_step(state, event_, party_, signing_key_); };
+  std::string text = state_after_event().read(from_ledger).value_or(next_step(action_));
+  if (!text.empty() || number_.empty()) return text;
   const auto certificate = completion_.certificate(config_.default_node, number_);
   return certificate ? next_step(*certificate) : std::string();
 }
@@ -306,15 +356,25 @@ std::string EventSubmission::unknown_trader_message(const std::string& party, co
              : exporter;
 }
 
-/// Adds to a key registration a signature by the new key, which proves that the registrant holds it. Does nothing
-/// unless the key was given as a file and the rules version is 2 or later.
-Result<void> EventSubmission::add_key_proof(const std::string& party, v1::Event& event) {
-  if (!has_feature(rules_version_, RulesFeature::kKeyOwnershipProof) || !event.has_key_register() || key_file_.empty())
+Result<void> EventSubmission::add_key_proofs(const std::string& party, const ProofSources& sources, bool proposes,
+                                             v1::Event& event) {
+  const std::uint32_t since = first_version_with_proofs(event);
+  if (since == 0) return {};
+  if (rules_version_ < since) {
+    if (rules_assumed_)
+      context_.err << "warning: no node responded, so the event is signed for rules version " << rules_version_
+                   << ", as in the genesis document. If the network has been upgraded to version "
+                   << first_version_with(RulesFeature::kEveryKeyProvesPossession)
+                   << " or later, it will refuse the event. In that case, run the command again with --rules and the "
+                      "network's version.\n";
     return {};
-  TRY_ASSIGN(const auto key, load_key(key_file_));
-  v1::KeyRegister& registration = *event.mutable_key_register();
-  const std::string claim = key_claim(genesis_.chain_id.view(), party, registration.holder());
-  registration.set_proof(std::string(key.sign_tagged(kKeyClaimTag, claim).view()));
+  }
+  // A motion from an older rules version contains its event without proofs, and authorizes only that exact event.
+  if (const std::string motion = authorizing_motion(open_event(event).value()); !proposes && !motion.empty() && status_)
+    if (const auto decided = event_of_motion(motion, context_, config_); decided && *decided == event_to_json(event))
+      return {};
+  TRY_ASSIGN(auto proven, with_possession_proofs(event, sources, genesis_.chain_id, party));
+  event = std::move(proven);
   return {};
 }
 
@@ -329,25 +389,36 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   apply_send_options(arguments);
   arguments.first = normalize_code(field_option(*verb.first), arguments.first);
   from_motion_or_offer_ = !arguments.offer.empty();
-  if (!arguments.offer.empty()) TRY(fill_from_offer(arguments.offer, arguments));
-  // The ledger rejects an address of the wrong form, but accepts one to which no node can connect.
-  if (const auto address = arguments.texts.find("--node-address");
-      address != arguments.texts.end() && is_host_port(address->second))
-    TRY(canonical_node_address(address->second, address->first));
+  ProofSources sources{.key_files = {}, .offer_file = arguments.offer, .from_offer = {}};
+  if (!arguments.offer.empty()) {
+    TRY_ASSIGN(auto offered, fill_from_offer(arguments.offer, arguments));
+    sources.from_offer = std::move(offered);
+  }
+  TRY(check_node_address(verb, arguments));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   if (is_number && !is_certificate_number(arguments.first))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
   TRY_ASSIGN(const auto party, party_for(verb, arguments));
-  TRY(fetch_ledger_time());
+  TRY(fetch_ledger_time(arguments.rules));
+  if (!arguments.revoke_since.empty()) TRY(parse_revoke_since(arguments.revoke_since, rules_version_));
   if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, config_, context_.timeout_ms()));
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
-  auto fields = fields_for(verb, arguments);
-  if (fields && !arguments.proposal.motion.empty())
-    fields = make_motion_for(*std::move(fields), arguments.proposal, context_, config_, rules_version_, ledger_time_);
-  TRY(fields);
-  TRY_ASSIGN(auto event, event_from_json(*fields));
-  const auto envelope = sign(party, event, *fields, arguments.holder);
+  TRY_ASSIGN(auto fields, fields_for(verb, arguments, sources));
+  const bool proposes = !arguments.proposal.motion.empty();
+  if (proposes) fields["motion"] = arguments.proposal.motion;
+  TRY_ASSIGN(auto event, event_from_json(fields));
+  TRY(add_key_proofs(party, sources, proposes, event));
+  if (proposes) {
+    auto motion = make_motion_for(event, arguments.proposal, context_, config_, rules_version_, ledger_time_);
+    if (!motion && rules_assumed_ && motion.error().reason == Reason::NOT_YET_IN_FORCE)
+      motion.error().message += " If the network has already been upgraded, give its version with --rules.";
+    TRY(motion);
+    fields = *std::move(motion);
+    TRY_ASSIGN(auto opening, event_from_json(fields));
+    event = std::move(opening);
+  }
+  const auto envelope = sign(party, event, fields, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }
 
@@ -360,7 +431,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   const std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty())
     return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
-  TRY(fetch_ledger_time());
+  TRY(fetch_ledger_time(arguments.rules));
   const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }

@@ -10,12 +10,14 @@
 #include <vector>
 
 #include "cli/event/event_verbs.h"
+#include "cli/event/possession_proofs.h"
 #include "cli/event/proposal.h"
 #include "cli/home/home.h"
 #include "cli/home/pending_envelopes.h"
 #include "cli/home/signer_choice.h"
 #include "cli/home/wallet.h"
 #include "cli/import/event_completion.h"
+#include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
@@ -39,6 +41,8 @@ struct EventArguments {
   ProposalArguments proposal;   ///< --propose, --closes and --meeting
   std::string offer;            ///< --offer: the applicant's signed offer file, which supplies an admission's fields
   std::string save;             ///< --save: file to write the signed envelope to, instead of sending it
+  std::uint32_t rules = 0;      ///< --rules: the network's rules version, for signing offline; 0 if it was not given
+  std::string revoke_since;     ///< --revoke-since of `key replace`
 };
 
 class EventSubmission {
@@ -53,6 +57,12 @@ class EventSubmission {
   /// Returns a hint for the user on who acts next, and how. For a certificate event, the hint includes the
   /// certificate's new state. May be empty.
   [[nodiscard]] std::string next_step_text();
+  /// Returns the id of the record that an accepted event created for a motion, if it is not the id in the event.
+  [[nodiscard]] std::string created_id();
+  /// Returns the party that signed the event.
+  [[nodiscard]] const std::string& party() const { return party_; }
+  /// Returns the rules version for which the event was signed.
+  [[nodiscard]] std::uint32_t rules_version() const { return rules_version_; }
   /// Returns the name of the submitted event, such as "cert.ship".
   [[nodiscard]] const std::string& action() const { return action_; }
   /// Returns the event's certificate number, or "" if it is not about a certificate.
@@ -76,8 +86,12 @@ class EventSubmission {
   std::string unknown_trader_message(const std::string& party, const v1::Event& event) const;
   Error explain_missing_key(const std::string& party, Error missing) const;
   void apply_send_options(const EventArguments& arguments);
-  Result<void> add_key_proof(const std::string& party, v1::Event& event);
-  Result<void> fetch_ledger_time();
+  /// Adds the proofs of possession that `sources` can give, if the rules version has a field for them.
+  Result<void> add_key_proofs(const std::string& party, const ProofSources& sources, bool proposes, v1::Event& event);
+  /// Sets the ledger's time and rules version. `stated_rules` is the value of --rules.
+  Result<void> fetch_ledger_time(std::uint32_t stated_rules);
+  /// Returns a view of the ledger that includes the submitted event.
+  RemoteState state_after_event();
   /// Fills in the defaults of `event` and signs it. `typed` is the JSON from which the event was parsed, and shows
   /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
@@ -103,6 +117,8 @@ class EventSubmission {
   Submitter submitter_;
   PendingEnvelopes pending_;
   EventCompletion completion_;
+  std::string party_;
+  std::string signing_key_;  ///< the public key that signed the event
   std::string action_;
   std::string number_;
   v1::Event event_;
@@ -111,6 +127,7 @@ class EventSubmission {
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;
   std::uint32_t rules_version_{kFirstRulesVersion};  ///< the network's current rules version
+  bool rules_assumed_{};                             ///< whether `rules_version_` is only that of the genesis document
   bool prompts_user_{};                              ///< whether the user must confirm before sending
   bool dry_run_{};
   bool declined_{};

@@ -1,11 +1,14 @@
 #include "cli/event/event_verbs.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 #include <array>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/assert.h"
+#include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -132,10 +135,31 @@ bool is_about_certificate(const EventVerb& verb) {
   return field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER && !verb.about_no_certificate;
 }
 
+bool needs_signing_party(const EventVerb& verb) {
+  const v1::EventOption::Signer signer = verb.event->option->signed_by();
+  // An office's party follows from a certificate number or a record's id, but not from a public key.
+  const bool by_office_on_key =
+      signer == v1::EventOption::ANY_BODY && field_option(*verb.first).form() == v1::FieldOption::PUBLIC_KEY;
+  return signer == v1::EventOption::OWN_KEY || verb.about_no_certificate || by_office_on_key;
+}
+
+bool office_may_sign(const EventKind& event) {
+  return std::ranges::any_of(signers_of(event, kNewestRulesVersion), [](int signer) {
+    return signer == v1::EventOption::EXPORTING_BODY || signer == v1::EventOption::IMPORTING_BODY ||
+           signer == v1::EventOption::ANY_BODY;
+  });
+}
+
 std::string signer_description(const EventKind& event) {
-  if (!event.option->signers().empty()) return event.option->signers();
-  std::string description(describe_signer_kind(event.option->signed_by()));
-  for (const int other : event.option->also_signed_by()) description.append(" or ").append(describe_signer_kind(other));
+  std::string description = event.option->signers();
+  if (description.empty()) {
+    description = describe_signer_kind(event.option->signed_by());
+    for (const int other : event.option->also_signed_by())
+      description.append(" or ").append(describe_signer_kind(other));
+  }
+  for (const v1::EventOption::LaterSigner& later : event.option->later_signed_by())
+    absl::StrAppend(&description, " or, from rules version ", later.since(), ", ",
+                    std::string(describe_signer_kind(later.signer())));
   return description;
 }
 

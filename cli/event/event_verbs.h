@@ -35,6 +35,10 @@ struct EventVerb {
 
 /// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
+/// Returns whether the command needs --as, because the event does not imply who signs it.
+bool needs_signing_party(const EventVerb& verb);
+/// Returns whether an office may sign the event under any rules version.
+bool office_may_sign(const EventKind& event);
 /// Returns a description of who may sign the event, such as "an exporting office".
 std::string signer_description(const EventKind& event);
 /// Returns the schema's name for the kind of key that signs the event, such as "exporting body".

@@ -5,11 +5,18 @@
 #include <utility>
 
 #include "cli/event/event_verbs.h"
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/keys.pb.h"
+#include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/printed_certificate.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/base/encoding.h"
+#include "proto/event.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -20,7 +27,7 @@ std::string command_of(const EventKind& event) {
   return "kimberlite " + verb.group + (verb.group.empty() ? "" : " ") + verb.name;
 }
 
-/// The next step after each event that is not about a certificate.
+/// The next step after each event whose next step does not follow from the state of a certificate.
 constexpr std::pair<std::string_view, std::string_view> kAfterEvents[] = {
     {"review.invite", "the Chair appoints the review team (kimberlite review team)"},
     {"review.call", "the participant accepts or declines the review (kimberlite review answer)"},
@@ -38,10 +45,76 @@ constexpr std::pair<std::string_view, std::string_view> kAfterEvents[] = {
     {"stats.query", "the participant that was queried responds (kimberlite stats answer)"},
     {"motion.open",
      "participants support the motion or object to it (kimberlite motion support, kimberlite motion object)"},
+    {"review.open_round", "each participant invites a review visit for the new round (kimberlite review invite)"},
+    {"receipt.dispute", "the importing office decides on the dispute (kimberlite receipt close-dispute)"},
+    {"node.set_address",
+     "make sure that the node is reachable at the new address, which the other nodes use from the next epoch on "
+     "(kimberlite status)"},
+    {"key.approve", "the trader can sign with the new key. Revoke any key that it replaces (kimberlite key revoke)"},
     {"indication.raise", "the chair of the monitoring group assesses the indication (kimberlite indication assess)"},
 };
 
+template <typename Record>
+Record stored_or_empty(const StateReader& state, const std::string& key) {
+  Record record;
+  record.ParseFromString(state.get(key).value_or(""));
+  return record;
+}
+
+std::string after_key_registration(const StateReader& state, const v1::KeyRegister& event) {
+  const auto key = stored_or_empty<v1::KeyRecord>(state, "key/" + to_hex(event.public_key()));
+  if (!key.awaits_approval()) return "";
+  return "The key cannot sign yet, because a further key for the trader " + key.holder() +
+         " needs a second approval.\nNext: another office, or the holder of the root key, runs `kimberlite key "
+         "approve " +
+         to_hex(key.public_key()) + " --as " + key.party() + "`. An office adds --office NAME.";
+}
+
+std::string after_withdrawal(const StateReader& state, const std::string& party) {
+  const auto network = stored_or_empty<v1::NetworkRecord>(state, "network");
+  const auto pending = std::ranges::find(network.departures(), party, &v1::Departure::participant);
+  if (pending == network.departures().end()) return "";
+  return "The withdrawal takes effect at " + format_time(TimeMs{pending->at_ms()}) + ". Until then " + party +
+         " remains a participant, so keep its node running. To cancel the withdrawal, replace the root key with the "
+         "recovery key (kimberlite key replace).";
+}
+
+std::string after_recovery_key_change(const StateReader& state, const std::string& signing_key,
+                                      const v1::KeySeal& event) {
+  const auto key = stored_or_empty<v1::KeyRecord>(state, "key/" + to_hex(signing_key));
+  if (key.later_digest() != event.next_digest()) return "";
+  return "The new recovery key takes effect at " + format_time(TimeMs{key.later_from_ms()}) +
+         (key.next_digest().empty() ? ". Until then you have no recovery key."
+                                    : ". Until then only the previous recovery key works, so keep it.");
+}
+
+std::string after_past_review(const StateReader& state) {
+  if (!has_feature(stored_or_empty<v1::NetworkRecord>(state, "network").rules().number(), RulesFeature::kReviewRounds))
+    return "";
+  return "Next: the team's leader or the Chair confirms the review, which counts only from then on (kimberlite review "
+         "confirm).";
+}
+
 }  // namespace
+
+std::string created_id_of(const StateReader& state, const v1::Event& event) {
+  const auto content = open_event(event);
+  const std::string id = content ? authorizing_motion(*content) : std::string();
+  if (id.empty()) return "";
+  return stored_or_empty<v1::MotionRecord>(state, "motion/" + id).created_id();
+}
+
+std::string next_step(const StateReader& state, const v1::Event& event, const std::string& party,
+                      const std::string& signing_key) {
+  if (const std::string id = created_id_of(state, event); !id.empty())
+    return "Another party had taken the id in the motion's event, so the new record has the id " + id +
+           ". Use that id from now on.";
+  if (event.has_key_register()) return after_key_registration(state, event.key_register());
+  if (event.has_participant_withdraw()) return after_withdrawal(state, party);
+  if (v1::KeySeal change; event.other().UnpackTo(&change)) return after_recovery_key_change(state, signing_key, change);
+  if (event_name(event) == "review.record") return after_past_review(state);
+  return next_step(event_name(event));
+}
 
 std::string next_step(std::string_view event) {
   const auto after = std::ranges::find(kAfterEvents, event, &std::pair<std::string_view, std::string_view>::first);

@@ -1,49 +1,52 @@
 #include "cli/event/proposal.h"
 
-#include <algorithm>
-
-#include "cli/event/current_parameters.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "node/guidance/motion_deadline.h"
 #include "proto/base/civil_time.h"
 #include "proto/event.h"
-#include "proto/parameter_defaults.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
 namespace {
 
-/// Margin added to a motion's default deadline. It covers the delay between signing the motion and its becoming final.
-constexpr std::int64_t kSubmissionMarginMs = 3'600'000;
-/// Default time for objections to a motion that a meeting decides: the minimum of ten minutes, plus a margin.
-constexpr std::int64_t kMeetingObjectionMs = 11 * 60'000;
-
-Result<std::string> earliest_close(const ProposalArguments& arguments, const Context& context,
-                                   const ClientConfig& config, TimeMs ledger_time) {
-  if (!arguments.meeting.empty()) return format_time(TimeMs{ledger_time.value + kMeetingObjectionMs});
-  TRY_ASSIGN(const auto parameters, current_parameters(context, config, ledger_time));
-  const std::int32_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
-  return format_time(TimeMs{ledger_time.value + days * kDayMs + kSubmissionMarginMs});
+std::unexpected<Error> motion_cannot_contain(const v1::Event& event, const std::string& id, std::uint32_t version) {
+  const std::string needed = std::to_string(first_version_with(RulesFeature::kMotionCarriesEvent));
+  std::string message = "under rules version " + std::to_string(version) +
+                        ", a motion cannot contain an event, so the values that you gave would be lost. Ask the Chair "
+                        "to upgrade the network to version " +
+                        needed + " or later (`kimberlite rules begin`).";
+  const auto content = open_event(event);
+  if (content && version >= event_kind_named("motion.open")->since)
+    message += " Until then, run `kimberlite motion open " + id + " --subject " + motion_subject(*content) +
+               " --closes TIME --as CODE`, and after the motion is adopted, repeat this command with --motion " + id +
+               " in place of --propose.";
+  return fail(Reason::NOT_YET_IN_FORCE, "--propose", std::move(message));
 }
 
 }  // namespace
 
-Result<boost::json::object> make_motion_for(boost::json::object event, const ProposalArguments& arguments,
+Result<boost::json::object> make_motion_for(const v1::Event& event, const ProposalArguments& arguments,
                                             const Context& context, const ClientConfig& config,
                                             std::uint32_t rules_version, TimeMs ledger_time) {
-  event["motion"] = arguments.motion;
-  TRY_ASSIGN(const auto read, event_from_json(event));
-  Result<std::string> closes = arguments.closes;
-  if (closes->empty()) closes = earliest_close(arguments, context, config, ledger_time);
-  TRY(closes);
-  boost::json::object motion{{"action", "motion.open"}, {"id", arguments.motion}, {"closes", *closes}};
+  if (!has_feature(rules_version, RulesFeature::kMotionCarriesEvent))
+    return motion_cannot_contain(event, arguments.motion, rules_version);
+  boost::json::object motion{{"action", "motion.open"},
+                             {"id", arguments.motion},
+                             {"closes", arguments.closes},
+                             {"event", event_to_json(event)}};
   if (!arguments.meeting.empty()) motion["meeting"] = arguments.meeting;
-  if (has_feature(rules_version, RulesFeature::kMotionCarriesEvent))
-    motion["event"] = event_to_json(read);
-  else if (const auto content = open_event(read))
-    motion["subject"] = motion_subject(*content);
+  if (!arguments.closes.empty()) return motion;
+  RemoteState state([&](const std::string& key) {
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+  });
+  TRY_ASSIGN(const TimeMs closes, state.read([&](const StateReader& records) {
+    return guidance::default_motion_deadline(records, event, arguments.meeting, rules_version, ledger_time);
+  }));
+  motion["closes"] = format_time(closes);
   return motion;
 }
 

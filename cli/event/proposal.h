@@ -8,6 +8,7 @@
 
 #include "cli/home/home.h"
 #include "cli/terminal/context.h"
+#include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 
@@ -20,10 +21,9 @@ struct ProposalArguments {
   std::string meeting;  ///< id of the meeting that decides; empty to decide in writing, without a meeting
 };
 
-/// Returns the motion.open event that proposes `event`. Both are in the JSON form that event_from_json() reads. Under
-/// rules version 2 the motion names only its subject, and from version 3 on it contains the event. Fails if the event
-/// is invalid or no node responds.
-Result<boost::json::object> make_motion_for(boost::json::object event, const ProposalArguments& arguments,
+/// Returns the motion.open event that contains `event`, in the JSON form that event_from_json() reads. Fails with
+/// NOT_YET_IN_FORCE if motions cannot contain events under `rules_version`, or if no node responds.
+Result<boost::json::object> make_motion_for(const v1::Event& event, const ProposalArguments& arguments,
                                             const Context& context, const ClientConfig& config,
                                             std::uint32_t rules_version, TimeMs ledger_time);
 

@@ -5,6 +5,7 @@
 #include "cli/home/token_key.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "kimberlite/v1/keys.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/assert.h"
 #include "proto/event.h"
@@ -43,13 +44,21 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
                   " that may sign this event. Name the signing office with --office.");
 }
 
-/// Returns whether a participant's delegate key may sign the event in place of its root key. A delegate may act on
-/// motions, and submit the events that adopted motions authorize.
-bool delegate_may_sign(const EventKind& kind, const v1::Event& event) {
-  const auto& also = kind.option->also_signed_by();
+bool schema_lists_signer(const EventKind& kind, v1::EventOption::Signer signer, std::uint32_t rules_version) {
+  const std::vector<int> signers = signers_of(kind, rules_version);
+  return std::ranges::find(signers, signer) != signers.end();
+}
+
+/// Returns whether a participant's delegate key may sign the event in place of its root key. A delegate may sign the
+/// events whose schema lists delegates, and those that adopted motions authorize.
+bool delegate_may_sign(const EventKind& kind, const v1::Event& event, std::uint32_t rules_version) {
   const auto content = open_event(event);
-  return std::ranges::find(also, v1::EventOption::DELEGATE) != also.end() ||
+  return schema_lists_signer(kind, v1::EventOption::DELEGATE, rules_version) ||
          (content && !authorizing_motion(*content).empty());
+}
+
+bool is_key_approval(const v1::Event& event) {
+  return event.other().Is<v1::KeyApprove>();
 }
 
 }  // namespace
@@ -65,6 +74,7 @@ bool is_routine_event(const v1::Event& event) {
   using Option = v1::EventOption;
   const EventKind* kind = event_kind_named(event_name(event));
   KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
+  if (is_key_approval(event)) return false;
   const Option::Signer signer = kind->option->signed_by();
   return signer == Option::EXPORTING_BODY || signer == Option::IMPORTING_BODY || signer == Option::ANY_BODY ||
          signer == Option::TRADER || signer == Option::CLOCK;
@@ -83,14 +93,32 @@ Result<Signer> SignerChoice::office_with_role(const std::string& party, OfficeRo
   return office ? wallet_.office(party, *office) : std::unexpected(office.error());
 }
 
-Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& holder) {
+Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& holder,
+                                    std::uint32_t rules_version) {
   TRY(check_no_pin_rejected());
-  auto signer = find_key(party, event, holder);
+  auto signer = find_key(party, event, holder, rules_version);
   TRY(check_no_pin_rejected());  // find_key may have fallen back to another key after a rejected PIN.
   return signer;
 }
 
-Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& holder) {
+Result<Signer> SignerChoice::root_or_substitute(const std::string& party, const v1::Event& event,
+                                                const std::string& office, std::uint32_t rules_version) {
+  const EventKind& kind = *event_kind_named(event_name(event));
+  if (!office.empty() && schema_lists_signer(kind, v1::EventOption::ANY_BODY, kNewestRulesVersion)) {
+    if (schema_lists_signer(kind, v1::EventOption::ANY_BODY, rules_version)) return wallet_.office(party, office);
+    return fail(Reason::NOT_YET_IN_FORCE, "--office",
+                "an office cannot sign " + std::string(kind.name) + " under rules version " +
+                    std::to_string(rules_version) + ". Omit --office, and sign with the participant's root key.");
+  }
+  // The root key is usually stored offline, so fall back to a delegate's key where the event allows it.
+  auto own = wallet_.top_level_key(party);
+  if (own || !delegate_may_sign(kind, event, rules_version)) return own;
+  auto delegate = wallet_.only_key_of_kind(party, "delegate");
+  return delegate ? delegate : own;
+}
+
+Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& holder,
+                                      std::uint32_t rules_version) {
   const std::string number = event_certificate_number(event);
   const EventKind* kind = event_kind_named(event_name(event));
   KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
@@ -101,13 +129,8 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
     case v1::EventOption::CLOCK:
       return wallet_.clock();
     case v1::EventOption::OWN_KEY:
-    case v1::EventOption::CHAIR: {
-      // The root key is usually stored offline, so fall back to a delegate's key where the event allows it.
-      auto own = wallet_.top_level_key(party);
-      if (own || !delegate_may_sign(*kind, event)) return own;
-      auto delegate = wallet_.only_key_of_kind(party, "delegate");
-      return delegate ? delegate : own;
-    }
+    case v1::EventOption::CHAIR:
+      return root_or_substitute(party, event, holder, rules_version);
     case v1::EventOption::NODE:
       return wallet_.key_from_file(party, holder);
     case v1::EventOption::SEALED_KEY:
@@ -118,6 +141,9 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
       break;
   }
   if (!holder.empty()) return wallet_.office(party, holder);
+  // Prefer the root key, because the default office may be the one that registered the key.
+  if (is_key_approval(event))
+    if (auto root = wallet_.root(party)) return root;
   const auto signed_by = kind->option->signed_by();
   const OfficeRole role = signed_by == v1::EventOption::EXPORTING_BODY ? OfficeRole::kExporting
                           : signed_by == v1::EventOption::ANY_BODY     ? OfficeRole::kAny

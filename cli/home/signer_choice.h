@@ -2,6 +2,7 @@
 // Not thread-safe.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -9,6 +10,7 @@
 #include "cli/home/wallet.h"
 #include "proto/base/error.h"
 #include "proto/genesis.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite {
 namespace v1 {
@@ -23,7 +25,8 @@ enum class OfficeRole { kExporting, kImporting, kAny };
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
 
 /// Returns whether the event is routine: one that an office, a trader or the clock key of a replay network signs. Such
-/// events never approve content written by another party, and never change the validator set.
+/// events never approve content written by another party, and never change the validator set. `key.approve` is
+/// therefore not routine.
 bool is_routine_event(const v1::Event& event);
 
 class SignerChoice {
@@ -37,11 +40,19 @@ class SignerChoice {
   /// - the office that issued the certificate, unless an importing office must sign;
   /// - the party's first office with the required role.
   ///
-  /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN.
-  Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& holder = {});
+  /// If the root key usually signs, an office signs only if `holder` names it, and a delegate only if the wallet has no
+  /// root key. `rules_version` decides which events they may sign. If it is unknown, leave that check to the ledger.
+  ///
+  /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN. Fails
+  /// with NOT_YET_IN_FORCE if `holder` names an office, but offices may sign the event only under later rules.
+  Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& holder = {},
+                        std::uint32_t rules_version = kNewestRulesVersion);
 
  private:
-  Result<Signer> find_key(const std::string& party, const v1::Event& event, const std::string& holder);
+  Result<Signer> find_key(const std::string& party, const v1::Event& event, const std::string& holder,
+                          std::uint32_t rules_version);
+  Result<Signer> root_or_substitute(const std::string& party, const v1::Event& event, const std::string& office,
+                                    std::uint32_t rules_version);
   Result<Signer> office_with_role(const std::string& party, OfficeRole role, const std::string& number);
 
   Wallet& wallet_;

@@ -13,12 +13,17 @@ namespace kimberlite::cli {
 
 SignedBytes sign_event(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,
                        const std::string& nonce) {
+  return sign_events(chain_id, signer, {&event, 1}, not_after, nonce);
+}
+
+SignedBytes sign_events(const Digest& chain_id, const Signer& signer, std::span<const v1::Event> events,
+                        TimeMs not_after, const std::string& nonce) {
   v1::Envelope envelope;
   envelope.set_chain_id(std::string(chain_id.view()));
   envelope.set_participant(signer.party);
   envelope.set_not_after_ms(not_after.value);
   envelope.set_nonce(nonce);
-  *envelope.add_events() = event;
+  for (const v1::Event& event : events) *envelope.add_events() = event;
   SignedBytes result{.bytes = sign_envelope(envelope, *signer.key), .id = {}};
   result.id = id_of_signed_bytes(result.bytes);
   return result;

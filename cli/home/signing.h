@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,10 @@ struct SignedBytes {
 /// Wraps one event in an envelope and signs it. REQUIRES: `nonce` has 16 bytes.
 SignedBytes sign_event(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,
                        const std::string& nonce);
+/// Like sign_event(), for events that the ledger accepts or refuses together. REQUIRES: there are between 1 and
+/// kEnvelopeEventsMax events.
+SignedBytes sign_events(const Digest& chain_id, const Signer& signer, std::span<const v1::Event> events,
+                        TimeMs not_after, const std::string& nonce);
 /// Returns today's date in the local time zone, as days since 1970-01-01.
 std::int32_t local_civil_day();
 /// Returns 16 random bytes from the operating system.

@@ -19,6 +19,14 @@ namespace {
 
 using google::protobuf::util::MessageDifferencer;
 
+/// The key name on an offer's signature lines that hold proofs. It is in lower case, so no participant has this code.
+constexpr std::string_view kProofLineName = "proof";
+
+/// Returns the hash that identifies the proof line of a key. REQUIRES: `public_key` has 32 bytes.
+std::uint32_t proof_line_hash(const std::string& public_key) {
+  return NoteVerifier{std::string(kProofLineName), PublicKey::from_bytes(public_key).value()}.key_hash();
+}
+
 std::unexpected<Error> invalid_offer(const std::string& file, std::string message) {
   return fail(Reason::BAD_REQUEST, file, std::move(message));
 }
@@ -124,10 +132,45 @@ Result<v1::Genesis> read_exact_offer(std::string_view text, const std::string& f
 
 }  // namespace
 
-std::string format_offer(const v1::Genesis& part, const SecretKey& root) {
-  std::string text = format_genesis(part);
-  if (!text.ends_with('\n')) text += '\n';
-  return format_note({.text = text, .signatures = {sign_note(text, part.participants(0).code(), root)}});
+std::vector<NewKey> keys_in_offer(const v1::Genesis& part) {
+  const v1::GenesisParticipant& own = part.participants(0);
+  v1::ParticipantAdmit admission;
+  admission.set_code(own.code());
+  admission.set_root_key(own.root_key());
+  admission.set_node_key(own.node_key());
+  const auto copy = [](const v1::GenesisKey& from, v1::NamedKey& to) {
+    to.set_holder(from.holder());
+    to.set_public_key(from.public_key());
+  };
+  for (const v1::GenesisKey& office : own.bodies()) copy(office, *admission.add_bodies());
+  for (const v1::GenesisKey& trader : own.traders()) copy(trader, *admission.add_traders());
+  return new_keys_in(admission, {}, {});
+}
+
+std::string format_offer(const v1::Genesis& part, const SecretKey& root, const ProofsByKey& proofs) {
+  SignedNote note{.text = format_genesis(part), .signatures = {}};
+  if (!note.text.ends_with('\n')) note.text += '\n';
+  for (const auto& [public_key, proof] : proofs)
+    note.signatures.push_back({std::string(kProofLineName), proof_line_hash(public_key), std::string(proof.view())});
+  // The root key's signature comes last, so that a file whose end was cut off fails to verify.
+  note.signatures.push_back(sign_note(note.text, part.participants(0).code(), root));
+  return format_note(note);
+}
+
+ProofsByKey proofs_in_offer(std::string_view text, const v1::Genesis& part) {
+  ProofsByKey proofs;
+  const auto note = parse_note(normalize_text_file(text));
+  if (!note) return proofs;
+  for (NewKey& key : keys_in_offer(part)) {
+    if (key.public_key.size() != PublicKey::kSize) continue;
+    const std::uint32_t hash = proof_line_hash(key.public_key);
+    for (const NoteSignature& line : note->signatures) {
+      key.proof = line.signature;
+      if (line.name == kProofLineName && line.key_hash == hash && is_proven(key))
+        proofs.emplace(key.public_key, Signature::from_bytes(key.proof).value());
+    }
+  }
+  return proofs;
 }
 
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {

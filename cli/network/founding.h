@@ -3,6 +3,7 @@
 // template always produce the same genesis document. Thread-safe: no state.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "proto/base/error.h"
 #include "proto/ed25519.h"
 #include "proto/genesis.h"
+#include "proto/key_claim.h"
 #include "proto/signed_note.h"
 
 namespace kimberlite::cli {
@@ -19,9 +21,23 @@ namespace kimberlite::cli {
 /// Size limit of an offer file. It leaves room for a signed note in UTF-16 with longer line ends.
 inline constexpr std::size_t kOfferFileBytesMax = 3 * kNoteBytesMax;
 
+/// Proofs of possession (key_claim.h), by the 32 bytes of the public key.
+using ProofsByKey = std::map<std::string, Signature>;
+
+/// The most proofs that fit into an offer, beside its signature. An admission cannot have that many keys.
+inline constexpr std::size_t kOfferProofsMax = kNoteSignaturesMax - 1;
+
+/// Returns the keys that admitting the offer's participant would add, without proofs. REQUIRES: `part` has one
+/// participant.
+std::vector<NewKey> keys_in_offer(const v1::Genesis& part);
+
 /// Returns a signed offer as a C2SP signed note. `part` is a partial genesis document with one participant and its
-/// prefixes and lots. REQUIRES: `root` is that participant's root key.
-std::string format_offer(const v1::Genesis& part, const SecretKey& root);
+/// prefixes and lots. Each proof becomes a further signature line, which releases that know no proofs ignore.
+/// REQUIRES: `root` is that participant's root key, and there are at most kOfferProofsMax proofs.
+std::string format_offer(const v1::Genesis& part, const SecretKey& root, const ProofsByKey& proofs = {});
+
+/// Returns the valid proofs in an offer. `part` is what read_offer() has returned for `text`.
+ProofsByKey proofs_in_offer(std::string_view text, const v1::Genesis& part);
 
 /// Verifies an offer and returns its part of the genesis document. `file` names the offer in errors. Fails with
 /// BAD_REQUEST if the text is not an offer or contains more than the participant's own data, and with PROOF_INVALID if
