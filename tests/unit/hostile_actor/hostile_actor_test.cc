@@ -1,0 +1,121 @@
+// Checks on random histories that one hostile actor cannot prevent or undo an adopted motion, a revocation or a key
+// recovery, take another party's key, id or membership, change its review status, or keep its certificate red. The same
+// histories have such violations under rules version 3, which shows that the checker works.
+//
+// To play more histories, set RC_PARAMS, for example to "max_success=10000".
+#include <gtest/gtest.h>
+#include <rapidcheck.h>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "node/ledger/concat.h"
+#include "node/ledger/rules_version/rules_version.h"
+#include "tests/unit/hostile_actor/history.h"
+
+namespace kimberlite::test {
+namespace {
+
+constexpr std::uint32_t kOldRules = 3;
+constexpr std::uint64_t kSearchedSeedsMax = 500;
+
+/// Returns the number of an ActorRole. A participant and the Chair can sign the most, so they get a larger share.
+std::uint64_t role_for(std::uint64_t seed) {
+  constexpr std::uint64_t kExtraShares = 4;
+  const std::uint64_t share = seed % (kActorRoles + kExtraShares);
+  if (share < kActorRoles) return share;
+  return static_cast<std::uint64_t>(share % 2 == 0 ? ActorRole::kParticipant : ActorRole::kChair);
+}
+
+/// Expects no violation in random histories.
+Coverage expect_no_violation(std::uint32_t rules, bool upgrades) {
+  Coverage coverage;
+  const bool holds = rc::check("one hostile actor harms nobody else", [&] {
+    const auto seed = *rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>()));
+    const std::uint64_t role = role_for(seed);
+    const HistoryResult result = play_history({seed, static_cast<ActorRole>(role), rules, upgrades}, coverage);
+    if (result.violation)
+      RC_FAIL(ledger::concat({"role ", std::to_string(role), ": ", result.violation->detail, "\n", result.log}));
+  });
+  EXPECT_TRUE(holds);
+  return coverage;
+}
+
+void expect_all_goals_reached(const Coverage& coverage) {
+  for (const char* goal :
+       {"admission", "removal", "parameter", "lost key assigned", "lost key recovered", "duplicate", "meeting",
+        "review", "stolen key revoked", "stolen key recovered", "stolen key assigned", "old keys ended"})
+    EXPECT_TRUE(coverage.goals_reached.contains(goal)) << goal;
+}
+
+/// Returns true if a history under the old rules ends in `harm`, with `detail` in its description.
+bool old_rules_allow(ActorRole role, Harm harm, std::string_view detail) {
+  Coverage coverage;
+  for (std::uint64_t seed = 0; seed < kSearchedSeedsMax; ++seed) {
+    const auto violation = play_history({seed, role, kOldRules, false}, coverage).violation;
+    if (violation && violation->harm == harm && violation->detail.find(detail) != std::string::npos) return true;
+  }
+  return false;
+}
+
+TEST(HostileActor, HarmsNobodyUnderNewestRules) {
+  const Coverage coverage = expect_no_violation(ledger::newest_supported_rules_version(), false);
+  expect_all_goals_reached(coverage);
+  for (const char* event :
+       {"key.register",  "key.revoke",           "key.seal",          "key.replace",       "node.register",
+        "roll.apply",    "participant.withdraw", "participant.merge", "prefix.register",   "measure.impose",
+        "motion.open",   "motion.support",       "motion.object",     "motion.close",      "meeting.convene",
+        "review.invite", "review.record",        "review.open_round", "cert.second_paper", "cert.close_incident",
+        "cert.note"})
+    EXPECT_TRUE(coverage.hostile_accepted.contains(event)) << event;
+  for (const char* event :
+       {"key.assign", "key.approve", "participant.admit", "rule.change", "measure.lift", "motion.withdraw_objection",
+        "meeting.sign_in", "review.confirm", "cert.lost", "cert.seize", "incident.report"})
+    EXPECT_TRUE(coverage.hostile_tried.contains(event)) << event;
+  EXPECT_GT(coverage.hostile_batches_accepted, 0);
+}
+
+TEST(HostileActor, HarmsNobodyAfterUpgradeFromVersion3) {
+  expect_all_goals_reached(expect_no_violation(kOldRules, true));
+}
+
+TEST(HostileActorUnderVersion3, ChairTakesKeyOrMembershipInMeetingWithoutNotice) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kChair, Harm::kRootKeyTaken, "KEY_EXPIRED"));
+  EXPECT_TRUE(old_rules_allow(ActorRole::kChair, Harm::kMembershipTaken, "NOT_A_PARTICIPANT"));
+}
+
+TEST(HostileActorUnderVersion3, OldRecoveryKeyTakesOverParticipant) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kOldRecoveryKeyHolder, Harm::kActorSignsForOthers, "key.replace"));
+}
+
+TEST(HostileActorUnderVersion3, ParticipantBlocksAdoptedMotionByTakingItsKeyOrId) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kParticipant, Harm::kAdoptedMotionBlocked, "KEY_EXISTS"));
+  EXPECT_TRUE(old_rules_allow(ActorRole::kParticipant, Harm::kAdoptedMotionBlocked, "DUPLICATE_MEASURE"));
+}
+
+TEST(HostileActorUnderVersion3, ThiefPreventsRevocationAndRecoveryBySpendingWriteQuota) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kOfficeKeyThief, Harm::kRemedyRefused, "BALANCE_SPENT"));
+  EXPECT_TRUE(old_rules_allow(ActorRole::kRootKeyThief, Harm::kRemedyRefused, "key.replace gets BALANCE_SPENT"));
+}
+
+TEST(HostileActorUnderVersion3, AccuserKeepsCertificateRed) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kFormerParticipant, Harm::kCertificateKeptRed, "no member has reported"));
+  EXPECT_TRUE(old_rules_allow(ActorRole::kParticipant, Harm::kCertificateKeptRed, "the exporter has answered"));
+}
+
+TEST(HostileActorUnderVersion3, WithdrawalAndDelegatesOfThiefOutlastRecovery) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kRootKeyThief, Harm::kMembershipTaken, "AE gets NOT_A_PARTICIPANT"));
+  EXPECT_TRUE(old_rules_allow(ActorRole::kRootKeyThief, Harm::kActorSignsForOthers, "AE"));
+}
+
+TEST(HostileActorUnderVersion3, ParticipantChangesReviewStatusOfAllOthers) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kParticipant, Harm::kReviewStatusChanged, "a new round"));
+}
+
+TEST(HostileActorUnderVersion3, ParticipantTakesIdOfAnotherPartysReview) {
+  EXPECT_TRUE(old_rules_allow(ActorRole::kParticipant, Harm::kHonestStepRefused, "the review RV-BW-"));
+}
+
+}  // namespace
+}  // namespace kimberlite::test
