@@ -1,7 +1,15 @@
 #include "tests/unit/ledger/scenario_runner.h"
 
+#include <algorithm>
+#include <vector>
+
+#include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "proto/event.h"
+#include "proto/key_claim.h"
+#include "proto/rules_features.h"
 #include "proto/schema.h"
+#include "proto/strict.h"
 
 namespace kimberlite::test {
 namespace {
@@ -21,21 +29,42 @@ v1::Genesis genesis_of(std::uint32_t rules) {
   return genesis;
 }
 
-}  // namespace
-
-void give_keys(v1::ParticipantAdmit& admission) {
+/// Adds the test keys to an admission, with their proofs of possession if the rules version needs them.
+void give_keys(v1::ParticipantAdmit& admission, std::uint32_t rules) {
   const std::string& code = admission.code();
-  admission.set_root_key(root(code).public_bytes());
+  std::vector<Signer> keys{root(code), office_key(code, authority_of(code))};
+  admission.set_root_key(keys.front().public_bytes());
   admission.set_receipt_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
   v1::NamedKey& office = *admission.add_bodies();
   office.set_holder(authority_of(code));
-  office.set_public_key(office_key(code, office.holder()).public_bytes());
+  office.set_public_key(keys.back().public_bytes());
   for (const std::string& name : trader_names(code)) {
     v1::NamedKey& trading = *admission.add_traders();
     trading.set_holder(name);
-    trading.set_public_key(trader(code, name).public_bytes());
+    trading.set_public_key(keys.emplace_back(trader(code, name)).public_bytes());
+  }
+  if (!has_feature(rules, RulesFeature::kEveryKeyProvesPossession)) return;
+  for (const NewKey& key : new_keys_in(admission, {}, {})) {
+    const Signer& holder = *std::ranges::find(keys, key.public_key, &Signer::public_bytes);
+    set_key_proof(admission, key.public_key, holder.key->sign_tagged(kKeyClaimTag, key.claim));
   }
 }
+
+/// Adds the test keys to an admission that has none, also if a motion contains it.
+void give_missing_keys(v1::Event& event, std::uint32_t rules) {
+  v1::MotionOpen motion;
+  v1::Event proposed;
+  const bool is_motion =
+      event.has_other() && event.other().UnpackTo(&motion) && proposed.ParseFromString(motion.event());
+  v1::Event& admitting = is_motion ? proposed : event;
+  if (!admitting.has_participant_admit() || !admitting.participant_admit().root_key().empty()) return;
+  give_keys(*admitting.mutable_participant_admit(), rules);
+  if (!is_motion) return;
+  motion.set_event(serialize_canonical(proposed));
+  event = make_event(motion);
+}
+
+}  // namespace
 
 const Scenario& scenario() {
   static const Scenario kScenario = read_scenario();
@@ -51,8 +80,7 @@ void ScenarioRunner::prepare(const ScenarioLine& line) {
 
 std::string ScenarioRunner::play(const ScenarioLine& line) {
   v1::Event event = *line.event;
-  if (event.has_participant_admit() && event.participant_admit().root_key().empty())
-    give_keys(*event.mutable_participant_admit());
+  give_missing_keys(event, genesis_.rules());
   return submit(signer_of(line), event);
 }
 

@@ -17,9 +17,6 @@ namespace kimberlite::test {
 /// Returns the trading year, which is read on first use.
 const Scenario& scenario();
 
-/// Adds the test keys to an admission, because the scenario's lines contain no keys.
-void give_keys(v1::ParticipantAdmit& admission);
-
 class ScenarioRunner {
  public:
   explicit ScenarioRunner(std::uint32_t rules);

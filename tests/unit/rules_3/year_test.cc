@@ -1,56 +1,59 @@
-// Replays the trading year of 2007 under rules version 3. The script deploy/quickstart/for-rules-3 converts the lines
-// and their expected verdicts without using the ledger's code.
+// Replays the trading year of 2007 under rules version 3 and under the newest version. The script
+// deploy/quickstart/for-rules converts the lines and their expected verdicts without using the ledger's code.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <cstdint>
 #include <cstdlib>
 #include <filesystem>
 #include <stdexcept>
 #include <string>
 #include <vector>
 
-#include "kimberlite/v1/motions.pb.h"
-#include "proto/event.h"
-#include "proto/strict.h"
+#include "node/guidance/completion.h"
+#include "proto/rules_features.h"
 #include "tests/unit/ledger/scenario_runner.h"
 
 namespace kimberlite::test {
 namespace {
 
-/// Runs the conversion script and returns the lines that it prints.
-std::vector<ScenarioLine> year() {
-  const std::string quickstart = KIMBERLITE_SOURCE_DIR "/deploy/quickstart/";
-  const std::string file = testing::TempDir() + "year-3-" + std::to_string(getpid()) + ".ndjson";
-  const std::string command =
-      "'" + quickstart + "for-rules-3' '" + quickstart + "data/scenario-2007.ndjson' > '" + file + "'";
+/// Runs a shell command in deploy/quickstart, and returns the scenario lines that it prints.
+std::vector<ScenarioLine> converted_lines(const std::string& conversion) {
+  const std::string file = testing::TempDir() + "year-" + std::to_string(getpid()) + ".ndjson";
+  const std::string command = "cd '" KIMBERLITE_SOURCE_DIR "/deploy/quickstart' && " + conversion + " > '" + file + "'";
   if (std::system(command.c_str()) != 0) throw std::runtime_error("failed: " + command);
   std::vector<ScenarioLine> lines = read_scenario(file).lines;
   std::filesystem::remove(file);
   return lines;
 }
 
-/// Adds the test keys to an admission that is contained in a motion.
-void give_keys_within(v1::Event& event) {
-  v1::MotionOpen motion;
-  v1::Event allowed;
-  if (!event.has_other() || !event.other().UnpackTo(&motion) || motion.event().empty()) return;
-  if (!allowed.ParseFromString(motion.event()) || !allowed.has_participant_admit()) return;
-  give_keys(*allowed.mutable_participant_admit());
-  motion.set_event(serialize_canonical(allowed));
-  event = make_event(motion);
+void expect_verdicts_of_year(std::uint32_t rules, std::vector<ScenarioLine>& lines) {
+  ScenarioRunner runner(rules);
+  for (ScenarioLine& line : lines) {
+    ASSERT_TRUE(line.event.has_value()) << line.action;
+    runner.prepare(line);
+    // The import fills in the digest of the findings that a team member signs.
+    if (line.action == "review.sign")
+      line.event = guidance::complete(runner.world().state(), runner.world().now(), {}, *line.event, {}).event;
+    EXPECT_EQ(runner.play(line), line.expected)
+        << "line " << line.sequence << ": " << line.action << " at " << format_time(line.time);
+  }
 }
 
 TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
-  ScenarioRunner runner(3);
-  int played = 0;
-  for (ScenarioLine& line : year()) {
-    give_keys_within(*line.event);
-    runner.prepare(line);
-    EXPECT_EQ(runner.play(line), line.expected)
-        << "line " << line.sequence << ": " << line.action << " at " << format_time(line.time);
-    ++played;
-  }
-  EXPECT_EQ(played, 8619);
+  auto lines = converted_lines("./for-rules-3 data/scenario-2007.ndjson");
+  EXPECT_EQ(lines.size(), 8619U);
+  expect_verdicts_of_year(3, lines);
+}
+
+// These are the lines of `deploy/quickstart/run --year`: 8,619 of trade, 125 of peer reviews, and three that the
+// conversion adds.
+TEST(TradingYear, GetsItsVerdictsWithItsReviewsUnderTheNewestVersion) {
+  auto lines = converted_lines(
+      "./merge data/scenario-2007.ndjson data/peers-2007.ndjson data/peers-in-trade-2007.ndjson | ./for-rules " +
+      std::to_string(kNewestRulesVersion) + " /dev/stdin");
+  EXPECT_EQ(lines.size(), 8747U);
+  expect_verdicts_of_year(kNewestRulesVersion, lines);
 }
 
 }  // namespace
