@@ -45,7 +45,7 @@ SheetKind kind_of_sheet(const Table& table, const std::string& event) {
 /// Maps the columns of an event sheet that name no field. The headings of such a sheet are a fixed format, so these
 /// columns need no answer unless they mention a cancellation or a unit.
 Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReading& reading) {
-  TRY_ASSIGN(const auto keys, event_columns(table.names));
+  TRY_ASSIGN(const auto keys, event_columns(table.names, reading.rules_version));
   const std::vector<std::string> labels = column_labels(table.names);
   reading.map = known;
   reading.map.event.clear();
@@ -97,6 +97,7 @@ void add_examples(const Table& table, SheetReading& reading) {
 Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions options) {
   TRY_ASSIGN(Table table, read_table(bytes, options.source));
   SheetReading reading;
+  reading.rules_version = options.rules_version;
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
   const std::vector<std::string> labels = column_labels(table.names);
   const RegisterMap usual = saved_answers(saved, labels, sheet_answers(saved, labels).event);

@@ -58,8 +58,9 @@ struct Totals {
 
 struct SheetReading {
   SheetKind kind{};
-  std::string layout;           ///< identifies the sheet's column headings; see layout_id()
-  std::string event_of_layout;  ///< the event that is part of `layout`; usually empty
+  std::uint32_t rules_version{};  ///< from ReadingOptions
+  std::string layout;             ///< identifies the sheet's column headings; see layout_id()
+  std::string event_of_layout;    ///< the event that is part of `layout`; usually empty
   RegisterMap map;
   /// True if the user has seen every column before, or if the sheet's format has fixed headings.
   bool is_reviewed{};

@@ -1,11 +1,13 @@
 // The options for reading an import file. Thread-safe: plain values.
 #pragma once
 
+#include <cstdint>
 #include <set>
 #include <string>
 
 #include "node/registers/mapping/saved_maps.h"
 #include "node/registers/sheet/table.h"
+#include "proto/rules_features.h"
 #include "proto/text/countries.h"
 
 namespace kimberlite::registers {
@@ -20,6 +22,8 @@ struct ReadingOptions {
   std::set<std::string> signers;  ///< codes of all participants that the user can sign for; empty if unknown
   ParticipantNames participants;  ///< empty if unknown
   LoadSavedMaps saved;            ///< may be empty
+  /// the network's rules version, which decides whether columns can hold the dates of shipment and receipt
+  std::uint32_t rules_version = kFirstRulesVersion;
 };
 
 }  // namespace kimberlite::registers

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <set>
 
+#include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/headings.h"
+#include "proto/rules_features.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/nearest.h"
@@ -15,18 +17,22 @@ namespace {
 constexpr std::string_view kAction = "action";
 
 /// Returns every JSON key that an import line may have.
-const std::set<std::string>& known_keys() {
-  static const std::set<std::string> kKeys = [] {
-    std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",
-                               "exporter_name",      "importer_name"};
-    for (const EventKind& kind : event_kinds())
-      for (int index = 0; index < kind.type->field_count(); ++index) keys.insert(json_name(*kind.type->field(index)));
-    return keys;
-  }();
-  return kKeys;
+std::set<std::string> known_keys(std::uint32_t rules_version) {
+  std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",
+                             "exporter_name",      "importer_name"};
+  for (const EventKind& kind : event_kinds())
+    for (int index = 0; index < kind.type->field_count(); ++index)
+      if (can_be_column(*kind.type->field(index), rules_version)) keys.insert(json_name(*kind.type->field(index)));
+  return keys;
 }
 
 }  // namespace
+
+bool can_be_column(const google::protobuf::FieldDescriptor& field, std::uint32_t rules_version) {
+  // Released programs read the fields that are older than the dates of shipment and receipt under every version.
+  const std::uint32_t since = field_option(field).since();
+  return since <= rules_version || !has_feature(since, RulesFeature::kShipAndReceiptDays);
+}
 
 std::string column_key(std::string_view name) {
   std::string key(trimmed(name));
@@ -37,8 +43,9 @@ std::string column_key(std::string_view name) {
 }
 
 bool is_known_heading(std::string_view name) {
-  return known_keys().contains(column_key(name)) || !meaning_of_heading(name).keys.empty() ||
-         !statistics_key_of(name).empty();
+  // The header must be found in the same row before and after an upgrade of the rules.
+  static const std::set<std::string> kKeys = known_keys(kFirstRulesVersion);
+  return kKeys.contains(column_key(name)) || !meaning_of_heading(name).keys.empty() || !statistics_key_of(name).empty();
 }
 
 bool has_event_column(const std::vector<std::string>& cells) {
@@ -71,7 +78,8 @@ std::vector<std::string> column_labels(const std::vector<std::string>& names) {
   return labels;
 }
 
-Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names) {
+Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names, std::uint32_t rules_version) {
+  const std::set<std::string> line_keys = known_keys(rules_version);
   std::vector<std::string> keys;
   for (const std::string& name : names) {
     const std::string key = column_key(name);
@@ -79,13 +87,13 @@ Result<std::vector<std::string>> event_columns(const std::vector<std::string>& n
       keys.emplace_back();
       continue;
     }
-    const bool known = known_keys().contains(key);
+    const bool known = line_keys.contains(key);
     if (known && std::ranges::find(keys, key) != keys.end())
       return fail(Reason::BAD_REQUEST, "header",
                   "the column \"" + key + "\" appears twice. Remove or rename one of the two columns.");
     keys.push_back(known ? key : std::string());
     if (known || name.empty()) continue;
-    if (const std::string suggestion = nearest_name(key, known_keys()); !suggestion.empty()) {
+    if (const std::string suggestion = nearest_name(key, line_keys); !suggestion.empty()) {
       return fail(
           Reason::BAD_REQUEST, "header",
           std::string("no event has a field \"").append(name).append("\". Did you mean \"").append(suggestion) +

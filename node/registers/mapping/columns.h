@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,11 +10,17 @@
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
 
+namespace google::protobuf {
+class FieldDescriptor;
+}
+
 namespace kimberlite::registers {
 
 /// The heading of the column in which failed_rows() writes each row's error. An import ignores this column.
 inline constexpr std::string_view kProblemKey = "problem";
 
+/// Returns true if a column can hold the event's field on a network with this rules version.
+bool can_be_column(const google::protobuf::FieldDescriptor& field, std::uint32_t rules_version);
 /// Normalizes a heading to a JSON key: "issue_date" for "Issue date ", and "action" for "Event".
 std::string column_key(std::string_view name);
 /// Returns true if the heading is a field name, or a known synonym from headings.json.
@@ -30,6 +37,6 @@ std::vector<std::string> column_labels(const std::vector<std::string>& names);
 /// Maps each heading of an event sheet to its key, which is empty if the heading names no field. Fails with BAD_REQUEST
 /// if a column appears twice, or if a heading looks like a misspelled field name, because its data would otherwise be
 /// ignored.
-Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names);
+Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names, std::uint32_t rules_version);
 
 }  // namespace kimberlite::registers

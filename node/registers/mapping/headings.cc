@@ -31,6 +31,7 @@ struct Heading {
 struct Headings {
   /// the keys of each normalized heading, with the most likely field first
   std::map<std::string, std::vector<std::string>, std::less<>> columns;
+  std::map<std::string, std::string, std::less<>> local_dates;
   std::map<std::string, std::string, std::less<>> statistics;
   /// units that may follow a heading, such as "ct", each with the field that it applies to
   std::vector<Heading> units;
@@ -95,6 +96,7 @@ const Headings& known_headings() {
     };
     Headings known;
     for (const auto& [name, key] : read("columns")) known.columns[name].push_back(key);
+    for (const auto& [name, key] : read("local_dates")) known.local_dates[normalized_words(name)] = key;
     for (const auto& [name, key] : read("statistics")) known.statistics[normalized_words(name)] = key;
     known.units = read("units");
     for (const auto& [name, key] : known.units)
@@ -228,6 +230,16 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
   if (auto keys = amount_keys_in(words); !keys.empty() && !other_unit_in(name).empty())
     return {std::move(keys), false, other_unit_in(name)};
   return meaning;
+}
+
+std::string local_date_key_of(std::string_view name) {
+  const Headings& known = known_headings();
+  const std::string words = normalized_words(name);
+  std::string_view heading = words;
+  for (const auto& [format, key] : known.units)
+    if (key == "issue_date") heading = without_outer_word(heading, format).value_or(heading);
+  const auto found = known.local_dates.find(heading);
+  return found == known.local_dates.end() ? std::string() : found->second;
 }
 
 std::string statistics_key_of(std::string_view name) {

@@ -21,6 +21,9 @@ struct HeadingMeaning {
 /// Looks up the heading of a register's column. A unit or a date format may follow it: "Numéro du certificat", "Weight
 /// (ct)", "Date of issue (dd/mm/yyyy)".
 HeadingMeaning meaning_of_heading(std::string_view name);
+/// Returns "ship_date" or "receipt_date" if the heading names the date of a shipment or a receipt, and otherwise "". A
+/// date format may follow the heading.
+std::string local_date_key_of(std::string_view name);
 /// Looks up a heading that only tables of statistics have. Returns its key, such as "year" or "partner", or "".
 std::string statistics_key_of(std::string_view name);
 

@@ -1,7 +1,10 @@
 #include "node/registers/mapping/map_proposal.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
@@ -9,6 +12,7 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "proto/base/digits.h"
+#include "proto/rules_features.h"
 #include "proto/schema.h"
 #include "proto/text/csv_writer.h"
 #include "proto/text/message_json.h"
@@ -38,9 +42,9 @@ constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
                                                      "Why entered late"};
 
 /// Returns the fields of the event that a column can map to.
-std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
+std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event, std::uint32_t rules_version) {
   std::vector<const FieldDescriptor*> fields;
-  for (const std::string& key : column_keys(event.name))
+  for (const std::string& key : column_keys(event.name, rules_version))
     if (is_value_key(key)) fields.push_back(field_named(*event.type, key));
   return fields;
 }
@@ -48,6 +52,7 @@ std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event) {
 struct MapProposal {
   RegisterMap map;
   std::vector<Question> questions;
+  std::set<std::string> notices;
 };
 
 /// How strongly a heading indicates a field, from weakest to strongest:
@@ -68,13 +73,19 @@ struct ProposedColumn {
 
 class Proposer {
  public:
-  Proposer(const Table& table, const MappingHints& hints, const EventKind& event)
-      : table_(table), event_(event), unassigned_(fields_of_event(event)) {
+  Proposer(const Table& table, const MappingHints& hints, const EventKind& event, std::uint32_t rules_version)
+      : table_(table),
+        event_(event),
+        rules_version_(rules_version),
+        unassigned_(fields_of_event(event, rules_version)) {
     const std::vector<std::string> labels = column_labels(table.names);
     known_ = saved_answers(hints.saved, labels, event.name);
-    for (std::size_t at = 0; at < labels.size(); ++at)
+    for (std::size_t at = 0; at < labels.size(); ++at) {
       columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
                           ColumnCells(table.rows, at, hints.participants), "", false});
+      if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
+        columns_.back().meaning = {{std::move(key)}, false, {}};
+    }
   }
 
   MapProposal run() {
@@ -131,8 +142,31 @@ class Proposer {
       if (column.own_key == kProblemKey) column.settled = true;
       const std::string key = known_.key_of(column.label);
       if (column.settled || !known_.has_column(column.label) || key == kUndecidedKey) continue;
-      if (!is_value_key(key) || field_named(key) != nullptr || key == "actor" || key == "t") settle(column, key);
+      if (!is_value_key(key) || field_named(key) != nullptr || key == "actor" || key == "t" || needs_newer_rules(key))
+        settle(column, key);
     }
+  }
+
+  /// Returns true if the event has the field only under a newer rules version. The user's choice of such a field
+  /// stands, because the network's version is unknown while its nodes are offline.
+  [[nodiscard]] bool needs_newer_rules(std::string_view key) const {
+    const FieldDescriptor* field = kimberlite::field_named(*event_.type, key);
+    return field != nullptr && !can_be_column(*field, rules_version_);
+  }
+
+  /// Returns a notice for each date of shipment or receipt that the user dismissed, perhaps before the network's rules
+  /// could record it.
+  [[nodiscard]] std::set<std::string> notices_of_dismissed_dates() const {
+    std::set<std::string> notices;
+    for (const ProposedColumn& column : columns_) {
+      const std::string key = local_date_key_of(column.label);
+      if (!known_.is_dismissed(column.label) || field_named(key) == nullptr) continue;
+      notices.insert(absl::StrCat("The column \"", excerpt_of(column.label),
+                                  "\" is ignored, so statistics use the day of the import. To use its dates, assign it "
+                                  "to the field \"",
+                                  key, "\"."));
+    }
+    return notices;
   }
 
   [[nodiscard]] const FieldDescriptor* field_named(std::string_view key) const {
@@ -258,7 +292,10 @@ class Proposer {
         if (is_kind(*field) && column.cells.may_be(*field)) keys.push_back(json_name(*field));
       return keys;
     };
-    const auto is_day = [](const FieldDescriptor& field) { return shape_of(field) == Shape::kDate; };
+    // A list of shipments or receipts has other dates too. review_unread_columns() asks about those.
+    const auto is_day = [](const FieldDescriptor& field) {
+      return shape_of(field) == Shape::kDate && can_be_column(field, kFirstRulesVersion);
+    };
     const auto is_amount = [](const FieldDescriptor& field) { return shape_of(field) == Shape::kHundredths; };
     const auto is_country = [](const FieldDescriptor& field) {
       return field_option(field).form() == v1::FieldOption::CODE;
@@ -287,6 +324,7 @@ class Proposer {
   MapProposal result() {
     MapProposal proposal;
     proposal.questions = std::move(questions_);
+    proposal.notices = notices_of_dismissed_dates();
     RegisterMap& map = proposal.map;
     map = known_;
     map.event = event_.name;
@@ -307,6 +345,7 @@ class Proposer {
 
   const Table& table_;
   const EventKind& event_;
+  std::uint32_t rules_version_;
   RegisterMap known_;
   std::vector<const FieldDescriptor*> unassigned_;
   std::vector<ProposedColumn> columns_;
@@ -359,7 +398,7 @@ void ask_about_missing_fields(SheetReading& reading) {
 
 Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading) {
   const auto proposal_for = [&](std::string_view event) {
-    return Proposer(table, hints, *event_kind_named(event)).run();
+    return Proposer(table, hints, *event_kind_named(event), reading.rules_version).run();
   };
   MapProposal best = proposal_for(hints.event.empty() ? kIssueEvent : std::string_view(hints.event));
   const std::string exporter = first_exporter(table, best.map, hints.participants);
@@ -379,6 +418,7 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
                 "or `kimberlite import --template FILE` to create an empty register.");
   }
   reading.map = std::move(best.map);
+  reading.notices.merge(best.notices);
   for (Question& question : best.questions) reading.ask(std::move(question));
   ask_about_missing_fields(reading);
   return {};

@@ -8,9 +8,11 @@
 #include <sstream>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/columns.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "proto/base/printable.h"
 #include "proto/base/text_file.h"
+#include "proto/rules_features.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
 
@@ -131,7 +133,7 @@ std::string missing_fields(const RegisterMap& map, std::span<const Question> que
 
 /// Returns the keys that a map for this event may name. It includes fields that are never proposed.
 std::set<std::string> valid_keys(const std::string& event) {
-  const std::vector<std::string> proposed = column_keys(event);
+  const std::vector<std::string> proposed = column_keys(event, kNewestRulesVersion);
   std::set<std::string> keys(proposed.begin(), proposed.end());
   if (event.empty()) return keys;
   keys.insert({"actor", "t"});
@@ -185,13 +187,17 @@ std::string_view answer_in(const RegisterMap::Answers& answers, std::string_view
   return found == answers.end() ? std::string_view() : found->second;
 }
 
-std::vector<std::string> column_keys(std::string_view event) {
+std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules_version) {
   std::vector<std::string> keys;
   if (is_statistics_event(event)) {
     keys = statistics_keys();
   } else if (!event.empty()) {
-    for (const FieldHelp& field : fields_of(*event_kind_named(event)->type))
-      if (std::ranges::count(kNeverColumns, field.name) == 0) keys.push_back(field.name);
+    const auto& type = *event_kind_named(event)->type;
+    for (int index = 0; index < type.field_count(); ++index) {
+      std::string key = json_name(*type.field(index));
+      if (std::ranges::count(kNeverColumns, key) == 0 && can_be_column(*type.field(index), rules_version))
+        keys.push_back(std::move(key));
+    }
   }
   keys.emplace_back(kCancelledKey);
   keys.emplace_back(kUnitKey);

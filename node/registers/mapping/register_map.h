@@ -5,6 +5,7 @@
 
 #include <array>
 #include <boost/json.hpp>
+#include <cstdint>
 #include <map>
 #include <span>
 #include <string>
@@ -85,7 +86,7 @@ std::string_view answer_in(const RegisterMap::Answers& answers, std::string_view
 
 /// Returns the keys that a column can have in a sheet of this event. `event` is empty for an event sheet. REQUIRES:
 /// any other `event` is a known event.
-std::vector<std::string> column_keys(std::string_view event);
+std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules_version);
 
 /// Formats the map as TOML, with comments on missing fields and open questions.
 std::string format_register_map(const RegisterMap& map, std::span<const Question> questions = {});

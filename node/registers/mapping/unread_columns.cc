@@ -213,7 +213,7 @@ class UnreadColumns {
     std::vector<std::string> choices{""};
     const ColumnCells cells(table_.rows, column, participants_);
     const bool has_figures = is_figure(content.first);
-    for (const std::string& key : column_keys(reading_.map.event))
+    for (const std::string& key : column_keys(reading_.map.event, reading_.rules_version))
       if (is_value_key(key) && is_likely(key, cells, has_figures)) choices.push_back(key);
     if (!has_figures) choices.emplace_back(kCancelledKey);
     return choices;

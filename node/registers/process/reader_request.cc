@@ -94,7 +94,7 @@ void add_reading(const SheetReading& reading, json::object& response) {
   response["layout"] = reading.layout;
   response["map"] = register_map_to_json(reading.map);
   response["columns"] = columns_to_json(reading);
-  response["fields"] = json::value_from(column_keys(reading.map.event));
+  response["fields"] = json::value_from(column_keys(reading.map.event, reading.rules_version));
   response["missing"] = json::value_from(reading.map.missing());
   response["questions"] = list_of(reading.questions);
   response["left_out"] = std::move(skipped);
@@ -156,6 +156,9 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());
+  if (const auto* version = request.if_contains("rules"); version != nullptr && version->is_int64())
+    options.rules_version = static_cast<std::uint32_t>(
+        std::clamp<std::int64_t>(version->get_int64(), kFirstRulesVersion, kNewestRulesVersion));
   if (!options.party.empty()) options.signers = {options.party};
   if (const auto* stored = request.if_contains("layouts"); stored != nullptr && stored->is_array())
     options.saved = stored_layouts(stored->get_array());

@@ -11,11 +11,12 @@ namespace kimberlite::registers {
 ///
 /// A request is a line of JSON, a line feed, and the bytes of the file. Only "file" is required:
 ///
-///   {"file": "register.xlsx", "party": "IN", "sheet": "", "event": "", "encoding": "",
+///   {"file": "register.xlsx", "party": "IN", "sheet": "", "event": "", "encoding": "", "rules": 4,
 ///    "roll": {"BW": "Botswana", ...}, "map": {...}}
 ///
 /// "party" is the participant whose office imports the file. A register of another participant's certificates is read
-/// as arrivals. "map" is the map from an earlier response with the user's corrections, or a partial map:
+/// as arrivals. "rules" is the network's rules version; without it, no column is read as a date of shipment or receipt.
+/// "map" is the map from an earlier response with the user's corrections, or a partial map:
 ///
 ///   {"event": "cert.issue",
 ///    "columns": {"KPC No.": "number", "Value (€)": "?", "Remarks": ""},   "" is ignored, "?" is undecided

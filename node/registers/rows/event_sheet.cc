@@ -60,7 +60,7 @@ std::optional<Error> check_row_width(Row& row, std::size_t names) {
 }
 
 std::vector<ImportLine> read_event_sheet(Table table, SheetReading& reading) {
-  const std::vector<std::string> keys = event_columns(table.names).value();
+  const std::vector<std::string> keys = event_columns(table.names, reading.rules_version).value();
   const RegisterColumns columns(table, reading);
   std::vector<ImportLine> lines;
   for (Row& row : table.rows)

@@ -15,6 +15,7 @@
 #include "node/registers/sheet/text_risk.h"
 #include "node/registers/statistics/report_period.h"
 #include "node/registers/statistics/statistics_keys.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -114,7 +115,7 @@ std::vector<std::string> keys_of_columns(const Table& table, const RegisterMap& 
       settled[at] = true;
     }
   };
-  const std::vector<std::string> valid = column_keys(kProductionEvent);
+  const std::vector<std::string> valid = column_keys(kProductionEvent, kNewestRulesVersion);
   assign([&](std::size_t at) {
     return std::ranges::count(valid, known.key_of(labels[at])) > 0 ? known.key_of(labels[at]) : "";
   });
