@@ -13,7 +13,7 @@ import {showRecord} from './pages/record';
 import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
 import {showTable} from './pages/table';
-import {showToday} from './pages/today';
+import {dutyCounts, showToday} from './pages/today';
 import {append, h, replace} from './parts/dom';
 import {showFront} from './parts/front_page';
 import {addHeader, beginPage, showDutyCount} from './parts/header';
@@ -58,7 +58,9 @@ function pageOf(path: string): {here: string, subject: string} {
 }
 
 async function showDuties(ledger: Ledger): Promise<void> {
-  if (ledger.key) showDutyCount(Number((await ledger.sums('today', {participant: ledger.key.party}))['rows'] ?? 0));
+  if (!ledger.key) return;
+  const {sums} = await dutyCounts(ledger);
+  showDutyCount(sums.reduce((all, row) => all + Number(row['rows']), 0));
 }
 
 async function start(): Promise<void> {

@@ -13,7 +13,7 @@ let browser, proxy, network, office;
 let certificates = 0;
 
 before(async () => {
-  network = startNetwork((template) => template.replace('rules = 3', 'rules = 2'));
+  network = startNetwork((template) => template.replace('rules = 4', 'rules = 2'));
   office = await import('./office.mjs');
   browser = await Browser.open();
   proxy = await FaultProxy.open(network.nodes.IN);

@@ -154,9 +154,7 @@ test('an applicant opens its duties and its review', async () => {
   const key = office.keyFile('KE', 'root');
   mkdirSync(dirname(key));
   office.kimberlite('keys', 'new', key);
-  const [{public_key: publicKey}] = JSON.parse(office.kimberlite('--json', 'keys', 'show', key));
-  office.kimberlite(
-      'membership', 'apply', 'KE', '--name', 'Kenya', '--authorities', 'Mines', '--root-key', publicKey, '-y');
+  office.kimberlite('membership', 'apply', 'KE', '--name', 'Kenya', '--authorities', 'Mines', '--root-key', key, '-y');
   const day = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10);
   const {height} = JSON.parse(office.kimberlite(
       '--json', 'review', 'call', 'RM-KE', '--kind', 'experts', '--participant', 'KE', '--from-date', day, '--to-date',

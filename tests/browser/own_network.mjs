@@ -32,7 +32,7 @@ export function startNetwork(change, settings = '') {
   writeFileSync(`${home}.toml`, change(readFileSync(new URL('network.toml', import.meta.url), 'utf8')));
   execFileSync(
       process.env.KIMBERLITE,
-      ['network', 'new', '--template', `${home}.toml`, '--out', home, '--base-port', String(claimBasePort())]);
+      ['network', 'create', '--template', `${home}.toml`, '--out', home, '--base-port', String(claimBasePort())]);
   for (const code of codes) appendFileSync(join(home, 'nodes', code, 'kimberlited.toml'), settings);
   bash('start_network "$1"');
   const nodes = Object.fromEntries(codes.map((code) => [code, bash(`node_http "$1" ${code}`).trim()]));

@@ -10,13 +10,14 @@ let browser, node, office, bash;
 
 before(async () => {
   const own = startNetwork(
-      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2006-11-06T08:00:00Z'));
+      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2006-10-16T08:00:00Z'));
   bash = own.bash;
   node = own.nodes.BW;
   office = await import('./office.mjs');
   office.kimberlite(
       'meeting', 'convene', 'PLENARY-2006', '--kind', 'plenary', '--place', 'Gaborone', '--begins',
       '2006-11-06T08:00:00Z', '--ends', '2006-11-09T18:00:00Z');
+  office.kimberlite('clock', 'advance', '2006-11-06T08:00:00Z');
   for (const code of ['BW', 'EC', 'IN']) office.kimberlite('meeting', 'sign-in', 'PLENARY-2006', '--as', code);
   browser = await Browser.open();
 });
@@ -73,6 +74,7 @@ test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
   await browser.go(`http://${node}/record/motion/MO-2006-01`);
+  await browser.see('It can be carried out until Feb 4, 2007 08:30 UTC');
   await browser.press('Impose an embargo, a suspension or another measure');
   await sign();
   const measure = JSON.parse(office.kimberlite('--json', 'show', 'measure/M-AE'));

@@ -9,6 +9,7 @@ import {FaultProxy} from './fault_proxy.mjs';
 import {issue, keyFile, nodes, send} from './office.mjs';
 
 const number = 'IN-0000021';
+const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
 const bytesMax = 30_000;
 const usableWithinMs = 2_000;
 const slow = {
@@ -55,7 +56,9 @@ function signedBy(key, seal, change = (payload) => payload) {
 function newOffice(name) {
   const {privateKey: key} = generateKeyPairSync('ed25519');
   const publicKey = rawPublicKey(key).toString('hex');
-  send('IN', {action: 'key.register', public_key: publicKey, kind: 'body', holder: name, exporting: true});
+  const claim = [Buffer.from('kimberlite/v1/key-claim\n'), Buffer.from(chainId, 'hex'), Buffer.from(`IN\n${name}`)];
+  const proof = sign(null, Buffer.concat(claim), key).toString('hex');
+  send('IN', {action: 'key.register', public_key: publicKey, kind: 'body', holder: name, exporting: true, proof});
   return {key, publicKey};
 }
 

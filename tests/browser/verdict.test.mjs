@@ -109,6 +109,23 @@ test('the QR code of a corrected certificate is not reported as forged', async (
   assert.doesNotMatch(await browser.text(), /1,500\.00|FORGED|ALTERED/);
 });
 
+test('an answered report of a duplicate is a warning, which does not hide a forged QR code', async () => {
+  const [number, other] = [certificateIn('shipped'), certificateIn('issued')];
+  send('EC', {action: 'cert.second_paper', number, found: 'AT THE AIRPORT'});
+  send('IN', {action: 'cert.close_incident', number, text: 'A PHOTOCOPY'});
+  await rowsAt(nodes.IN, `certificates?number=${other}`);
+  await type(number);
+  await browser.see('VALID, BUT A DUPLICATE WAS REPORTED');
+  assert.equal(await verdictShown(), 'verdict amber');
+  await browser.go(`http://${nodes.IN}/paper/${other}`);
+  await browser.find('img.code');
+  const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
+  await browser.go('about:blank');
+  await browser.go(code.replace(other, number));
+  await browser.see(`The code belongs to another certificate, ${other}.`);
+  assert.equal(await verdictShown(), 'verdict red');
+});
+
 test('the QR code of a receipt does not clear goods', async () => {
   const number = certificateIn('confirmed');
   await browser.until('the receipt in the tables of that node', async () => {

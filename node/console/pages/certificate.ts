@@ -1,5 +1,5 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
-import {actionButtons, actionsOn, nextSteps} from '../parts/actions';
+import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
 import {badge, certificateLink} from '../parts/certificate_link';
 import {localizedNames, showChecked} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
@@ -39,6 +39,96 @@ function figures(certificate: Row): HTMLElement {
           null);
 }
 
+/// A report by the importing trader on the goods that arrived.
+interface Acknowledgement {
+  at: Row[string];
+  centicarats: number;
+  cents: Row[string];  ///< undefined for users who may not see the value
+  parcels: number;
+  sealsIntact: boolean;
+}
+
+/// Reads an acknowledgement from the columns of `row` whose names start with `prefix`.
+function acknowledgementIn(row: Row, prefix = ''): Acknowledgement {
+  return {
+    at: row[`${prefix}at`],
+    centicarats: Number(row[`${prefix}weight_centicarats`] ?? 0),
+    cents: row[`${prefix}value_cents`],
+    parcels: Number(row[`${prefix}parcels`] ?? 0),
+    sealsIntact: Boolean(row[`${prefix}seals_intact`])
+  };
+}
+
+function currentAcknowledgement(certificate: Row): Acknowledgement|undefined {
+  return certificate['acknowledgement_at'] ? acknowledgementIn(certificate, 'acknowledgement_') : undefined;
+}
+
+/// Returns the acknowledgements that the trader has corrected, oldest first. `steps` is the certificate's history.
+async function earlierAcknowledgements(ledger: Ledger, number: string, steps: Row[]): Promise<Acknowledgement[]> {
+  if (steps.filter(({event}) => event === 'receipt.acknowledge').length < 2) return [];
+  const rows = await ledger.query('certificates_earlier_acknowledgements', {key: number, order: 'entry'});
+  return rows.map((row) => acknowledgementIn(row));
+}
+
+/// Renders the importing trader's report, with a warning for each point in which it contradicts the certificate or the
+/// confirmed receipt. Returns null if the trader has not reported.
+function importerReport(certificate: Row, earlier: Acknowledgement[]): HTMLElement|null {
+  const current = currentAcknowledgement(certificate);
+  if (!current) return null;
+  const {weight_centicarats: declared, received_centicarats: confirmed} = certificate;
+  const weights = {reported: amount(current.centicarats), declared: amount(declared), carats: amount(confirmed)};
+  const warnings = [
+    current.sealsIntact ? earlier.some(({sealsIntact}) => !sealsIntact) && translate('report_seal_retracted') :
+                          translate('doubt_seals'),
+    current.centicarats !== declared && translate('doubt_importer_declared', weights),
+    certificate['received'] && current.centicarats !== Number(confirmed ?? 0) &&
+        translate('report_not_confirmed', weights),
+    current.parcels !== certificate['parcels'] &&
+        translate('report_parcels', {reported: count(current.parcels), count: count(certificate['parcels'])})
+  ];
+  const statement = ({at, centicarats, parcels, sealsIntact}: Acknowledgement) =>
+      [h('time', {}, moment(at)), ` · ${amount(centicarats)} ${translate('carats')}`,
+       ` · ${translate('parcels')}: ${count(parcels)}`,
+       ` · ${translate(sealsIntact ? 'name_acknowledgement_seals_intact' : 'report_seal_short')}`];
+  return h(
+      'section', {id: 'importer-report'}, h('h2', {}, translate('report_title')),
+      warnings.map((warning) => warning ? h('p', {class: 'doubt'}, h('strong', {}, warning)) : null),
+      h('p', {}, statement(current)), earlier.length === 0 ? null : [
+        h('h3', {}, translate('report_earlier')), h('ul', {}, earlier.map((one) => h('li', {}, statement(one))))
+      ]);
+}
+
+/// Renders the trader's dispute of the receipt, and the office's decision on it. Returns null if there is no dispute.
+function dispute(certificate: Row): HTMLElement|null {
+  const {dispute_at: raised, dispute_closed: closed, dispute_closed_by: office = ''} = certificate;
+  if (!raised) return null;
+  const quoted = (column: string) => h('bdi', {}, certificate[column]);
+  return h(
+      'section', {id: 'dispute', class: `verdict ${closed ? 'grey' : 'amber'}`},
+      h('strong', {}, translate(closed ? 'dispute_closed_title' : 'dispute_open_title')),
+      h('p', {}, translate('dispute_raised', {time: moment(raised)}), ' ', quoted('dispute_cause')),
+      h('p', {},
+        closed ? [translate('dispute_decided', {office, time: moment(closed)}), ' ', quoted('dispute_decision')] :
+                 translate('dispute_waiting')));
+}
+
+/// If the trader has already acknowledged the goods, turns that action into a correction that starts from the trader's
+/// figures.
+function withCorrection({next, actions}: Actions, certificate: Row): Actions {
+  const current = currentAcknowledgement(certificate);
+  if (!current) return {next, actions};
+  const decimal = (hundredths: Row[string]) => (Number(hundredths ?? 0) / 100).toFixed(2);
+  const reported = {carats: decimal(current.centicarats), usd: decimal(current.cents), parcels: current.parcels};
+  const label = translate('do_correct_acknowledgement');
+  return {
+    next,
+    actions: actions.map(
+        (action) => action.event === 'receipt.acknowledge' ?
+            {...action, label, values: {...action.values, ...reported}} :
+            action)
+  };
+}
+
 /// Renders the seals, traders, origin and kinds of goods, for comparison with the printed certificate. `kinds` has one
 /// row per kind of goods, and `seals` has one row per seal.
 function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: Row[string]) => string): HTMLElement {
@@ -50,6 +140,7 @@ function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: R
   return h(
       'dl', {class: 'sums'}, entry('seals', seals.map(({value}) => String(value)).join(' · ')), text('exporter_trader'),
       text('importer_trader'), entry('origin', certificate['origin'] ? who(certificate['origin']) : ''), text('basis'),
+      entry('ship_date', day(certificate['ship_date'])), entry('receipt_date', day(certificate['receipt_date'])),
       entry('hs', kinds.length > 0 ? h('ul', {class: 'plain'}, kinds.map(goods)) : ''));
 }
 
@@ -119,9 +210,10 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     if (!certificate) return showPublicCheck(ledger, page, number);
     const own = steps.filter((step) => step['by'] === ledger.key?.party).map((step) => String(step['public_key']));
     const signers = await namesOf(ledger, own).catch(() => new Map<string, string>());
+    const earlier = await earlierAcknowledgements(ledger, number, steps);
     const place = h('div', {class: 'work'});
     const trust = h('div', {'aria-live': 'polite'});
-    const buttons = await actionButtons(ledger, possible, place, () => void draw());
+    const buttons = await actionButtons(ledger, withCorrection(possible, certificate), place, () => void draw());
     const who = (code: string|number|undefined) => known.get(String(code)) ?? String(code);
     // Keep the page as it is if the user opened a form while the data was loading.
     if (openForm() && openForm() !== formBefore) return;
@@ -135,7 +227,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
           })),
         h('p', {},
           translate('valid', {issued: day(certificate['issue_date']), expiry: day(certificate['expiry_date'])})),
-        nextSteps(possible, known), buttons,
+        dispute(certificate), importerReport(certificate, earlier), nextSteps(possible, known), buttons,
         h('p', {class: 'buttons'}, link(`/paper/${number}`, translate('paper')), ' ',
           h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
             translate('proof'))),

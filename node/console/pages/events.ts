@@ -2,6 +2,7 @@
 // schema lists the events and who may sign them.
 import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
+import {Presets} from '../parts/form';
 import {Ledger} from '../parts/ledger';
 import {readTextFile} from '../parts/text_file';
 import {EventKind, Fields, Schema} from '../proof/wire';
@@ -31,7 +32,10 @@ function grouped(kinds: EventKind[], line: (kind: EventKind) => HTMLElement): HT
 function isOffered(kind: EventKind, ledger: Ledger, chair: boolean): boolean {
   // These events are started from a certificate's page, or from /new.
   if (kind.on?.startsWith('certificate/') || kind.name === 'cert.issue') return false;
-  return [kind.signed_by, ...kind.also_signed_by ?? []].some((signer) => isOf(signer, ledger.key, chair));
+  // A delegate signs the Chair's events only for the participant that is in the Chair.
+  if (kind.signed_by === 'chair' && ledger.key?.kind === 'delegate' && !chair) return false;
+  const later = (kind.later_signed_by ?? []).filter((one) => ledger.supports(one)).map(({signer}) => signer);
+  return [kind.signed_by, ...kind.also_signed_by ?? [], ...later].some((signer) => isOf(signer, ledger.key, chair));
 }
 
 function isOf(signer: string, key: Ledger['key'], chair: boolean): boolean {
@@ -56,19 +60,24 @@ function isOf(signer: string, key: Ledger['key'], chair: boolean): boolean {
 /// Returns the events that this key can propose in a motion. Returns none under rules versions whose motions cannot
 /// carry an event.
 function proposed(schema: Schema, ledger: Ledger): EventKind[] {
-  const {rules} = ledger.status;
   const motion = schema.events.find(({name}) => name === 'motion.open');
   const holds =
-      schema.messages[motion?.message ?? '']?.some(({form, since}) => form === 'event' && (since ?? 0) <= rules);
+      schema.messages[motion?.message ?? '']?.some((field) => field.form === 'event' && ledger.supports(field));
   const speaks = ledger.key?.kind === 'root' || ledger.key?.kind === 'delegate';
-  return holds && speaks ? schema.events.filter(({decides, since}) => decides && since <= rules) : [];
+  return holds && speaks ? schema.events.filter((kind) => kind.decides && ledger.supports(kind)) : [];
+}
+
+/// Returns the initial state of an event's form. An office can register only the keys of traders, which have no roles.
+function presetsOf({key}: Ledger, name: string, values: Fields): Presets {
+  if (name !== 'key.register' || key?.kind !== 'body') return {values};
+  return {values: {...values, kind: 'trader'}, hidden: ['kind', 'exporting', 'importing']};
 }
 
 /// Shows the page. A `subject` such as "stats.trade/2007Q1" opens that event's form with its first field filled in.
 export async function showEvents(ledger: Ledger, page: HTMLElement, subject: string): Promise<void> {
   const [schema, [office]] = await Promise.all([ledger.schema(), ledger.query('chair')]);
   const offered = schema.events.filter(
-      (kind) => kind.since <= ledger.status.rules && isOffered(kind, ledger, office?.['chair'] === ledger.key?.party));
+      (kind) => ledger.supports(kind) && isOffered(kind, ledger, office?.['chair'] === ledger.key?.party));
   const place = h('div', {class: 'work', 'aria-live': 'polite'});
   const input = h('input', {
     type: 'file',
@@ -85,7 +94,8 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
     },
   });
   const signed = () => replace(place, h('p', {class: 'verdict good'}, translate('sent')));
-  const begin = async (name: string, values: Fields) => startEvent(ledger, place, name, {values}, signed);
+  const begin = async (name: string, values: Fields) =>
+      startEvent(ledger, place, name, presetsOf(ledger, name, values), signed);
   const line = (kind: EventKind, click = () => void begin(kind.name, {})) => {
     const button = h('button', {type: 'button', class: 'quiet', click}, actionLabel(kind.name, kind.help));
     return h('li', {}, button, h('small', {}, ` ${kind.name}`));

@@ -15,7 +15,9 @@ function list(title: TextKey, rows: Row[], paper: boolean): HTMLElement {
                 (row) =>
                     h('tr', {}, h('td', {}, certificateLink(row['number'])), h('td', {}, badge(row['state'])),
                       h('td', {class: 'number'}, `${amount(row['weight_centicarats'])} ${translate('carats')}`),
-                      h('td', {}, day(row['received'] ?? row['shipped'] ?? row['issued'])),
+                      h('td', {},
+                        day(row['receipt_date'] ?? row['received'] ?? row['ship_date'] ?? row['shipped'] ??
+                            row['issued'])),
                       paper ? h('td', {}, link(`/paper/${row['number']}?receipt`, translate('receipt'))) : null))));
 }
 

@@ -70,7 +70,7 @@ function receiptSheet(sheet: Sheet): HTMLElement {
           weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'])),
         h('tr', {}, h('td', {}, translateBilingual('receipt_declared')),
           weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
-      h('dl', {}, field('receipt_day', dayOnly(certificate['received'])),
+      h('dl', {}, field('receipt_day', dayOnly(certificate['receipt_date'] ?? certificate['received'])),
         field('paper_confirmed_by', who(certificate['importer']), ` · ${certificate['receiving_body'] ?? ''}`),
         field('parcels', `${count(certificate['received_parcels'])} / ${count(certificate['parcels'])}`),
         field('paper_importer', String(certificate['importer_trader'] ?? '')),

@@ -1,7 +1,18 @@
 // The page of a participant: its membership dates, the measures against it, and its printable annual reports.
 import {h, link, replace} from '../parts/dom';
-import {Ledger, tablePage} from '../parts/ledger';
+import {Ledger, Row, tablePage} from '../parts/ledger';
 import {amount, count, day, participantName, translate, translateName} from '../words/words';
+
+/// Renders a year's weight from the column `weight`, and the number of certificates from the column `certificates`. A
+/// missing weight is unknown and not zero. The figure is marked if the year's statistics of this `kind` are incomplete.
+function figure(year: Row, kind: 'production'|'trade', weight: string, certificates = ''): HTMLElement {
+  if (year[weight] === undefined) return h('td', {class: 'number'}, translate('name_not_known'));
+  const isIncomplete = String(year['incomplete'] ?? '').includes(kind);
+  return h(
+      'td', {class: 'number'}, amount(year[weight]),
+      year[certificates] === undefined ? '' : ` (${count(year[certificates])})`,
+      isIncomplete ? h('small', {}, ` ${translate('name_incomplete')}`) : null);
+}
 
 export async function showParticipant(ledger: Ledger, page: HTMLElement, code: string): Promise<void> {
   const [[row], measures, years] = await Promise.all([
@@ -9,11 +20,12 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
     ledger.query('summary', {participant: code}).catch(() => ledger.query('published', {participant: code}))
   ]);
   if (!row) return replace(page, h('h1', {}, code), h('p', {}, translate('nothing')));
+  const leaving = ledger.hasPassed(row['withdrawn']) ? 'participant_until' : 'participant_leaving';
   const book = (year: string) => tablePage('yearbook', {participant: code, year, limit: 1000});
   replace(
       page, h('h1', {}, participantName(code, String(row['name']))),
       h('p', {class: 'lead'}, row['admitted'] ? translate('participant_since', {day: day(row['admitted'])}) : '',
-        row['withdrawn'] ? ` ${translate('participant_until', {day: day(row['withdrawn'])})}` : ''),
+        row['withdrawn'] ? ` ${translate(leaving, {day: day(row['withdrawn'])})}` : ''),
       measures.length === 0 ?
           null :
           [
@@ -32,8 +44,8 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
         years.map(
             (year) =>
                 h('tr', {}, h('td', {}, link(book(String(year['year'])), String(year['year']))),
-                  h('td', {class: 'number'}, amount(year['mined_centicarats'])),
-                  h('td', {class: 'number'}, `${amount(year['exported_centicarats'])} (${count(year['exports'])})`),
-                  h('td', {class: 'number'}, `${amount(year['imported_centicarats'])} (${count(year['imports'])})`)))),
+                  figure(year, 'production', 'mined_centicarats'),
+                  figure(year, 'trade', 'exported_centicarats', 'exports'),
+                  figure(year, 'trade', 'imported_centicarats', 'imports')))),
       h('p', {}, translate('participant_book')));
 }

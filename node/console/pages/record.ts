@@ -8,7 +8,7 @@ import {Ledger} from '../parts/ledger';
 import {notesSection} from '../parts/notes';
 import {prove, recoveryNotes} from '../parts/verification';
 import {Fields, Json, Schema} from '../proof/wire';
-import {actionLabel, moment, translate, translateName} from '../words/words';
+import {actionLabel, day, moment, TextKey, translate, translateName} from '../words/words';
 
 /// Renders the value of the field named `kind`. If that name is also a record type, such as "motion", the value links
 /// to that record.
@@ -45,6 +45,19 @@ async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
   ];
 }
 
+/// Renders a notice if the record cannot be relied on as it stands, or only for a limited time.
+function notice(ledger: Ledger, kind: string, record: Fields): HTMLElement|null {
+  const warning = (text: TextKey, time?: Json) =>
+      h('p', {class: 'doubt'}, translate(text, {time: moment(time?.toString())}));
+  const {state, valid_until: validUntil, withdrawn} = record;
+  if (kind === 'review' && state === 'unconfirmed') return warning('review_unconfirmed');
+  if (kind === 'key' && record['awaits_approval'] && !record['revoked']) return warning('key_awaits_approval');
+  if (kind === 'participant' && withdrawn && !ledger.hasPassed(withdrawn))
+    return h('p', {class: 'doubt'}, translate('participant_leaving', {day: day(String(withdrawn))}));
+  if (kind !== 'motion' || !validUntil || record['used_for']) return null;
+  return warning(ledger.hasPassed(validUntil) ? 'motion_lapsed' : 'motion_lapses', validUntil);
+}
+
 export async function showRecord(ledger: Ledger, page: HTMLElement, key: string): Promise<void> {
   const [kind = '', ...rest] = key.split('/');
   const proven = await prove(ledger, key);
@@ -57,7 +70,8 @@ export async function showRecord(ledger: Ledger, page: HTMLElement, key: string)
       page, h('h1', {}, rest.join('/') || translateName(kind)),
       record ?
           [
-            h('p', {class: 'checked'}, translate('trust_record', signed)), recoveryNotes(proven), buttons, place,
+            h('p', {class: 'checked'}, translate('trust_record', signed)), recoveryNotes(proven),
+            notice(ledger, kind, record), buttons, place,
             kind === 'motion' ? await motionParts(ledger, rest.join('/')) : null, fields(await ledger.schema(), record)
           ] :
           h('p', {}, translate('nothing')),

@@ -32,7 +32,7 @@ function line(row: Row, known: Map<string, string>): HTMLElement {
     text ? h('bdi', {}, subjectOf(String(text))) : null,
     translateName(String(state)),
     needed ? translate('scheme_supports', {given: Number(given), needed: Number(needed)}) : null,
-    due ? translate('due', {day: day(String(due))}) : null,
+    due ? translate(state === 'adopted' ? 'scheme_lapses' : 'due', {day: day(String(due))}) : null,
   ];
   return h(
       'li', {}, link(`/record/${record}/${id}`, String(id)),

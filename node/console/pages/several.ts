@@ -3,6 +3,7 @@
 import {BatchForm, batchKinds, Line} from '../parts/batch_form';
 import {localizedNames} from '../parts/check';
 import {append, h, replace} from '../parts/dom';
+import {formFields} from '../parts/form';
 import {Ledger} from '../parts/ledger';
 import {actionLabel, translate, translateName} from '../words/words';
 
@@ -10,8 +11,10 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
   const kind = batchKinds[name];
   const party = ledger.key?.party;
   if (!kind || !party) return replace(page, h('h1', {}, name), h('p', {}, translate('nothing')));
-  const [known, ...found] = await Promise.all(
-      [localizedNames(ledger), ...kind.states.map((state) => ledger.query('parcels', {[kind.side]: party, state}))]);
+  const [schema, known, ...found] = await Promise.all([
+    ledger.schema(), localizedNames(ledger),
+    ...kind.states.map((state) => ledger.query('parcels', {[kind.side]: party, state}))
+  ]);
   const lines = found.flat().map((parcel): Line => ({
                                    parcel,
                                    input: h('input', {
@@ -25,6 +28,8 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
                                  }));
   replace(page, h('h1', {}, actionLabel(name, '')), h('p', {}, translate(lines.length > 0 ? kind.text : 'nothing')));
   if (lines.length === 0) return;
-  append(page, new BatchForm(ledger, name, kind, lines).form((code) => known.get(String(code)) ?? String(code)));
+  const event = schema.events.find((one) => one.name === name);
+  const batch = new BatchForm(ledger, name, kind, lines, event ? formFields(ledger, schema, event) : []);
+  append(page, batch.form((code) => known.get(String(code)) ?? String(code)));
   lines[0]?.input.focus();
 }

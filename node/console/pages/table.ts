@@ -70,7 +70,10 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
           [
             await certificateFilter(ledger, sorted),
             h('p', {class: 'lead'}, `${count(all['rows'])} ${translate('register_certificates')} · `,
-              translate('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
+              // Observers may not see the value of certificates.
+              all['value_cents'] === undefined ?
+                  `${amount(all['weight_centicarats'])} ${translate('carats')}` :
+                  translate('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
           ] :
           null,
       table.rows.length === 0 ? h('p', {}, translate('nothing')) :

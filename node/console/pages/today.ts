@@ -12,9 +12,40 @@ import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate
 /// Renders a link to the subject of a duty (a pending task): a record, a certificate, or the form for filing a report.
 function aboutLink(duty: Row): HTMLElement {
   const about = String(duty['about']);
+  if (duty['duty'] === 'handover') return link(`/events/${duty['event']}`, about);
   if (duty['record']) return link(`/record/${duty['record']}/${about}`, about);
   const isReport = String(duty['duty']).startsWith('report of ');
   return isReport ? link(`/events/${duty['event']}/${about}`, about) : certificateLink(about);
+}
+
+/// The explanation below the heading of a duty whose name does not tell the user what to do.
+const advice: Partial<Record<string, TextKey>> = {
+  'discrepancy': 'advice_discrepancy',
+  'key assigned': 'advice_key_assigned',
+  'recovery key change': 'advice_recovery_key_change',
+  'withdrawal': 'advice_withdrawal',
+  'write quota': 'advice_write_quota',
+};
+/// The duties whose remarks quote a party. The node writes all other remarks in English, so they are not shown.
+const quotingDuties = ['dispute', 'key to approve', 'motion about you', 'decision about you', 'withdrawal'];
+
+function adviceOn(duty: string): HTMLElement|null {
+  const text = advice[duty];
+  return text ? h('p', {class: 'help'}, translate(text)) : null;
+}
+
+/// Returns the conditions that select the signed-in key's duties, and the number of duties of each kind. An office gets
+/// only its own work.
+export async function dutyCounts(ledger: Ledger): Promise<{conditions: Query, sums: Row[]}> {
+  const {key} = ledger;
+  const counted = async (conditions: Query) =>
+      ({conditions, sums: await ledger.query('today', {...conditions, sums: 'duty'})});
+  if (key?.kind !== 'body') return counted(key ? {participant: key.party} : {});
+  // The local console may relay to a node of an older release, which rejects the condition `office`.
+  return counted({participant: key.party, office: key.holder}).catch((error: unknown) => {
+    if (error instanceof Refusal && error.reason === 'BAD_REQUEST') return counted({participant: key.party});
+    throw error;
+  });
 }
 
 /// Maximum number of duties listed, by due date. The rest are available in the table view.
@@ -36,11 +67,13 @@ function duties(rows: Row[], sums: Row[], query: Query, beside: 'partner'|'parti
               h('details', {open: group.length < openMax},
                 h('summary', {}, dutyHeading(duty), ' ',
                   h('span', {class: 'count'}, count(counts.get(duty) ?? group.length))),
-                h('ul', {class: 'duties'}, group.map((row) => {
+                adviceOn(duty), h('ul', {class: 'duties'}, group.map((row) => {
                   const due = String(row['due'] ?? '');
                   const late = Number(row['days_late'] ?? 0) > 0;
                   return h(
                       'li', {}, aboutLink(row), row[beside] ? h('small', {}, ` ${row[beside]}`) : '',
+                      quotingDuties.includes(duty) && row['remarks'] ? h('small', {}, h('bdi', {}, row['remarks'])) :
+                                                                       null,
                       due ? h('span', {class: late ? 'late' : 'due'},
                               translate(late ? 'overdue' : 'due', {day: day(due)})) :
                             null);
@@ -116,15 +149,19 @@ function omitIfForbidden(error: unknown): null {
 
 export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void> {
   const party = ledger.key?.party;
-  const query = {...party ? {participant: party} : {}, order: 'due'};
-  const [rows, sums, known, before, uses, prepared] = await Promise.all([
-    ledger.query('today', {...query, limit: listedMax}),
-    ledger.query('today', {...party ? {participant: party} : {}, sums: 'duty'}), localizedNames(ledger),
+  const {conditions, sums} = await dutyCounts(ledger);
+  const query = {...conditions, order: 'due'};
+  const [rows, known, before, uses, prepared] = await Promise.all([
+    ledger.query('today', {...query, limit: listedMax}), localizedNames(ledger),
     party ? done(ledger, party).catch(omitIfForbidden) : null,
     party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null, drafts(ledger, () => void showToday(ledger, page))
   ]);
   replace(
       page, h('h1', {}, translate('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})),
+      'office' in conditions ?
+          h('p', {class: 'help'}, translate('today_office', {office: conditions['office'] ?? ''}), ' ',
+            link(tablePage('today', {participant: party ?? '', order: 'due'}), translate('today_all'))) :
+          null,
       prepared, ledger.key?.kind === 'body' ? batchLinks(sums) : null,
       rows.length === 0 ? h('p', {}, translate('today_done')) :
                           duties(rows, sums, query, party ? 'partner' : 'participant'),

@@ -11,6 +11,7 @@ interface Action {
   event: string;
   values: Fields;    ///< the form's initial values
   decided: boolean;  ///< true if an adopted motion authorises this exact event, so the user must sign it unchanged
+  label?: string;    ///< set by a page to replace the button's usual text
 }
 
 export interface Actions {
@@ -36,13 +37,15 @@ export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, place: HTMLElement, done: () => void): Promise<Child> {
   if (actions.length === 0) return null;
   const {events} = await ledger.schema();
-  const button = ({event, values, decided}: Action): Child => {
+  const button = ({event, values, decided, label}: Action): Child => {
     const kind = events.find(({name}) => name === event);
     const click = () => void (
         decided ? carryOut(ledger, place, event, values, done) :
                   startEvent(ledger, place, event, presets(kind?.on ?? '', values), done));
     const isNext = decided || next.some((step) => step.event === event);
-    return h('button', {type: 'button', class: isNext ? '' : 'quiet', click}, actionLabel(event, kind?.help ?? event));
+    return h(
+        'button', {type: 'button', class: isNext ? '' : 'quiet', click},
+        label ?? actionLabel(event, kind?.help ?? event));
   };
   return h('p', {class: 'buttons'}, actions.map(button));
 }

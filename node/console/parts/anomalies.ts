@@ -69,7 +69,11 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
   A24: ['observed', 'baseline'],
   A27: ['observed', 'sample_size'],
   A28: ['baseline', 'observed'],
+  A33: ['observed', 'baseline'],
 };
+
+/// The indicators that measure several quantities, each of which has its own sentence.
+const indicatorsByQuantity = ['A26', 'A33'];
 
 /// An A03 anomaly is a figure in a participant's report that differs from the ledger. Returns that figure's translated
 /// name, such as "exported, carats", or '' if `quantity` belongs to another kind of anomaly.
@@ -100,8 +104,7 @@ function sentence(row: Row, indicator: Row): string {
   if (row['detail'] === undefined) return translateMessage('odd', `${name}_hidden`, plain, values);
   // While a node rebuilds its tables after an upgrade, it serves the previous release's view, which may lack a column.
   if (columns.some((column) => row[column] === undefined)) return plain;
-  // Indicator A26 measures both missing and late reports, and each of these quantities has its own sentence.
-  return translateMessage('odd', name === 'A26' ? quantity : name, plain, values);
+  return translateMessage('odd', indicatorsByQuantity.includes(name) ? quantity : name, plain, values);
 }
 
 function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLElement {

@@ -1,11 +1,12 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
 import {typedList} from '../formats/codes';
 import {plainAmount} from '../formats/values';
-import {Fields, Json} from '../proof/wire';
+import {Field, Fields, hundredths, Json} from '../proof/wire';
 import {actionLabel, amount, count, TextKey, translate, translateName} from '../words/words';
 
 import {certificateLink, papersLink} from './certificate_link';
 import {append, Child, h, replace} from './dom';
+import {fieldInput} from './form';
 import {Ledger, Row as Parcel} from './ledger';
 import {dryRunRows, openRows, Row} from './register_rows';
 import {signRows} from './register_signing';
@@ -16,6 +17,7 @@ export interface BatchKind {
   states: string[];  ///< the certificate states that the form lists
   field: string;     ///< the field that the user fills in for each row
   read(typed: string): Json;
+  shared: string[];  ///< the optional fields that the user fills in once for all rows
 }
 
 /// The supported batch forms, by event name. The node fills in all other fields, as it does for a single event.
@@ -26,8 +28,16 @@ export const batchKinds: Record<string, BatchKind> = {
     states: ['arrived', 'shipped'],
     field: 'carats',
     read: (typed) => plainAmount(typed, 'carats'),
+    shared: ['receipt_date', 'late_cause'],
   },
-  'cert.ship': {text: 'several_ship', side: 'exporter', states: ['issued'], field: 'seals', read: typedList},
+  'cert.ship': {
+    text: 'several_ship',
+    side: 'exporter',
+    states: ['issued'],
+    field: 'seals',
+    read: typedList,
+    shared: ['ship_date', 'late_cause'],
+  },
 };
 
 export interface Line {
@@ -43,13 +53,25 @@ function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
   return isWanted || usd.value.trim() !== '' ? h('label', {}, translate('usd'), ' ', usd) : null;
 }
 
+/// Names the certificates that have warnings. The preview needs this, because their rows may be out of view.
+function warnedRows(rows: Row[]): HTMLElement|null {
+  const numbers = rows.filter(({warnings}) => warnings.length > 0).map(({event}) => event['number']);
+  if (numbers.length === 0) return null;
+  return h('p', {class: 'doubt'}, translate('several_warned'), ' ', h('bdi', {}, numbers.join(', ')));
+}
+
 export class BatchForm {
   private readonly problem = h('p', {class: 'fault', role: 'alert'});
   private readonly preview = h('section', {'aria-live': 'polite'});
+  private readonly shared: [string, ReturnType<typeof fieldInput>][];
 
+  /// `fields` are the event's fields that the network's rules version has.
   constructor(
       private readonly ledger: Ledger, private readonly name: string, private readonly kind: BatchKind,
-      private readonly lines: Line[]) {}
+      private readonly lines: Line[], fields: Field[]) {
+    this.shared =
+        fields.filter(({json}) => kind.shared.includes(json)).map((field) => [field.json, fieldInput(ledger, field)]);
+  }
 
   form(who: (code: Parcel[string]) => string): HTMLElement {
     const {side, field} = this.kind;
@@ -75,12 +97,18 @@ export class BatchForm {
             h('tr', {}, head(translateName('number')), isReceipt ? head(translateName('seals')) : null,
               head(translate('declared'), 'number'), head(translateName(field)))),
           h('tbody', {}, this.lines.map(row))),
-        this.problem, h('button', {type: 'submit'}, translate('go_on')), this.preview);
+        this.shared.map(([, {element}]) => element), this.problem, h('button', {type: 'submit'}, translate('go_on')),
+        this.preview);
   }
 
   /// Returns the events of the rows that are filled in, and shows parse errors in their rows.
   private typed(): Fields[] {
     const events: Fields[] = [];
+    const shared: Fields = {};
+    for (const [name, input] of this.shared) {
+      const value = input.read();
+      if (value !== undefined) shared[name] = value;
+    }
     for (const {parcel, input, usd, note} of this.lines) {
       replace(note, valueField(usd));
       if (input.value.trim() === '') continue;
@@ -90,7 +118,8 @@ export class BatchForm {
           action: this.name,
           number: String(parcel['number']),
           [this.kind.field]: this.kind.read(input.value),
-          ...found
+          ...found,
+          ...shared
         });
       } catch (error) {
         append(note, h('p', {class: 'fault'}, error instanceof Error ? error.message : String(error)));
@@ -115,7 +144,8 @@ export class BatchForm {
           translate('several_sign', {count: count(open.length)}));
     replace(
         this.preview, heading, h('p', {class: 'lead'}, `${actionLabel(this.name, '')}: ${count(open.length)}`),
-        this.sumOf(open), h('p', {class: 'help'}, translate('preview_text')), h('p', {class: 'buttons'}, sign));
+        this.sumOf(open), warnedRows(open), h('p', {class: 'help'}, translate('preview_text')),
+        h('p', {class: 'buttons'}, sign));
     heading.focus();
   }
 
@@ -126,7 +156,8 @@ export class BatchForm {
       const row = found.get(String(parcel['number']));
       const notes: Child = row?.fault ? h('p', {class: 'fault'}, row.fault) :
                                         row?.warnings.map((warning) => h('p', {class: 'doubt'}, warning));
-      const isAnother = this.kind.field === 'carats' && row !== undefined && row.warnings.length > 0;
+      const isAnother = this.kind.field === 'carats' && row !== undefined && !row.fault &&
+          Number(hundredths(String(row.event['carats']))) !== parcel['weight_centicarats'];
       replace(note, notes, valueField(usd, isAnother));
     }
   }

@@ -31,7 +31,9 @@ interface CompletedJson {
 
 function localizeWarning({doubt: code, values, text}: Warning, who: string): string {
   const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
-  return translateMessage('doubt', code, text, {...Object.fromEntries(amounts), who});
+  const placeholders = Object.fromEntries(amounts);
+  // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
+  return translateMessage('doubt', code, text, {...placeholders, reported: placeholders['importer'], who});
 }
 
 /// Returns today's date in the user's time zone, as YYYY-MM-DD.

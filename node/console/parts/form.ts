@@ -36,7 +36,7 @@ async function loadParticipantNames(ledger: Ledger): Promise<void> {
 async function options(ledger: Ledger, field: Field, fields: () => Fields): Promise<[string, string][]> {
   if (field.form === 'code') {
     const known = await ledger.query('participants');
-    return known.filter((row) => !row['withdrawn'])
+    return known.filter((row) => !ledger.hasPassed(row['withdrawn']))
         .map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]);
   }
   if (field.form === 'holder' && field.name.endsWith('_trader')) {
@@ -165,6 +165,12 @@ function label(field: Field, input: Input): HTMLElement {
       h('p', {class: 'fault', role: 'alert', 'data-field': control?.getAttribute('name') ?? ''}));
 }
 
+/// Creates a labelled input for one field, for use outside an event's form. `read` throws if the input is invalid.
+export function fieldInput(ledger: Ledger, field: Field): Pick<Input, 'element'|'read'> {
+  const input = valueInput(ledger, field, undefined, field.name, () => ({}));
+  return {element: label(field, input), read: input.read};
+}
+
 /// Creates the input for a repeated field: a text box of separated values, or one row of inputs per nested message.
 function listInput(
     ledger: Ledger, schema: Schema, field: Field, preset: Json|undefined, name: string, all: () => Fields): Input {
@@ -181,7 +187,7 @@ function listInput(
       typed: () => [input.typed()]
     };
   }
-  const parts = schema.messages[field.message ?? ''] ?? [];
+  const parts = (schema.messages[field.message ?? ''] ?? []).filter((part) => ledger.supports(part));
   const lines: {row: HTMLElement, inputs: [Field, Input][]}[] = [];
   const body = h('div', {class: 'lines'});
   const add = (values: Fields) => {
@@ -267,6 +273,36 @@ function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
   }
 }
 
+/// For each event that adds a key, the option --for of the command that creates the key's proof of possession.
+const keyUses: Partial<Record<string, string>> = {
+  'key.register': 'HOLDER',
+  'key.assign': 'assigned',
+  'node.register': 'node',
+  'observer.admit': 'observer',
+  'participant.admit': 'root|node|HOLDER',
+  'roll.apply': 'root',
+};
+
+const isKeyProof = ({name}: Field) => name === 'proof' || name === 'proofs';
+
+/// Explains how the holder of a new key creates its proof. The page cannot do that, because it never sees that key.
+function keyProofHelp(ledger: Ledger, {name}: EventKind): HTMLElement {
+  const party = name.endsWith('.register') ? ledger.key?.party : 'CODE';
+  return h(
+      'p', {class: 'help'}, translate('key_proof_help'), ' ',
+      h('code', {dir: 'ltr'}, `kimberlite keys prove FILE --party ${party} --for ${keyUses[name]}`));
+}
+
+/// Returns the fields that the user can fill in under the network's rules version. A nested event is never typed.
+export function formFields(ledger: Ledger, schema: Schema, {message}: EventKind): Field[] {
+  const fields = (schema.messages[message] ?? []).filter((field) => ledger.supports(field) && field.form !== 'event');
+  // The schema marks proofs as optional for the sake of older rules versions. They became mandatory for all keys in the
+  // version that added one to node.register.
+  const needsProof = schema.messages['NodeRegister']?.some((field) => isKeyProof(field) && ledger.supports(field)) &&
+      fields.some(({form, optional}) => form === 'public_key' && !optional);
+  return fields.map((field) => needsProof && isKeyProof(field) ? {...field, optional: false} : field);
+}
+
 /// An error that holds the validation errors of all fields.
 class ValidationErrors extends Error {
   constructor(readonly all: Refusal[]) {
@@ -303,16 +339,14 @@ export function eventForm(
   void loadParticipantNames(ledger).catch(() => undefined);  // country codes can be parsed without the list
   const summary = h('p', {class: 'fault', role: 'alert'});
   const element = h('form', {novalidate: true, class: 'event'});
-  for (const field of schema.messages[kind.message] ?? []) {
+  for (const field of formFields(ledger, schema, kind)) {
     const preset = presets.values[field.json];
     if (presets.hidden?.includes(field.json)) continue;
-    // Skip fields that need a newer rules version. Also skip fields that hold a nested event, because the user does not
-    // type those.
-    if ((field.since ?? 0) > ledger.status.rules || field.form === 'event') continue;
     const input = field.list ? listInput(ledger, schema, field, preset, field.name, all) :
                                valueInput(ledger, field, preset, field.name, all);
     inputs.push([field, input]);
     append(element, field.list && field.kind === 'message' ? input.element : label(field, input));
+    if (isKeyProof(field)) append(element, keyProofHelp(ledger, kind));
   }
   // Only re-exports have source certificates, so show the field "sources" only while the basis "reexport" is selected.
   const basis = element.querySelector<HTMLSelectElement>('select[name=basis]');

@@ -93,7 +93,7 @@ async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
   const [participants, decided, measures] = await Promise.all([
     ledger.query('participants'), ledger.query('decisions', {order: '-decided', limit: 5}), ledger.query('measures')
   ]);
-  const here = participants.filter((row) => !row['withdrawn']);
+  const here = participants.filter((row) => !ledger.hasPassed(row['withdrawn']));
   replace(
       place,
       section(

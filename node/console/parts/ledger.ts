@@ -91,6 +91,17 @@ export class Ledger {
 
   constructor(public status: Status) {}
 
+  /// Returns true if the network's rules version has the event, field or signer.
+  supports({since = 0}: {since?: number}): boolean {
+    return since <= this.status.rules;
+  }
+
+  /// Returns true if `time`, a timestamp from a table or a record, is set and not later than the ledger's time. For
+  /// example, a participant whose `withdrawn` time has not passed is still a member.
+  hasPassed(time: Json|undefined): boolean {
+    return time !== undefined && Date.parse(String(time)) <= Date.parse(this.status.ledger_time);
+  }
+
   /// Sets the key that authenticates requests and signs events.
   setKey(key: Key|undefined): void {
     this.key = key;

@@ -97,7 +97,9 @@ export class Register {
 
   private post(request: Record<string, unknown>): Promise<unknown> {
     const party = this.ledger.key?.party;
-    return postRegister(this.ledger, {file: this.name, party, roll: this.participants, ...request}, this.bytes);
+    return postRegister(
+        this.ledger, {file: this.name, party, rules: this.ledger.status.rules, roll: this.participants, ...request},
+        this.bytes);
   }
 }
 

@@ -6,6 +6,7 @@ import {callKeySession, onKeyClosed} from '../keys/key_session_client';
 import {dropOldSessions, KeyStore, passphraseCharactersMin, SavedKey} from '../keys/key_store';
 import {canSign, Holder, Key, KeyPair, supportsEd25519} from '../keys/keys';
 import {hasSignInMarker} from '../keys/sign_in_marker';
+import {Fields} from '../proof/wire';
 import {TextKey, translate} from '../words/words';
 
 import {Child, h, replace} from './dom';
@@ -18,11 +19,19 @@ function nameOf({party, holder}: Holder): string {
   return [party, holder].filter(Boolean).join(' · ');
 }
 
-/// Returns the key's owner according to the ledger. Throws if the key is unknown or revoked.
+/// Returns true for the key of a delegate whose participant has replaced its root key, which revokes all delegates.
+async function isFormerDelegate(ledger: Ledger, key: Fields): Promise<boolean> {
+  if (key['kind'] !== 'delegate') return false;
+  const [participant] = await ledger.query('participants', {code: String(key['party'])});
+  return Number(participant?.['root_replacements'] ?? 0) > Number(key['root_replacements'] ?? 0);
+}
+
+/// Returns the key's owner according to the ledger. Throws if the key is unknown, revoked or not yet approved.
 async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
   const record = await ledger.record(`key/${publicKey}`);
   if (!record) throw new Error(translate('key_unknown'));
-  if (record['revoked']) throw new Error(translate('key_revoked'));
+  if (record['revoked'] || await isFormerDelegate(ledger, record)) throw new Error(translate('key_revoked'));
+  if (record['awaits_approval']) throw new Error(translate('key_awaits_approval'));
   return {
     party: String(record['party']),
     holder: String(record['holder'] ?? ''),

@@ -29,6 +29,7 @@ export interface EventKind {
   since: number;
   signed_by: string;
   also_signed_by?: string[];
+  later_signed_by?: {signer: string, since: number}[];  ///< kinds of key that may sign from a later rules version on
   /// the kind of decision that a motion must adopt to authorise this event; absent if it needs no motion
   decides?: string;
   help: string;
@@ -52,7 +53,7 @@ export interface Schema {
   events: EventKind[];
   /// The record types. A record's state key equals `prefix` or starts with it.
   records: {prefix: string, message: string}[];
-  verdicts: VerdictWords[];  ///< ordered from best to worst
+  verdicts: VerdictWords[];  ///< ordered from best to worst, with the exception that worst() describes
   messages: Record<string, Field[]>;
 }
 
