@@ -87,6 +87,8 @@ export class BatchForm {
     return h(
         'form', {
           novalidate: true,
+          // The preview holds the values from before the change, so it must not be signed any more.
+          input: () => replace(this.preview),
           submit: (event) => {
             event.preventDefault();
             void this.goOn().catch((error: unknown) => replace(this.problem, String(error)));

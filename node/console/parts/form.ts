@@ -273,13 +273,13 @@ function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
   }
 }
 
-/// For each event that adds a key, the option --for of the command that creates the key's proof of possession.
+/// For each event that adds a key, the arguments after --for in the command that creates the key's proof of possession.
 const keyUses: Partial<Record<string, string>> = {
   'key.register': 'HOLDER',
   'key.assign': 'assigned',
   'node.register': 'node',
   'observer.admit': 'observer',
-  'participant.admit': 'root|node|HOLDER',
+  'participant.admit': 'root|node|HOLDER --admission',
   'roll.apply': 'root',
 };
 
