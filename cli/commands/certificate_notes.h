@@ -9,13 +9,15 @@
 namespace kimberlite {
 namespace v1 {
 class CertificateRecord;
-}
+class Parameters;
+}  // namespace v1
 
 namespace cli {
 
-/// Returns short notes on anything unusual, such as an overdue receipt or a duplicate printed certificate. A receipt is
-/// overdue `confirmation_days` after shipment.
-std::vector<std::string> certificate_notes(const v1::CertificateRecord& certificate, TimeMs now, int confirmation_days);
+/// Returns short notes on anything unusual, such as an overdue receipt, broken seals or a duplicate printed
+/// certificate. `parameters` are those in force at `now`.
+std::vector<std::string> certificate_notes(const v1::CertificateRecord& certificate, TimeMs now,
+                                           const v1::Parameters& parameters);
 
 }  // namespace cli
 }  // namespace kimberlite

@@ -81,7 +81,7 @@ std::vector<std::string> fetch_certificate_notes(const Context& context, const C
   const TimeMs now{status->ledger_time_ms()};
   const auto parameters = current_parameters(context, config, now);
   if (!parameters) return {};
-  return certificate_notes(certificate, now, parameters->confirmation_clock_days());
+  return certificate_notes(certificate, now, *parameters);
 }
 
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.

@@ -36,6 +36,7 @@ struct TableOptions {
   std::string table;
   /// positional argument, such as a certificate number, that filters the rows; empty for all rows
   std::string subject;
+  std::string office;                   ///< for `today`, the office whose work to list; empty for all
   std::vector<std::string> conditions;  ///< each of the form "column=value"
   std::string order;
   std::optional<std::size_t> limit;
@@ -90,6 +91,7 @@ Result<Query> build_query(const TableOptions& options, std::string_view column) 
   if (!query) return query;
   if (!options.subject.empty())
     query->conditions.insert(query->conditions.begin(), {std::string(column), options.subject});
+  if (!options.office.empty()) query->conditions.push_back({"office", options.office});
   if (!options.order.empty()) query->order = options.order;
   query->limit = options.limit.value_or(tables::kRowsDefault);
   query->offset = options.offset.value_or(0);
@@ -192,8 +194,8 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
     print(context, query->table, tables::without_anomaly_figures(*result), options.offset ? "" : empty_message);
-  if (options.table == "today" && column == "participant" && !options.subject.empty() && !options.csv &&
-      !context.options.json)
+  if (options.table == "today" && column == "participant" && !options.subject.empty() && options.office.empty() &&
+      !options.csv && !context.options.json)
     print_root_key_uses(context, options);
   if (result->more && (options.csv || context.options.json))
     context.err << "The output is limited to " << format_count(result->rows.size())
@@ -227,6 +229,13 @@ void add_table_commands(CLI::App& app, Context& context) {
     command->add_option(std::string(shortcut.argument), options->subject, std::string(shortcut.argument_about))
         ->required(shortcut.required)
         ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
+    if (shortcut.table == "today")
+      command
+          ->add_option("--office", options->office,
+                       "List only the work of this office, such as EC-BE-ANTWERP: the certificates that it issued or "
+                       "handled, and those that no office has handled yet")
+          ->type_name("CODE")
+          ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
     add_options(*command, *options);
     command->callback([&context, options, &shortcut] {
       context.action = [&context, options, &shortcut] {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/parameters.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
 
@@ -75,7 +76,33 @@ void add_differences(const StateReader& state, const Receipt& receipt, std::vect
                      "The weight differs, but the received value still equals the declared value of US$ ", "."));
 }
 
+/// Adds warnings if the importing trader has reported broken seals, or a weight that differs from the one that the
+/// office is confirming or from the declared one.
+void add_importers_report(const StateReader& state, const v1::ReceiptConfirm& receipt,
+                          std::vector<EventWarning>& warnings) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
+  if (!certificate || !certificate->has_acknowledgement()) return;
+  const v1::Acknowledgement& report = certificate->acknowledgement();
+  if (!report.seals_intact())
+    warnings.push_back(make_warning("seals", {}, "The importing trader reports that the seals were not intact."));
+  const std::int32_t tolerance = parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points();
+  const std::int64_t reported = report.weight_centicarats();
+  if (weights_differ(reported, receipt.weight_centicarats(), tolerance))
+    warnings.push_back(make_warning("importer_differs",
+                                    {{"importer", reported}, {"carats", receipt.weight_centicarats()}},
+                                    "The importing trader reports ", " ct, but you are confirming ", " ct."));
+  else if (weights_differ(reported, certificate->weight_centicarats(), tolerance))
+    warnings.push_back(make_warning("importer_declared",
+                                    {{"importer", reported}, {"declared", certificate->weight_centicarats()}},
+                                    "The importing trader reports ", " ct, but ", " ct were declared."));
+}
+
 }  // namespace
+
+bool weights_differ(std::int64_t weight, std::int64_t reference, std::int32_t tolerance_basis_points) {
+  return exceeds_tolerance(weight, reference, tolerance_basis_points) ||
+         below_tolerance(weight, reference, tolerance_basis_points);
+}
 
 Usual usual_among(const std::vector<const v1::Event*>& events) {
   constexpr std::size_t kFewest = 5;
@@ -101,7 +128,10 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   std::vector<EventWarning> warnings;
   if (event.has_certificate_issue()) add_unusual(figures_of(event.certificate_issue()), lookup_usual(), warnings);
   if (event.has_certificate_correct()) add_unusual(figures_of(event.certificate_correct()), lookup_usual(), warnings);
-  if (event.has_receipt_confirm()) add_differences(state, event.receipt_confirm(), warnings);
+  if (event.has_receipt_confirm()) {
+    add_importers_report(state, event.receipt_confirm(), warnings);
+    add_differences(state, event.receipt_confirm(), warnings);
+  }
   if (event.has_receipt_acknowledge()) add_differences(state, event.receipt_acknowledge(), warnings);
   if (event.has_receipt_supplement()) add_differences(state, event.receipt_supplement(), warnings);
   return warnings;

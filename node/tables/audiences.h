@@ -134,4 +134,12 @@ inline constexpr Audience kInternalTable{
 inline constexpr Audience kInternalView{
     .trader = kDerived, .observer = kDerived, .member = kEveryRow, .listed = Audience::Listed::kNever};
 
+/// An internal view about offices that a query can reach through one of its conditions. It is empty for the readers
+/// that may not read the table `keys`.
+inline constexpr Audience kOfficeView{.applicant = rows_where("0"),
+                                      .trader = kNoRows,
+                                      .observer = kDerived,
+                                      .member = kEveryRow,
+                                      .listed = Audience::Listed::kNever};
+
 }  // namespace kimberlite::tables::audiences

@@ -162,7 +162,8 @@ struct SqlBuilder {
 };
 
 /// Returns a statement that counts the rows and totals their amounts. The argument `from` holds the FROM and WHERE
-/// clauses. The statement uses SQLite's total(), which unlike sum() cannot overflow.
+/// clauses. The statement uses SQLite's total(), which unlike sum() cannot overflow. The total of no rows
+/// is 0, but the total of only unknown amounts is NULL.
 Result<std::string> sums_of(SqlBuilder& builder, const std::string& from) {
   std::string groups;
   std::vector<TableColumn> shown;
@@ -177,7 +178,8 @@ Result<std::string> sums_of(SqlBuilder& builder, const std::string& from) {
   shown.push_back({.name = "rows"});
   for (const TableColumn& column : builder.columns) {
     if (!adds_up(column.name)) continue;
-    text += ", CAST(total(\"" + column.name + "\") AS INTEGER) AS \"" + column.name + "\"";
+    absl::StrAppend(&text, ", iif(count(*) > 0 AND count(\"", column.name, "\") = 0, NULL, CAST(total(\"", column.name,
+                    "\") AS INTEGER)) AS \"", column.name, "\"");
     shown.push_back({.name = column.name});
   }
   builder.columns = std::move(shown);
@@ -246,12 +248,37 @@ Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   return text;
 }
 
+/// Returns true for the condition that limits `today` to the work of one office. It names no column of `today`, because
+/// several offices can share a duty.
+bool selects_office(const Query& query, const Condition& condition) {
+  return query.table == "today" && condition.column == "office" && condition.kind == Condition::Kind::kEquals;
+}
+
+/// Fails with BAD_REQUEST if the reader sees no such office. An empty list would wrongly suggest that it has no work.
+Result<void> check_office(Database& database, const Query& query, const std::string& office) {
+  const auto party = std::ranges::find_if(query.conditions, [](const Condition& condition) {
+    return condition.column == "participant" && condition.kind == Condition::Kind::kEquals;
+  });
+  const std::string code = party == query.conditions.end() ? "" : party->value;
+  TRY_ASSIGN(auto offices, database.prepare("SELECT 1 FROM current_offices WHERE office = ? AND ? IN ('', party)"));
+  TRY_ASSIGN(const auto found, offices.bind(0, std::string_view(office)).bind(1, std::string_view(code)).step());
+  if (found) return {};
+  return fail(Reason::BAD_REQUEST, "office",
+              absl::StrCat(quoted_excerpt(office), " is not an office with a valid key", code.empty() ? "" : " of ",
+                           code, ", or you may not read the keys of offices. Look up the office in the table keys."));
+}
+
 Result<std::string> statement_of(SqlBuilder& builder) {
+  const auto is_office = [&](const Condition& condition) { return selects_office(builder.query, condition); };
+  const TableColumn office{.name = "office", .typed = true};
   // The table and column names are safe to embed in SQL, because they are checked against the schema.
-  std::string from = " FROM \"" + builder.query.table + "\"";
+  std::string from = std::ranges::any_of(builder.query.conditions, is_office) ? std::string(" FROM office_today")
+                                                                              : " FROM \"" + builder.query.table + "\"";
   std::string_view separator = " WHERE ";
   for (const Condition& condition : builder.query.conditions) {
-    TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, condition.column));
+    TRY_ASSIGN(const auto column, is_office(condition)
+                                      ? Result<const TableColumn*>(&office)
+                                      : column_named(builder.columns, builder.query.table, condition.column));
     TRY_ASSIGN(auto comparison, compare(*column, condition, builder.values.size() + 1));
     builder.values.emplace_back(std::move(comparison.value));
     from.append(separator).append(comparison.sql);
@@ -324,8 +351,10 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   auto all = rows(std::move(statement), std::move(builder.cursor_columns));
   if (!all || all->has_pending_row_ || all->query_.offset > 0 || !all->query_.after.empty()) return all;
   for (const Condition& condition : all->query_.conditions)
-    TRY(explain_empty_result(database, all->query_.table, **column_named(columns, all->query_.table, condition.column),
-                             condition));
+    TRY(selects_office(all->query_, condition)
+            ? check_office(database, all->query_, condition.value)
+            : explain_empty_result(database, all->query_.table,
+                                   **column_named(columns, all->query_.table, condition.column), condition));
   return all;
 }
 

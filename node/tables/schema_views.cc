@@ -13,6 +13,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/ledger/reviews/reviews.h"
 #include "proto/base/assert.h"
+#include "proto/parameter_defaults.h"
 #include "proto/rules_features.h"
 #include "proto/schema.h"
 
@@ -53,6 +54,24 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"offer to accept", "assistance.accept"},
     {"merger to agree", "participant.merge"},
     {"key to renew", "key.register"},
+    {"key to approve", "key.approve"},
+    {"meeting", "meeting.sign_in"},
+    {"handover", "chair.handover"},
+    {"review to confirm", "review.confirm"},
+    {"to replace", "cert.replace"},
+    {"discrepancy", "receipt.confirm"},
+    {"dispute", "receipt.close_dispute"},
+};
+
+/// The duties and notices that no fixed event ends, each with advice on what to do.
+constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = {
+    {"decision to carry out", "Send the event that the motion allows"},
+    {"motion about you", "Read the motion. If you disagree, object or ask another participant to object"},
+    {"decision about you", "Read the adopted motion, which can now be carried out"},
+    {"key assigned", "If the new key is not yours, revoke it with your recovery key before it takes effect"},
+    {"withdrawal", "If you did not sign the withdrawal, replace your root key with your recovery key"},
+    {"recovery key change", "If you did not sign this change, have your root key replaced before it takes effect"},
+    {"write quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 
 /// Returns `text` as an SQL string literal, or NULL if it is empty.
@@ -99,7 +118,7 @@ std::string duties() {
       if (!next.duty().empty())
         add(next.duty(), next.event(), value_name(*states.value(index)), side_of(event_named(next.event())));
   for (const auto& [duty, event] : kOtherDuties) add(duty, event, "", "");
-  add_row({"decision to carry out", "", "Send the event that the motion allows", "", ""});
+  for (const auto& [duty, advice] : kDutiesWithoutEvent) add_row({duty, "", advice, "", ""});
   return "CREATE VIEW duties(duty, event, next, state, side) AS VALUES" + rows + ";";
 }
 
@@ -117,17 +136,19 @@ std::string review_terms() {
 }
 
 /// Returns the view `parameters_now`. Parameter changes are stored in the order of their adoption. As in the ledger
-/// rules, the last change that has taken effect applies.
+/// rules, the change that took effect last applies. On equal dates, and under old rules versions, the last stored
+/// change that has taken effect applies.
 std::string parameters_now() {
   std::vector<std::string> columns;
   const google::protobuf::Descriptor& parameters = *v1::Parameters::descriptor();
   for (int index = 0; index < parameters.field_count(); ++index) {
     const std::string& name = parameters.field(index)->name();
     columns.push_back(absl::StrCat("  coalesce((SELECT value FROM begun WHERE parameter = '", name,
-                                   "' ORDER BY entry DESC LIMIT 1), parameters_", name, ") AS ", name));
+                                   "' ORDER BY day DESC, entry DESC LIMIT 1), parameters_", name, ") AS ", name));
   }
   return "CREATE VIEW parameters_now AS\n"
-         "WITH begun AS (SELECT c.* FROM network_parameter_changes c, tables "
+         "WITH begun AS (SELECT c.*, iif(parameter_changes_by_date, julianday(\"from\"), 0) AS day "
+         "FROM network_parameter_changes c, tables, rules_features "
          "WHERE julianday(\"from\") <= julianday(tables.clock))\nSELECT\n" +
          absl::StrJoin(columns, ",\n") + "\nFROM network;";
 }
@@ -143,10 +164,15 @@ std::string rules_features_view() {
                       "\nFROM (SELECT max(rules_number, ", kFirstRulesVersion, ") AS version FROM network);");
 }
 
+std::string rule_constants() {
+  return absl::StrCat("CREATE VIEW rule_constants AS SELECT ", kMotionValidDaysDefault,
+                      " AS default_motion_valid_days, ", kDailyKilobytesDefault, " AS default_daily_kilobytes;");
+}
+
 }  // namespace
 
 std::string schema_views() {
-  return parameters_now() + duties() + review_terms() + rules_features_view();
+  return parameters_now() + duties() + review_terms() + rules_features_view() + rule_constants();
 }
 
 }  // namespace kimberlite::tables

@@ -10,10 +10,11 @@ namespace kimberlite::tables {
 /// - `parameters_now`: one row with a column for each network parameter in force. NULL means that the network does not
 ///   set the parameter, so the rules' default applies.
 /// - `duties`: every duty that `today` can list, with the `event` that ends it and that event's description in `next`.
-///   A duty to carry out a decision has no fixed event. Certificate duties also have the `state` that causes them, and
-///   the `side` that must act: exporter, importer or expert.
+///   Notices and the duty to carry out a decision have no fixed event. Certificate duties also have the `state` that
+///   causes them, and the `side` that must act: exporter, importer or expert.
 /// - `review_terms`: for each `kind` of review, the days allowed for the report, and for signatures and comments.
 /// - `rules_features`: one row with a column for each feature, which is true if the network's rules version has it.
+/// - `rule_constants`: one row with the defaults of the parameters that the views need.
 std::string schema_views();
 
 }  // namespace kimberlite::tables

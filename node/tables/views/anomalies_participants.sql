@@ -106,13 +106,14 @@ WITH newest AS (
 SELECT 'A26' AS indicator, p.code AS subject, max(d.period) AS period, 'missing_reports' AS quantity,
        CAST(count(*) AS TEXT) AS value, group_concat(d.period, ' ') AS detail
 FROM participants p JOIN newest d ON d.ended > coalesce(p.admitted, '')  -- A founder may have no admission date.
-WHERE p.withdrawn IS NULL
+WHERE p.key IN current_participants
   AND NOT EXISTS (SELECT 1 FROM statistics s WHERE s.participant = p.code AND s.period = d.period AND s.version > 0)
 GROUP BY p.code HAVING count(*) >= 2
 UNION ALL
 SELECT 'A26', s.participant, s.period, 'report_days_late',
        CAST(CAST(julianday(s.reported) - julianday(d.due) AS INTEGER) AS TEXT), 'due ' || d.due
 FROM statistics s JOIN newest d USING (period)
+JOIN participants p ON p.key = s.participant AND d.ended > coalesce(p.admitted, '')
 WHERE s.version > 0 AND julianday(s.reported) - julianday(d.due) > 30;
 
 -- A27: the share of an office's certificates from one quarter that were voided.

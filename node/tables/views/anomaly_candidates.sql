@@ -131,8 +131,8 @@ CREATE TABLE odd_returns (number TEXT PRIMARY KEY) WITHOUT ROWID;
 CREATE VIEW odd_resale AS SELECT number FROM odd_resales;
 CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
   DELETE FROM odd_resales WHERE (exporter, quarter, number) = (
-    SELECT exporter, substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3), key
-    FROM certificates WHERE key = NEW.number);
+    SELECT exporter, substr(day, 1, 4) || 'Q' || ((CAST(substr(day, 6, 2) AS INTEGER) + 2) / 3), key
+    FROM (SELECT key, exporter, coalesce(ship_date, shipped) AS day FROM certificates) WHERE key = NEW.number);
   INSERT INTO odd_resales SELECT * FROM odd_resales_counted WHERE number = NEW.number;
   DELETE FROM odd_returns WHERE number = NEW.number;
   INSERT INTO odd_returns SELECT number FROM odd_returns_counted WHERE number = NEW.number;

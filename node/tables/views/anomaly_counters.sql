@@ -38,9 +38,9 @@ CREATE INDEX certificates_by_price ON certificates (exporter, basis, value_cents
 
 -- Shipped certificates and carats, by exporter, importer and month.
 CREATE VIEW odd_departure AS
-SELECT number, exporter, importer, substr(at, 1, 7) AS month, coalesce(basis, '') AS basis,
-       min(weight_centicarats, 1000000000000) AS centicarats
-FROM exports;
+SELECT key AS number, exporter, importer, substr(coalesce(ship_date, shipped), 1, 7) AS month,
+       coalesce(basis, '') AS basis, min(weight_centicarats, 1000000000000) AS centicarats
+FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced';
 CREATE VIEW odd_departures_counted AS
 SELECT exporter, importer, month, basis, count(*) AS certificates, sum(centicarats) AS centicarats
 FROM odd_departure GROUP BY exporter, importer, month, basis;
@@ -57,8 +57,9 @@ CREATE TABLE odd_origins (exporter TEXT, importer TEXT, origin TEXT, year TEXT, 
 
 -- Shipped certificates and carats, by exporter, importer, year and pair of traders.
 CREATE VIEW odd_sale AS
-SELECT key AS number, exporter, importer, substr(shipped, 1, 4) AS year, coalesce(exporter_trader, '') AS exporter_trader,
-       coalesce(importer_trader, '') AS importer_trader, min(weight_centicarats, 1000000000000) AS centicarats
+SELECT key AS number, exporter, importer, substr(coalesce(ship_date, shipped), 1, 4) AS year,
+       coalesce(exporter_trader, '') AS exporter_trader, coalesce(importer_trader, '') AS importer_trader,
+       min(weight_centicarats, 1000000000000) AS centicarats
 FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced';
 CREATE VIEW odd_sales_counted AS
 SELECT exporter, importer, year, exporter_trader, importer_trader, count(*) AS certificates, sum(centicarats) AS centicarats
@@ -71,8 +72,8 @@ CREATE TABLE odd_sales (exporter TEXT, importer TEXT, year TEXT, exporter_trader
 -- the declared amounts of only those shipments that also have a received price.
 CREATE VIEW odd_arrival AS
 SELECT key AS number, exporter, importer,
-       substr(coalesce(received, shipped), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(received, shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+       substr(coalesce(receipt_date, received, ship_date, shipped), 1, 4) || 'Q' ||
+         ((CAST(substr(coalesce(receipt_date, received, ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
        received IS NOT NULL AS certificates, state = 'confirmed_short' AS short,
        iif(shipped IS NULL OR state = 'replaced', 0, min(weight_centicarats, 1000000000000)) AS declared_centicarats,
        iif(state = 'confirmed_short', min(weight_centicarats, 1000000000000) - min(received_centicarats, 1000000000000), 0)
@@ -162,9 +163,9 @@ CREATE TRIGGER odd_with AFTER INSERT ON certificates BEGIN
 END;
 CREATE TRIGGER odd_before BEFORE UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,
-      OLD.received_value_cents) IS NOT
+      OLD.received_value_cents, OLD.receipt_date) IS NOT
      (NEW.state, NEW.shipped, NEW.received, NEW.weight_centicarats, NEW.value_cents, NEW.received_centicarats,
-      NEW.received_value_cents)
+      NEW.received_value_cents, NEW.receipt_date)
 BEGIN
   INSERT INTO odd_tally VALUES (
     OLD.key, -1, (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents) IS NOT
@@ -184,9 +185,9 @@ BEGIN
 END;
 CREATE TRIGGER odd_after AFTER UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,
-      OLD.received_value_cents) IS NOT
+      OLD.received_value_cents, OLD.receipt_date) IS NOT
      (NEW.state, NEW.shipped, NEW.received, NEW.weight_centicarats, NEW.value_cents, NEW.received_centicarats,
-      NEW.received_value_cents)
+      NEW.received_value_cents, NEW.receipt_date)
 BEGIN
   INSERT INTO odd_tally VALUES (
     NEW.key, 1, (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents) IS NOT

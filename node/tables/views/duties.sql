@@ -4,9 +4,9 @@
 -- view, add the view to `scheme_duties` and to policy_views.cc, and name the event that ends the duty in
 -- schema_views.cc.
 
--- The participants that have been admitted and have not withdrawn.
+-- The participants that have been admitted and have not left. A participant whose withdrawal is pending is still one.
 CREATE VIEW current_participants AS
-SELECT key FROM participants, tables WHERE withdrawn IS NULL AND coalesce(admitted, '') <= clock;
+SELECT key FROM participants, tables WHERE coalesce(withdrawn, '9') > clock AND coalesce(admitted, '') <= clock;
 
 -- A single row that shows who acts as Chair. The column `presides` holds the Chair, or the Vice-Chair if the Chair has
 -- withdrawn, or NULL if both have withdrawn.
@@ -69,7 +69,25 @@ WHERE state = 'open' AND closes <= clock;
 
 -- Every participant may send the event that an adopted motion allows, but only the motion's author is reminded.
 CREATE VIEW duty_carry_out_decision(participant, duty, about, due, partner, record, remarks) AS
-SELECT opened_by, 'decision to carry out', id, NULL, NULL, 'motion', subject FROM decisions_to_carry_out;
+SELECT d.opened_by, 'decision to carry out', id, substr(lapses, 1, 10), NULL, 'motion', d.subject
+FROM decisions_to_carry_out d JOIN usable_decisions USING (id);
+
+-- Participants and observers may sign in to a meeting until its session ends. With the feature `meeting_notice`, that
+-- is after seven days at the latest.
+CREATE VIEW duty_attend_meeting(participant, duty, about, due, partner, record, remarks) AS
+SELECT p.key, 'meeting', id, substr(session_ends, 1, 10), NULL, 'meeting', 'from ' || begins || ' to ' || session_ends
+FROM tables, (SELECT key, id, begins,
+                     iif(meeting_notice, min(ends, strftime('%Y-%m-%dT%H:%M:%SZ', begins, '7 days')), ends) AS session_ends
+              FROM meetings, rules_features WHERE begins IS NOT NULL) m,
+     (SELECT key FROM current_participants UNION SELECT key FROM observers WHERE "left" IS NULL) p
+WHERE session_ends > clock AND p.key NOT IN (SELECT value FROM meetings_signed_in s WHERE s.key = m.key);
+
+-- The Chair and the Vice-Chair are reminded of the handover from the last month of the term. The rules set no deadline.
+CREATE VIEW duty_hand_over_chair(participant, duty, about, due, partner, record, remarks) AS
+SELECT p.key, 'handover', vice_chair, NULL, iif(p.key = c.chair, vice_chair, c.chair), 'participant',
+       'possible from ' || (term + 1) || '-01-01'
+FROM tables, chair c JOIN current_participants p ON p.key IN (c.chair, vice_chair)
+WHERE clock >= printf('%04d-12-01', term) AND vice_chair IN current_participants;
 
 -- The owner of a recommendation must carry it out. If the owner is a working group, the duty falls to the group's
 -- chair.
@@ -116,6 +134,11 @@ FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported' AND NOT com
 CREATE VIEW duty_publish_review_report(participant, duty, about, due, partner, record, remarks) AS
 SELECT leader, 'report to publish', id, date(reported, comment_days || ' days'), participant, 'review', NULL
 FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported';
+
+-- A past review must be confirmed by its leader. The Chair may confirm it too, and is reminded if the leader cannot.
+CREATE VIEW duty_confirm_review(participant, duty, about, due, partner, record, remarks) AS
+SELECT iif(leader IN current_participants, leader, decides), 'review to confirm', id, NULL, participant, 'review', NULL
+FROM reviews JOIN case_handlers ON concerned = participant WHERE state = 'unconfirmed';
 
 -- An indication of non-compliance must be assessed within 14 days after it was raised, and again after the participant
 -- concerned has answered.
@@ -208,10 +231,17 @@ CREATE VIEW duty_renew_key(participant, duty, about, due, partner, record, remar
 SELECT party, 'key to renew', public_key, substr("to", 1, 10), NULL, 'key', holder
 FROM tables, keys k
 WHERE kind IN ('body', 'trader') AND revoked IS NULL AND "to" > clock AND substr("to", 1, 10) <= date(clock, '30 days')
+  AND NOT awaits_approval AND party IN current_participants
   AND NOT EXISTS (SELECT 1 FROM keys n WHERE n.party = k.party AND n.holder = k.holder AND n.kind = k.kind
-                    AND n.revoked IS NULL AND coalesce(n."to", '9') > k."to");
+                    AND n.revoked IS NULL AND NOT n.awaits_approval AND coalesce(n."to", '9') > k."to");
 
--- All duties of this file. The view `today` includes them.
+-- A further key of a trader needs a second approval. It cannot get one if the key that registered it has been revoked.
+CREATE VIEW duty_approve_key(participant, duty, about, due, partner, record, remarks) AS
+SELECT party, 'key to approve', public_key, NULL, NULL, 'key', holder FROM tables, keys k
+WHERE awaits_approval AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN current_participants
+  AND NOT EXISTS (SELECT 1 FROM keys r WHERE r.key = k.registered_by AND r.revoked IS NOT NULL);
+
+-- All duties of this file, and the notices of notices.sql. The view `today` includes them.
 CREATE VIEW scheme_duties AS
 SELECT * FROM duty_vote_on_motion
 UNION ALL SELECT * FROM duty_close_motion
@@ -236,4 +266,13 @@ UNION ALL SELECT * FROM duty_renew_measure
 UNION ALL SELECT * FROM duty_assess_application
 UNION ALL SELECT * FROM duty_accept_offer
 UNION ALL SELECT * FROM duty_agree_to_merger
-UNION ALL SELECT * FROM duty_renew_key;
+UNION ALL SELECT * FROM duty_renew_key
+UNION ALL SELECT * FROM duty_approve_key
+UNION ALL SELECT * FROM duty_attend_meeting
+UNION ALL SELECT * FROM duty_hand_over_chair
+UNION ALL SELECT * FROM duty_confirm_review
+UNION ALL SELECT * FROM notice_of_motion
+UNION ALL SELECT * FROM notice_of_assigned_key
+UNION ALL SELECT * FROM notice_of_withdrawal
+UNION ALL SELECT * FROM notice_of_recovery_key
+UNION ALL SELECT * FROM notice_of_write_quota;

@@ -60,7 +60,10 @@ CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benig
 ('A30', 'several donors offer assistance for the same need', 'donors', 2, 3, NULL, '', 'the donors share the work',
  NULL),
 ('A31', 'all offers for a need for assistance have expired', 'offers', 1, 2, NULL, '',
- 'the donor is waiting for a response', NULL);
+ 'the donor is waiting for a response', NULL),
+('A32', 'the importing trader reports broken seals', 'certificates', 1, 1, NULL, '', 'customs opened the parcel', NULL),
+('A33', 'the importing trader reports a weight that differs from the declared or the confirmed one', '%', 0, 5, NULL, '',
+ 'a typing error, or parcels that arrived later', NULL);
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
@@ -134,4 +137,8 @@ FROM (
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a30
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a31
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a32
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a33
 ) JOIN indicators USING (indicator);

@@ -8,13 +8,14 @@ FROM certificates c;
 CREATE INDEX certificates_by_seal ON certificates_seals (value COLLATE NOCASE);
 
 -- The carats available for re-export: the remainder of each receipt and opening lot. A lot dates from the start of the
--- ledger or from its holder's admission, whichever is later.
+-- ledger or from its holder's admission, whichever is later. A merged participant's carats belong to its successor.
 CREATE VIEW stock AS
-SELECT importer AS participant, number AS source, exporter AS partner, origin, received AS since,
+SELECT acting AS participant, number AS source, exporter AS partner, origin, received AS since,
        received_centicarats - drawn_centicarats AS left_centicarats
-FROM certificates WHERE state IN ('confirmed', 'confirmed_short') AND received_centicarats > drawn_centicarats
+FROM acting_participants CROSS JOIN certificates ON importer = code
+WHERE state IN ('confirmed', 'confirmed_short') AND received_centicarats > drawn_centicarats
 UNION ALL
-SELECT holder, lot, NULL, origin,
+SELECT acting, lot, NULL, origin,
        max((SELECT at FROM events ORDER BY log_index LIMIT 1), coalesce((SELECT admitted FROM participants WHERE key = holder), '')),
        weight_centicarats - drawn_centicarats
-FROM lots WHERE weight_centicarats > drawn_centicarats;
+FROM lots JOIN acting_participants ON code = holder WHERE weight_centicarats > drawn_centicarats;

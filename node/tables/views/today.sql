@@ -11,8 +11,10 @@ CREATE INDEX certificates_by_office ON certificates (exporter, number);
 -- The reporting periods that have ended, each with the last day for its report. Periods that ended before the ledger
 -- began are omitted, because they were reported elsewhere.
 CREATE VIEW periods AS
-WITH RECURSIVE years(begin) AS (
-  SELECT date(at, 'start of year') FROM (SELECT at FROM events ORDER BY log_index LIMIT 1)
+WITH RECURSIVE ledger(began) AS (  -- Under old rules versions, the first event can precede the genesis time.
+  SELECT max(at, coalesce((SELECT began FROM network), '')) FROM (SELECT at FROM events ORDER BY log_index LIMIT 1)
+), years(begin) AS (
+  SELECT date(began, 'start of year') FROM ledger
   UNION ALL SELECT date(begin, '+1 year') FROM years, tables WHERE date(begin, '+1 year') <= clock
 ), ends(kind, period, ended, months) AS (
   SELECT 'trade', substr(begin, 1, 4) || 'Q' || q, date(begin, (3 * q) || ' months'), 2
@@ -24,7 +26,7 @@ WITH RECURSIVE years(begin) AS (
   SELECT 'year', substr(begin, 1, 4), date(begin, '+1 year'), 3 FROM years
 )
 SELECT kind, period, ended, date(ended, months || ' months', '-1 day') AS due FROM ends, tables
-WHERE ended <= clock AND ended > (SELECT at FROM events ORDER BY log_index LIMIT 1);
+WHERE ended <= clock AND ended > (SELECT began FROM ledger);
 
 -- The reports that participants owe. A notice that a participant is unable to report does not end the duty.
 CREATE VIEW report_duties AS
@@ -32,7 +34,7 @@ SELECT p.code AS participant, 'report of ' || r.kind AS duty, r.period AS about,
        iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks
 FROM participants p JOIN periods r ON r.ended > coalesce(p.admitted, '')
 LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
-WHERE p.withdrawn IS NULL AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
+WHERE p.key IN current_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
 
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
@@ -40,14 +42,10 @@ WHERE p.withdrawn IS NULL AND (r.kind <> 'production' OR p.role IS NOT 'trader')
 CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
-), standing(code, acts) AS (  -- The direct and indirect successors of each merged participant.
-  SELECT key, successor FROM participants WHERE successor IS NOT NULL
-  UNION ALL
-  SELECT standing.code, successor FROM standing JOIN participants ON key = acts WHERE successor IS NOT NULL
-), open(party, duty, about, due, partner) AS (
+), open(party, duty, about, due, partner, remarks) AS (
   SELECT iif(side = 'exporter', exporter, importer), duty, c.key,
          CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held') THEN date(shipped, time) END,
-         iif(side = 'exporter', importer, exporter)
+         iif(side = 'exporter', importer, exporter), NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
     -- Skip the duty to correct for re-exports, whose carats are fixed by their sources, and after a correction, when
@@ -56,35 +54,50 @@ WITH now AS (
            SELECT 1 FROM certificates o WHERE o.key = c.key AND basis = 'production'
              AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = o.key AND h.event = 'cert.correct')))
   UNION ALL
-  SELECT a.value, duty, c.key, expiry_date, exporter
+  SELECT a.value, duty, c.key, expiry_date, exporter, NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   JOIN certificates_approvers a ON a.key = c.key
   WHERE side = 'expert' AND expiry_date >= day
   UNION ALL
   SELECT exporter, CASE WHEN expiry_date < day THEN 'to expire' WHEN key IN (SELECT key FROM certificates_approvers)
-                        THEN 'waits for an expert' ELSE 'to void' END, key, expiry_date, importer
+                        THEN 'waits for an expert' ELSE 'to void' END, key, expiry_date, importer, NULL
   FROM now, certificates INDEXED BY certificates_by_state
   WHERE state IN ('pending_coapproval', 'issued') AND (state <> 'issued' OR expiry_date < day)
   UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
-  SELECT iif(k.value = exporter, importer, exporter), 'to close', c.key, NULL, k.value
+  SELECT iif(k.value = exporter, importer, exporter), 'to close', c.key, NULL, k.value, NULL
   FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key WHERE state IN ('refused', 'seized', 'lost')
+  UNION ALL
+  SELECT exporter, 'to replace', key, NULL, importer, NULL FROM certificates INDEXED BY certificates_by_state
+  WHERE state = 'lost' AND key NOT IN (SELECT key FROM certificates_closing)
+  UNION ALL  -- The office must look into the importing trader's report before it confirms the receipt.
+  SELECT importer, 'discrepancy', number, NULL, exporter,
+         iif(seals_broken, 'seals broken', '') || iif(seals_broken AND off_declared, '; ', '') ||
+           iif(off_declared, printf('importer %.2f ct, declared %.2f ct', reported / 100.0, declared / 100.0), '')
+  FROM importer_reports
+  WHERE (state IN ('shipped', 'arrived', 'held') OR (unchecked AND state IN ('confirmed', 'confirmed_short')))
+    AND (seals_broken OR off_declared)
+  UNION ALL
+  SELECT importer, 'dispute', key, NULL, exporter, dispute_cause FROM certificates INDEXED BY certificates_in_dispute
+  WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL
 )
-SELECT coalesce(acts, party) AS participant, duty, about, due, partner
-FROM open LEFT JOIN standing ON code = party AND acts NOT IN (SELECT code FROM standing);
+SELECT coalesce(acting, party) AS participant, duty, about, due, partner, remarks
+FROM open LEFT JOIN acting_participants ON code = party;
 
 -- All open duties. The main columns are:
 -- - `participant`: the party that must act.
 -- - `due`: the deadline, or NULL if there is none.
 -- - `record`: the kind of record concerned, or NULL for certificates and periodic reports.
--- - `event`: the event to sign.
--- - `next`: a description of that event or, for a late report, the escalation step.
+-- - `event`: the event to sign, or NULL for a notice and for a decision to carry out.
+-- - `next`: a description of what to do or, for a late report, the escalation step.
 --
 -- A duty is omitted if no party may perform it, such as a decision about the Chair when there is no Vice-Chair.
 CREATE VIEW today AS
 WITH open AS (
-  SELECT participant, duty, about, due, partner, NULL AS record, NULL AS remarks FROM certificate_duties
+  SELECT participant, duty, about, due, partner, NULL AS record, remarks FROM certificate_duties
   UNION ALL SELECT participant, duty, about, due, NULL, NULL, remarks FROM report_duties
-  UNION ALL SELECT participant, duty, about, due, partner, record, remarks FROM scheme_duties
+  -- A successor is told of a merged participant's other duties too, but is not bound by their deadlines.
+  UNION ALL SELECT coalesce(acting, participant), duty, about, iif(acting <> participant, NULL, due), partner, record, remarks
+  FROM scheme_duties LEFT JOIN acting_participants ON code = participant
 ), dated AS (
   SELECT open.*, max(0, CAST(julianday(substr(clock, 1, 10)) - julianday(due) AS INTEGER)) AS days_late FROM open, tables
 )
@@ -94,3 +107,23 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
        remarks
 FROM dated JOIN (SELECT DISTINCT duty, event, next FROM duties) USING (duty)
 WHERE participant IS NOT NULL;
+
+-- The offices that have a valid key, with the roles of their valid keys.
+CREATE VIEW current_offices AS
+SELECT party, holder AS office, max(exporting) AS exporting, max(importing) AS importing FROM tables, keys
+WHERE kind = 'body' AND revoked IS NULL AND coalesce("from", '') <= clock AND coalesce("to", '9') > clock
+GROUP BY party, holder;
+
+-- The rows of `today` that are the work of each office. A query of `today` with the condition `office` reads this view.
+-- A duty about a certificate falls to the offices with the right role that issued or handled the certificate. If none
+-- of the current offices has done so, it falls to all offices with that role.
+CREATE VIEW office_today AS
+WITH offices AS MATERIALIZED (SELECT * FROM current_offices)
+SELECT o.office, t.* FROM today t JOIN offices o ON o.party = t.participant
+LEFT JOIN certificates c ON t.record IS NULL AND c.key = t.about
+WHERE CASE
+  WHEN c.key IS NULL THEN duty IN ('key to approve', 'write quota') OR (duty = 'key to renew' AND remarks = o.office)
+  WHEN duty = 'to approve' OR NOT iif(partner = c.importer, o.exporting, o.importing) THEN 0
+  ELSE coalesce((SELECT max(h.holder = o.office) FROM certificates_history h
+                 JOIN offices other ON other.party = o.party AND other.party = h."by" AND other.office = h.holder
+                 WHERE h.key = c.key AND iif(partner = c.importer, other.exporting, other.importing)), 1) END;

@@ -74,12 +74,22 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
       }
     }
     for (const std::string& name : wanted[state]) {
-      // These two events apply only if the importer confirmed without an office, which is not the case here.
+      // These three events apply only if the importer confirmed without an office, which is not the case here.
       const bool unchecked = state == v1::CERTIFICATE_STATE_CONFIRMED || state == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
-      if (unchecked && (name == "receipt.confirm" || name == "receipt.hold")) continue;
+      if (unchecked && (name == "receipt.confirm" || name == "receipt.hold" || name == "receipt.acknowledge")) continue;
       EXPECT_THAT(found, Contains(name));
     }
   }
+}
+
+TEST(Actions, LetATraderCorrectAReceiptUntilAnOfficeConfirmsIt) {
+  World world(small_genesis(newest_supported_rules_version()));
+  const auto for_trader = [&] { return names(offered(world, trader("AE"), std::string("certificate/") + kNumber)); };
+  accept(world, office_key("BW"), production(world, kNumber, "AE"), ship(kNumber));
+  accept(world, trader("AE"), acknowledge(kNumber));
+  EXPECT_THAT(for_trader(), ElementsAre("receipt.acknowledge"));
+  accept(world, office_key("AE"), confirm(kNumber, "AE"));
+  EXPECT_THAT(for_trader(), ElementsAre("receipt.dispute"));
 }
 
 TEST(Actions, DependOnTheSigningKey) {
@@ -105,7 +115,7 @@ TEST(Actions, ExistForRecordsOtherThanCertificates) {
   World world(small_genesis(newest_supported_rules_version()));
   accept(
       world, root("IN"),
-      R"({"action":"motion.open","id":"MO-1","subject":"in words: what is to be done","closes":"2007-04-01T12:00:00Z"})");
+      R"({"action":"motion.open","id":"MO-1","subject":"in words: what is to be done","closes":"2007-03-01T12:00:00Z"})");
   EXPECT_THAT(names(offered(world, root("EC"), "motion/MO-1")), Contains("motion.support"));
   EXPECT_THAT(names(offered(world, root("EC"), "motion/MO-1")), Not(Contains("motion.withdraw_objection")));
   EXPECT_THAT(names(offered(world, office_key("EC"), "motion/MO-1")), ElementsAre());

@@ -4,8 +4,10 @@
 
 #include <gtest/gtest.h>
 
+#include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/parameters.h"
+#include "proto/strict.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -16,19 +18,24 @@ using test::root;
 using test::with;
 
 TEST(ParametersInForce, ChangeAtTheTimeSetByTheMotion) {
-  test::World world = test::new_world();
+  v1::Genesis genesis = test::small_genesis(ledger::newest_supported_rules_version());
+  genesis.mutable_parameters()->set_written_quorum(0);
   for (const ParameterRange& range : parameter_ranges()) {
     if (parameter_since(range.name) > ledger::newest_supported_rules_version()) continue;
+    test::World world(genesis);
     const auto value_at = [&](TimeMs time) { return parameter(parameters_in_force(world.state(), time), range.name); };
     const std::int64_t before = value_at(world.now());
     const std::int64_t after = before == range.minimum ? range.minimum + 1 : range.minimum;
-    const TimeMs from{world.now().value + 100 * kDayMs};
-    accept(world, root("EC"),
-           with(R"({"action":"rule.change"})",
-                {{"parameter", range.name},
-                 {"value", after},
-                 {"from_ms", from.value},
-                 {"motion", world.adopt("rule:" + std::string(range.name) + "=" + std::to_string(after))}}));
+    const TimeMs from{world.now().value + 200 * kDayMs};
+    const v1::Event change = with(R"({"action":"rule.change","motion":"MO-1"})",
+                                  {{"parameter", range.name}, {"value", after}, {"from_ms", from.value}});
+    v1::MotionOpen motion;
+    motion.set_id("MO-1");
+    motion.set_closes_ms(world.now().value + 10 * kDayMs);
+    motion.set_event(serialize_canonical(change));
+    accept(world, root("EC"), motion);
+    world.advance_days(10);
+    accept(world, root("EC"), R"({"action":"motion.close","id":"MO-1","result":"adopted"})", change);
     EXPECT_EQ(value_at(TimeMs{from.value - 1}), before) << range.name;
     EXPECT_EQ(value_at(from), after) << range.name;
   }

@@ -159,6 +159,26 @@ TEST(PrintedCertificates, WarnsIfASecondCopyWasReported) {
   EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 }
 
+TEST(PrintedCertificates, AnAnsweredDuplicateIsAmberAndHidesNoWorseVerdict) {
+  for (std::uint32_t rules = 3; rules <= newest_supported_rules_version(); ++rules) {
+    SCOPED_TRACE(rules);
+    World world(small_genesis(rules));
+    const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+    accept(world, office_key("IN"), with(R"({"action":"cert.second_paper","found":"IN PORT"})", {{"number", number}}));
+    accept(world, root("BW"), with(R"({"action":"cert.close_incident","text":"a forgery"})", {{"number", number}}));
+    if (!has_feature(rules, RulesFeature::kAnsweredDuplicateIsWarning)) {
+      EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_SECOND_PAPER);
+      continue;
+    }
+    EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_DUPLICATE_ANSWERED);
+    EXPECT_EQ(verdict_texts(v1::PAPER_VERDICT_DUPLICATE_ANSWERED).colour(), v1::VerdictOption::AMBER);
+    EXPECT_EQ(assess(world, number, kWeight + 1).verdict, v1::PAPER_VERDICT_ALTERED);
+    EXPECT_EQ(assess(world, number, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
+    accept(world, office_key("EC"), confirm(number, "EC"));
+    EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_USED);
+  }
+}
+
 TEST(PrintedCertificates, IsReportedAsNotIssuedOnlyFromCurrentState) {
   const World world(small_genesis(newest_supported_rules_version()));
   EXPECT_EQ(assess(world, "BW-0999999").verdict, v1::PAPER_VERDICT_NOT_ISSUED);

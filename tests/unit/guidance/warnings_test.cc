@@ -54,6 +54,22 @@ TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
       << "the certificate is unknown, so there is no declaration";
 }
 
+TEST(Warnings, TellTheOfficeWhatTheImporterReported) {
+  const auto before_confirming = [](const v1::Event& report, std::int64_t weight) {
+    test::World world = test::new_world();
+    test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+    test::accept(world, test::trader("EC"), report);
+    return warnings_about(world.state(), test::confirm(test::kNumber, "EC", weight), [] { return std::nullopt; });
+  };
+  const v1::Event opened = test::with(test::acknowledge(test::kNumber), {{"seals_intact", false}});
+  const v1::Event light = test::acknowledge(test::kNumber, 80'00);
+  EXPECT_EQ(names(before_confirming(test::acknowledge(test::kNumber, test::kWeight - 1), test::kWeight)), "");
+  EXPECT_EQ(names(before_confirming(opened, test::kWeight)), "seals");
+  EXPECT_EQ(before_confirming(light, test::kWeight).at(0).text,
+            "The importing trader reports 80.00 ct, but you are confirming 10000.00 ct.");
+  EXPECT_EQ(names(before_confirming(light, 80'00)), "importer_declared less value");
+}
+
 TEST(Warnings, AddSupplementToEarlierReceipt) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);

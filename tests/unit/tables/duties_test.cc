@@ -13,6 +13,7 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "proto/event.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 
@@ -25,8 +26,8 @@ using Lines = std::vector<std::string>;
 
 /// Returns a genesis in which EC is the Chair and IN the Vice-Chair. WDC is an industry observer, and GW a civil
 /// society observer.
-v1::Genesis genesis() {
-  v1::Genesis genesis = small_genesis(2);
+v1::Genesis genesis(std::uint32_t rules = 2) {
+  v1::Genesis genesis = small_genesis(rules);
   genesis.mutable_observers(1)->set_kind("civil society");
   return genesis;
 }
@@ -71,6 +72,7 @@ struct DutyScenario {
   std::string about;
   std::string begins;              ///< The event that starts the duty. Empty if the passing of time starts it.
   std::vector<ScenarioStep> acts;  ///< The steps. The last one must end the duty, and no earlier one may.
+  std::uint32_t rules = 2;
 };
 
 /// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
@@ -287,12 +289,47 @@ void play_decisions(DutyScenarios& all) {
   all["offer to accept"] = {"ZA", "TA-1", "assistance.offer", {need, offered, accepted}};
 }
 
+void play_newest_rules(DutyScenarios& all) {
+  const auto add = [&](const char* duty, DutyScenario scenario) {
+    scenario.rules = kNewestRulesVersion;
+    all[duty] = std::move(scenario);
+  };
+  const Signer office = office_key("EC");
+  const ScenarioStep replaced{office_key("BW"),
+                              [](World& world) { return AnyEvent(replace(world, "BW-0000002", kNumber, "EC")); }};
+  add("to replace", {"BW", kNumber, "cert.lost", after(shipped(), {{office, lost(kNumber)}, replaced})});
+  const auto received = after(shipped(), {{trader("EC"), with(acknowledge(kNumber), {{"seals_intact", false}})},
+                                          {office, arrive(kNumber)},
+                                          {office, confirm(kNumber, "EC")}});
+  add("discrepancy", {"EC", kNumber, "receipt.acknowledge", received});
+  const char* dispute = R"({"action":"receipt.dispute","number":"BW-0000001","cause":"stones are missing"})";
+  const char* close = R"({"action":"receipt.close_dispute","number":"BW-0000001","cause":"weighed again"})";
+  add("dispute", {"EC", kNumber, "receipt.dispute", after(received, {{trader("EC"), dispute}, {office, close}})});
+
+  const char* convene = R"({"action":"meeting.convene","id":"PL-1","kind":"plenary","place":"Brussels",
+                            "begins":"2007-01-20T00:00:00Z","ends":"2007-01-23T00:00:00Z"})";
+  const ScenarioStep signed_in{root("ZA"), R"({"action":"meeting.sign_in","id":"PL-1"})"};
+  add("meeting", {"ZA", "PL-1", "meeting.convene", {{root("EC"), convene}, ScenarioStep(20), signed_in}});
+  const ScenarioStep handed_over{root("EC"), R"({"action":"chair.handover","code":"IN"})"};
+  add("handover", {"IN", "IN", "", {ScenarioStep(334), ScenarioStep(31), handed_over}});
+  const char* past = R"({"action":"review.record","id":"RV-1","round":1,"from_date":"2005-03-01",
+                         "to_date":"2005-03-05","leader":"BW"})";
+  const ScenarioStep confirmed{root("BW"), R"({"action":"review.confirm","id":"RV-1"})"};
+  add("review to confirm", {"BW", "RV-1", "review.record", {{root("ZA"), past}, confirmed}});
+  const std::string key = key_named("a further key").public_key().hex();
+  const v1::Event further =
+      with(R"({"action":"key.register","kind":"trader"})", {{"public_key", key}, {"holder", default_trader("EC")}});
+  const ScenarioStep approved{root("EC"), with(R"({"action":"key.approve"})", {{"public_key", key}})};
+  add("key to approve", {"EC", key, "key.register", {{office, further}, approved}});
+}
+
 const DutyScenarios& duty_scenarios() {
   static const DutyScenarios kPlays = [] {
     DutyScenarios all;
     play_certificates(all);
     play_reports_and_reviews(all);
     play_decisions(all);
+    play_newest_rules(all);
     return all;
   }();
   return kPlays;
@@ -317,14 +354,14 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   for (const auto& [duty, play] : duty_scenarios()) EXPECT_TRUE(ends.contains(duty)) << duty << " is in no table";
   for (const auto& [duty, event] : ends) {
     SCOPED_TRACE(duty);
-    if (event.empty()) continue;  // A decision has no fixed event, and has a test of its own below.
+    if (event.empty()) continue;  // Decisions are tested below, and notices in notices_test.cc.
     const auto found = duty_scenarios().find(duty);
     if (found == duty_scenarios().end()) {
       ADD_FAILURE() << "add a scenario in which this duty begins and ends";
       continue;
     }
     const DutyScenario& play = found->second;
-    LedgerWithTables played(genesis());
+    LedgerWithTables played(genesis(play.rules));
     std::string until = "none";
     std::string last;
     for (const ScenarioStep& act : play.acts) {
@@ -406,10 +443,12 @@ TEST(Duties, OfAGroupFallToItsChair) {
 TEST(Duties, OfAMergedParticipantFallToItsSuccessor) {
   LedgerWithTables played(genesis());
   play(played, {{office_key("BW"), [](World& world) { return AnyEvent(production(world, kNumber, "ZA")); }},
-                {office_key("BW"), ship(kNumber)}});
+                {office_key("BW"), ship(kNumber)},
+                {root("BW"), kRecommend}});
   EXPECT_EQ(duties_about(played, kNumber), Lines{"ZA to arrive"});
   play(played, {{root("ZA"), kMerge}, {root("EC"), kMerge}});
   EXPECT_EQ(duties_about(played, kNumber), Lines{"EC to arrive"});
+  EXPECT_EQ(duties_about(played, "R-1"), Lines{"EC recommendation"});
 }
 
 TEST(Duties, ShowSupportsGivenAndNeeded) {

@@ -68,7 +68,7 @@ TEST_F(IndicatorsTest, FindNothingOnAnEmptyLedger) {
   auto rows = database_->prepare("SELECT indicator FROM indicators WHERE not_here IS NULL ORDER BY 1");
   int here = 0;
   for (auto more = rows->step(); more && *more; more = rows->step(), ++here) EXPECT_EQ(found(rows->text(0)), Lines());
-  EXPECT_EQ(here, 26);
+  EXPECT_EQ(here, 28);
 }
 
 TEST_F(IndicatorsTest, A01CaratsThatLeftAndArrived) {
@@ -245,6 +245,23 @@ TEST_F(IndicatorsTest, A31NeedsWhoseOffersHaveLapsed) {
   EXPECT_EQ(found("A31"), Lines{"GH 2007 1"});
   offer("TA-1", "EC", "2008-07-01");
   EXPECT_EQ(found("A31"), Lines());
+}
+
+TEST_F(IndicatorsTest, A32AndA33ImportersReports) {
+  run("UPDATE network SET parameters_tolerance_basis_points = 50");
+  const auto acknowledged = [&](const std::string& day, int intact, int centicarats) {
+    std::string number = certificate(day, 80'000, 1);
+    change(number, "acknowledgement_at = received, acknowledgement_seals_intact = " + std::to_string(intact) +
+                       ", acknowledgement_weight_centicarats = " + std::to_string(centicarats));
+    return number;
+  };
+  acknowledged("2007-01-10", 1, 79'600);  // This weight is just within the tolerance.
+  const std::string opened = acknowledged("2007-02-01", 0, 80'000);
+  const std::string light = acknowledged("2007-05-01", 1, 8'000);
+  const std::string disagreed = acknowledged("2007-08-01", 1, 80'000);
+  change(disagreed, "received_centicarats = 64000");
+  EXPECT_EQ(found("A32"), Lines{opened + " 2007Q1 1"});
+  EXPECT_EQ(found("A33"), (Lines{light + " 2007Q2 -90.00", disagreed + " 2007Q3 25.00"}));
 }
 
 TEST_F(IndicatorsTest, A28PriceChangeOnReexport) {

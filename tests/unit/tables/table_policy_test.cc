@@ -90,6 +90,19 @@ TEST_F(TablePolicyTest, HidesUndeclaredTablesAndViews) {
   }
 }
 
+TEST_F(TablePolicyTest, OnlyReadersOfKeysCanSelectAnOffice) {
+  run("UPDATE certificates SET expiry_date = '2008-08-01';"
+      "INSERT INTO keys (key, kind, party, holder, exporting, importing) VALUES ('ab', 'body', 'BW', 'BW-PORT', 1, 0)");
+  for (const Reader& reader : readers_) {
+    const bool reads_keys = may_query(reader, {.table = "keys"}).has_value();
+    const std::string result = query_as(reader, "today?office=BW-PORT");
+    EXPECT_EQ(result.contains("BW,to ship,BW-0000001"), reads_keys) << result;
+    EXPECT_EQ(result.contains("BAD_REQUEST") || result.contains("NOT_A_PARTICIPANT"), !reads_keys) << result;
+  }
+  EXPECT_THAT(query_as(readers_.front(), "today?office=BW-PORT&sums=duty"), testing::HasSubstr("to ship,1"));
+  EXPECT_THAT(query_as(readers_.front(), "today?office=BW-PROT"), testing::HasSubstr("is not an office"));
+}
+
 TEST_F(TablePolicyTest, HidesUndeclaredColumns) {
   for (const std::string table : {"certificates", "network"})
     run("ALTER TABLE " + table + " ADD COLUMN secret_centicarats DEFAULT 424242");

@@ -1,0 +1,41 @@
+-- What importing traders report about the goods that they received.
+
+-- These two indexes hold only the few certificates with an unusual acknowledgement or an open dispute.
+CREATE INDEX certificates_with_discrepancy ON certificates (state, unchecked)
+  WHERE NOT acknowledgement_seals_intact OR acknowledgement_weight_centicarats <> weight_centicarats
+     OR (received IS NOT NULL AND acknowledgement_weight_centicarats <> received_centicarats);
+CREATE INDEX certificates_in_dispute ON certificates (key) WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL;
+
+-- The acknowledgements that report broken seals, or a weight other than the declared or the confirmed one. Weights are
+-- in centicarats, and `confirmed` is NULL until an office has confirmed the receipt. The columns `off_declared` and
+-- `off_confirmed` are true if the importer's weight differs by more than the network's tolerance.
+CREATE VIEW importer_reports AS
+SELECT *, abs(reported - declared) * 10000 > declared * tolerance AS off_declared,
+       abs(reported - confirmed) * 10000 > confirmed * tolerance AS off_confirmed
+FROM (
+  SELECT key AS number, state, unchecked, exporter, importer, NOT acknowledgement_seals_intact AS seals_broken,
+         substr(acknowledgement_at, 1, 4) || 'Q' || ((CAST(substr(acknowledgement_at, 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+         acknowledgement_weight_centicarats AS reported, weight_centicarats AS declared,
+         iif(received IS NULL OR unchecked, NULL, received_centicarats) AS confirmed,
+         (SELECT coalesce(tolerance_basis_points, 0) FROM parameters_now) AS tolerance
+  FROM certificates INDEXED BY certificates_with_discrepancy
+  WHERE (NOT acknowledgement_seals_intact OR acknowledgement_weight_centicarats <> weight_centicarats
+         OR (received IS NOT NULL AND acknowledgement_weight_centicarats <> received_centicarats))
+    AND state <> 'replaced'  -- The replacement certificate has a copy of the acknowledgement.
+);
+
+-- A32: the importing trader reports broken seals.
+CREATE VIEW a32 AS
+SELECT 'A32' AS indicator, number AS subject, quarter AS period, 'broken_seals' AS quantity, '1' AS value, '' AS detail
+FROM importer_reports WHERE seals_broken;
+
+-- A33: the importing trader's weight differs from the declared weight or, if it agrees with that, from the weight that
+-- the office confirmed.
+CREATE VIEW a33 AS
+SELECT 'A33' AS indicator, number AS subject, quarter AS period,
+       iif(off_declared, 'importer_vs_declared_pct', 'importer_vs_confirmed_pct') AS quantity,
+       printf('%.2f', 100.0 * (reported - compared) / compared) AS value,
+       printf('importer %.2f declared %.2f', reported / 100.0, declared / 100.0) ||
+         iif(confirmed IS NULL, '', printf(' confirmed %.2f', confirmed / 100.0)) AS detail,
+       reported / 100.0 AS observed, compared / 100.0 AS baseline
+FROM (SELECT *, iif(off_declared, declared, confirmed) AS compared FROM importer_reports WHERE off_declared OR off_confirmed);
