@@ -81,7 +81,7 @@ const std::map<std::string, Audience>& named_tables() {
     add(Audience::kMembers,
         "anomalies anomalies_without_values usual visits a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
         "a19 a20 "
-        "a21 a23 a24 a26 a27 a28 a29 a30 a31");
+        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 key_status");
     return all;
   }();
   return kTables;
