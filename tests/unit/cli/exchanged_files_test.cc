@@ -11,6 +11,7 @@
 #include "cli/network/founding.h"
 #include "cli/run.h"
 #include "proto/offer_check.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/changed_files.h"
@@ -70,6 +71,57 @@ TEST_F(ExchangedFiles, ChangedOffersAndTemplatesGiveTheSameGenesisDocument) {
   EXPECT_THAT(gather(), HasSubstr("character encoding"));
   save("BW.offer", absl::StrReplaceAll(original, {{"— BW ", "— BW\n"}}));
   EXPECT_THAT(gather(), HasSubstr("wrapped"));
+}
+
+TEST_F(ExchangedFiles, OfferProvesItsKeysInEveryChangedCopy) {
+  ASSERT_EQ(offer("AE", {"--address", "ae.example:7100", "--trader", "AE-TRADER-01"}), "");
+  for (const auto& [name, copy] : test::changed_copies(read_file(path("AE.offer")).value()))
+    EXPECT_EQ(proofs_in_offer(copy, read_offer(copy, "").value()).size(), 4U) << name;
+}
+
+TEST_F(ExchangedFiles, OfferTakesOnlyValidProofsForKeysHeldElsewhere) {
+  const SecretKey& office = test::key_named("office");
+  const std::string key = office.public_key().hex();
+  const std::string file = save("office.key", format_key(office).view());
+  const auto proven_keys = [&] {
+    const std::string text = read_file(path("AE.offer")).value();
+    return proofs_in_offer(text, read_offer(text, "").value()).size();
+  };
+  const auto option_for = [&](const std::string& holder) {
+    std::ostringstream out;
+    std::ostringstream err;
+    EXPECT_EQ(run({"keys", "prove", file, "--party", "AE", "--for", holder, "--admission"}, out, err), ExitCode::kOk);
+    return key + ":" + out.str().substr(0, out.str().find('\n'));
+  };
+  ASSERT_EQ(offer("AE", {"--office", "AE-CUSTOMS:" + key}), "");
+  EXPECT_EQ(proven_keys(), 1U);
+  ASSERT_EQ(offer("AE", {"--office", "AE-CUSTOMS:" + key, "--proof", option_for("AE-CUSTOMS")}), "");
+  EXPECT_EQ(proven_keys(), 2U);
+  EXPECT_THAT(offer("AE", {"--office", "AE-CUSTOMS:" + key, "--proof", option_for("AE-OTHER")}),
+              HasSubstr("the proof for AE AE-CUSTOMS is not valid"));
+  EXPECT_THAT(offer("AE", {"--proof", option_for("AE-CUSTOMS")}), HasSubstr("Check the public key"));
+  EXPECT_THAT(failure_of({"keys", "prove", file, "--party", "AE", "--for", "AE-CUSTOMS"}), HasSubstr("genesis.json"));
+  EXPECT_THAT(failure_of({"keys", "prove", file, "--party", "AE", "--for", "office"}), HasSubstr("--for"));
+}
+
+TEST_F(ExchangedFiles, GatherAndCheckWarnOnceAboutOldRules) {
+  ASSERT_EQ(offer("AE", {"--address", "ae.example:7100"}) + offer("BW", {}), "");
+  const auto warnings_of = [](const std::vector<std::string>& arguments) {
+    std::ostringstream out;
+    std::ostringstream err;
+    EXPECT_EQ(run(arguments, out, err), ExitCode::kOk) << err.str();
+    return std::ranges::count(err.str(), '\n');
+  };
+  const std::string newest = "rules = " + std::to_string(kNewestRulesVersion) + "\n";
+  for (const auto& [line, warnings] : std::map<std::string, int>{{"", 1}, {newest, 0}}) {
+    const std::string genesis = path(line.empty() ? "default.json" : "newest.json");
+    EXPECT_EQ(warnings_of({"network", "gather", "--template", save("scheme.toml", line + kScheme), "--out", genesis,
+                           path("AE.offer"), path("BW.offer")}),
+              warnings);
+    EXPECT_EQ(warnings_of({"network", "check", genesis}), warnings);
+    EXPECT_EQ(load_genesis(genesis).value().genesis->rules(),
+              line.empty() ? kDefaultRulesVersion : kNewestRulesVersion);
+  }
 }
 
 TEST_F(ExchangedFiles, OfferRejectsInvalidValuesBeforeItCreatesKeys) {

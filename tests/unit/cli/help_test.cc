@@ -45,6 +45,11 @@ TEST(Help, ListsEveryCommandExactlyOnce) {
   EXPECT_THAT(listed, testing::UnorderedElementsAreArray(all));
 }
 
+TEST(Help, NamesTheSignersOfLaterRulesVersions) {
+  EXPECT_THAT(printed_by("help events"),
+              testing::ContainsRegex("meeting.record +2 +the Chair or, from rules version 4, a delegate"));
+}
+
 TEST(Help, ReleasedCommandNamesAreHiddenAliases) {
   for (const auto& [released, standard] :
        std::vector<std::pair<std::string, std::string>>{{"ask", "query"},

@@ -1,6 +1,7 @@
 // Tests reading and writing key files, and the choice of the key that signs each event.
 #include "cli/home/wallet.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
@@ -141,6 +142,22 @@ TEST_F(SignerChoiceTest, FallsBackToDelegateWithoutRootKey) {
   EXPECT_NE(signer_of("EC", lift).find("root.key"), std::string::npos);
   lift.mutable_measure_lift()->set_motion("MO-1");
   EXPECT_EQ(signer_of("EC", lift), "EC/delegate-EC-AMBASSADOR.key");
+}
+
+TEST_F(SignerChoiceTest, DelegatesAndOfficesSignMoreEventsUnderLaterRules) {
+  EXPECT_TRUE(save_new_key(folder_.path() / "EC/delegate-EC-AMBASSADOR.key", test::key_named("delegate")).has_value());
+  const v1::Event team = test::AnyEvent(R"({"action":"review.team","id":"RV-1"})").event;
+  EXPECT_EQ(signer_of("EC", team), "EC/delegate-EC-AMBASSADOR.key");
+  EXPECT_THAT(test::error_of(choice_.choose("EC", team, "", 3)).field, testing::EndsWith("root.key"));
+  v1::Event revoke;
+  revoke.mutable_key_revoke();
+  EXPECT_EQ(signer_of("BW", revoke), "BW/root.key");
+  EXPECT_EQ(signer_of("BW", revoke, "OTHER"), "BW/body-OTHER.key");
+  EXPECT_EQ(test::error_of(choice_.choose("BW", revoke, "OTHER", 3)).reason, Reason::NOT_YET_IN_FORCE);
+  const v1::Event approve = test::AnyEvent(R"({"action":"key.approve"})").event;
+  EXPECT_EQ(signer_of("BW", approve), "BW/root.key");
+  EXPECT_EQ(signer_of("BW", approve, "OTHER"), "BW/body-OTHER.key");
+  EXPECT_EQ(signer_of("EC", approve), "EC/body-EC-AUTHORITY.key");
 }
 
 TEST_F(SignerChoiceTest, DefaultsToOfficeWithRequiredRole) {
