@@ -16,7 +16,7 @@ A comment on the line before a step changes how it is run:
 
     <!-- test: background -->      the step keeps running, as in a second terminal
     <!-- test: exit 4 -->          the step must end with this exit status
-    <!-- test: retry -->           the step only reads, and is repeated until its output matches
+    <!-- test: retry -->           the step is safe to repeat, and is repeated until its output matches
     <!-- test: skip, REASON -->    no test can run the step
 """
 
