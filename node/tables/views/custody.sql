@@ -5,6 +5,15 @@ FROM certificates_sources s JOIN certificates c ON c.key = s.key
 WHERE c.state NOT IN ('voided', 'expired', 'returned', 'replaced');
 CREATE INDEX draws_by_source ON certificates_sources (number);
 
+-- For each participant (column `code`), the participant that holds its goods: itself, or its last successor by merger.
+CREATE VIEW acting_participants AS
+WITH RECURSIVE chain(code, last, next) AS (
+  SELECT key, key, successor FROM participants
+  UNION
+  SELECT chain.code, key, successor FROM chain JOIN participants ON key = next
+)
+SELECT chain.code, key AS acting FROM chain JOIN participants ON key = last WHERE next IS NULL;
+
 -- One row for each event in a certificate's history, with its weight, value and signer.
 CREATE VIEW history AS
 SELECT h.key AS number, h.entry AS step, h.at, h.event, h."by", h.holder,

@@ -5,11 +5,26 @@
 -- Spans must not reveal the price of a single certificate. On a members-only log, a span is extended until it has three
 -- certificates besides those of the largest trading partner, which could subtract its own. The next span starts after
 -- it, so spans do not overlap. On a public log, a span is one quarter with at least three certificates. Later
--- corrections never change a row, because a reader who queries twice would see the difference.
+-- corrections never change a row, because a reader who queries twice would see the difference. For the same reason, a
+-- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended.
 CREATE VIEW dollars AS
-WITH RECURSIVE corrections AS (
-  SELECT c.exporter AS participant, c.shipped,
-         substr(c.shipped, 1, 4) || 'Q' || ((CAST(substr(c.shipped, 6, 2) AS INTEGER) + 2) / 3) AS quarter, e.at,
+WITH RECURSIVE backdated AS (
+  SELECT * FROM certificates INDEXED BY certificates_backdated
+  WHERE julianday(shipped) - julianday(ship_date) > 90 OR julianday(received) - julianday(receipt_date) > 90
+), omitted AS (  -- Amounts are capped as in the view `counted`.
+  SELECT *, substr(day, 1, 4) || 'Q' || ((CAST(substr(day, 6, 2) AS INTEGER) + 2) / 3) AS quarter
+  FROM (SELECT key AS number, exporter AS participant, importer AS partner, 'export' AS flow, ship_date AS day,
+               shipped AS entered, min(value_cents, 1000000000000) AS cents
+        FROM backdated WHERE state <> 'replaced'
+        UNION ALL
+        SELECT key, importer, exporter, 'import', receipt_date, received, min(received_value_cents, 1000000000000) -
+               (SELECT coalesce(sum(s.value_cents), 0) FROM supplements s WHERE s.number = b.key)
+        FROM backdated b)
+  WHERE entered >= date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months')
+), corrections AS (
+  SELECT c.exporter AS participant,
+         substr(coalesce(c.ship_date, c.shipped), 1, 4) || 'Q' ||
+           ((CAST(substr(coalesce(c.ship_date, c.shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter, e.at,
          n.value_cents - (
            SELECT coalesce(i.value_cents, r.value_cents, b.value_cents) FROM events s
            LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -19,7 +34,7 @@ WITH RECURSIVE corrections AS (
              AND (s.log_index, s.position) < (n.log_index, n.position)
            ORDER BY s.log_index DESC, s.position DESC LIMIT 1) AS cents
   FROM event_cert_correct n JOIN events e USING (log_index, position) JOIN certificates c ON c.key = n.number
-  WHERE c.shipped IS NOT NULL
+  WHERE c.shipped IS NOT NULL AND c.key NOT IN (SELECT number FROM omitted WHERE flow = 'export')
 ), later AS (
   SELECT participant, quarter, CAST(total(cents) AS INTEGER) AS cents FROM corrections
   WHERE at >= date(substr(quarter, 1, 4) || '-01-01', '+' || (3 * substr(quarter, 6) + 3) || ' months')
@@ -28,7 +43,10 @@ WITH RECURSIVE corrections AS (
   VALUES (1, 1), (1, 2), (1, 3), (1, 4), (2, 2), (2, 3), (2, 4), (3, 3), (3, 4), (4, 4)
 ), by_partner AS (
   SELECT participant, flow, year, first, last, sum(certificates) AS certificates, sum(cents) AS cents
-  FROM flows JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last
+  FROM (SELECT participant, flow, year, quarter, partner, certificates, cents FROM flows
+        UNION ALL
+        SELECT participant, flow, substr(quarter, 1, 4), quarter, partner, -1, -cents FROM omitted)
+  JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last
   WHERE (SELECT clock FROM tables) >= date(year || '-01-01', '+' || (3 * last + 3) || ' months')
   GROUP BY participant, flow, year, first, last, partner
 ), privacy(is_public) AS (
@@ -50,3 +68,6 @@ SELECT s.participant, flow, year || 'Q' || last AS quarter, certificates,
 FROM spans s LEFT JOIN later l ON flow = 'export' AND l.participant = s.participant
                                   AND l.quarter BETWEEN year || 'Q' || first AND year || 'Q' || last
 GROUP BY s.participant, flow, year, last;
+-- Holds the few certificates that `dollars` may omit, so that it need not scan all certificates.
+CREATE INDEX certificates_backdated ON certificates (key)
+  WHERE julianday(shipped) - julianday(ship_date) > 90 OR julianday(received) - julianday(receipt_date) > 90;

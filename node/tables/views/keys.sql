@@ -3,6 +3,28 @@
 CREATE VIEW issuing_keys AS
 SELECT party AS participant, holder AS body, public_key, "from", "to", revoked FROM keys WHERE kind = 'body' AND exporting;
 
+-- Whether each key can sign now, and why not. Unlike the table `keys`, this view shows a delegate as revoked once its
+-- participant's root key has been replaced. The column `recovery_key` states whether a key has a recovery key, and
+-- `recovery_from` is the time at which a pending one takes effect.
+CREATE VIEW key_status AS
+SELECT public_key, party AS participant, kind, holder,
+       CASE WHEN revoked_at IS NOT NULL THEN 'revoked' WHEN has_expired THEN 'expired'
+            WHEN awaits_approval THEN 'awaits approval' WHEN is_early THEN 'not yet valid' ELSE 'in force' END AS status,
+       revoked_at AS revoked,
+       CASE WHEN has_lost_recovery THEN NULL WHEN is_pending THEN iif(next_digest IS NULL, 'pending', 'change pending')
+            WHEN coalesce(later_digest, next_digest) IS NOT NULL THEN 'in force' END AS recovery_key,
+       iif(is_pending AND NOT has_lost_recovery, later_from, NULL) AS recovery_from
+FROM (
+  SELECT *, revoked IS NOT NULL OR (has_expired AND recovery_key_ends_with_its_key) AS has_lost_recovery
+  FROM rules_features, (
+    SELECT k.*, coalesce(julianday(k."to") <= julianday(clock), 0) AS has_expired,
+           julianday(k."from") > julianday(clock) AS is_early, julianday(later_from) > julianday(clock) AS is_pending,
+           coalesce(revoked, iif(kind = 'delegate' AND k.root_replacements <> p.root_replacements, root_replaced, NULL))
+             AS revoked_at
+    FROM tables, keys k LEFT JOIN participants p ON p.key = k.party
+  )
+);
+
 -- The events that each root key signed in the last 30 days. A participant that keeps its root key offline can detect
 -- theft here. Events about certificates are omitted, because they appear in `history`.
 CREATE VIEW root_key_uses AS

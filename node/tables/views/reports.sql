@@ -65,23 +65,39 @@ FROM years, privacy ORDER BY year, participant;
 CREATE VIEW decisions AS
 SELECT id, subject, closed AS decided, opened_by AS proposed_by, used_for FROM motions WHERE state = 'adopted';
 
--- Each participant's last and next review visit, and whether its visit in the latest round is outstanding.
+-- Each participant's last and next review visit, and whether its visit in the current round is outstanding. A past
+-- visit counts only after it has been confirmed. The Chair opens the current round. Under old rules versions, it is the
+-- newest round in which a visit was arranged on the ledger. While there is no current round, no visit is outstanding.
 CREATE VIEW visits AS
+WITH current(round) AS (
+  SELECT iif(review_rounds, (SELECT round FROM review_round),
+             (SELECT max(round) FROM reviews WHERE kind = 'visit' AND NOT history))
+  FROM rules_features
+)
 SELECT p.code AS participant, p.name, max(iif(r.state IN ('reported', 'published'), r.to_date, NULL)) AS visited,
        max(iif(r.state IN ('invited', 'team_named'), r.from_date, NULL)) AS planned, max(r.round) AS round,
-       iif(coalesce(max(r.round), 0) < coalesce((SELECT max(round) FROM reviews), 1), 'yes', 'no') AS outstanding
-FROM participants p LEFT JOIN reviews r ON r.participant = p.code AND r.kind = 'visit'
-WHERE p.withdrawn IS NULL GROUP BY p.code;
+       iif(current.round IS NULL OR max(r.round = current.round) OR julianday(p.admitted) > julianday(clock), 'no', 'yes')
+         AS outstanding
+FROM tables, current, participants p
+LEFT JOIN reviews r ON r.participant = p.code AND r.kind = 'visit' AND r.state <> 'unconfirmed'
+WHERE p.withdrawn IS NULL OR julianday(p.withdrawn) > julianday(clock) GROUP BY p.code;
 
 -- A participant's printable yearly report, in sections. It has a row for each trading partner, kind of goods,
 -- certificate state and measure, and for each reported figure that differs from the ledger.
 CREATE VIEW yearbook AS
-WITH lines(participant, year, part, place, section, item, certificates, centicarats, cents, note) AS (
-  SELECT participant, year, 1, 1, 'The year', 'Mined, as reported', NULL, mined_centicarats, mined_cents, NULL FROM summary
+WITH totals(participant, year, place, item, certificates, centicarats, cents, is_partial) AS (
+  SELECT participant, year, 1, 'Mined, as reported', NULL, mined_centicarats, mined_cents, incomplete LIKE 'production%'
+  FROM summary
   UNION ALL
-  SELECT participant, year, 1, 2, 'The year', 'Exported', exports, exported_centicarats, exported_cents, NULL FROM summary
+  SELECT participant, year, 2, 'Exported', exports, exported_centicarats, exported_cents, incomplete LIKE '%trade'
+  FROM summary
   UNION ALL
-  SELECT participant, year, 1, 3, 'The year', 'Imported', imports, imported_centicarats, imported_cents, NULL FROM summary
+  SELECT participant, year, 3, 'Imported', imports, imported_centicarats, imported_cents, incomplete LIKE '%trade'
+  FROM summary
+), lines(participant, year, part, place, section, item, certificates, centicarats, cents, note) AS (
+  SELECT participant, year, 1, place, 'The year', item, certificates, centicarats, cents,
+         CASE WHEN centicarats IS NULL THEN 'not known' WHEN is_partial THEN 'incomplete' END
+  FROM totals
   UNION ALL
   SELECT participant, year, iif(flow = 'export', 2, 3), -sum(centicarats),
          iif(flow = 'export', 'Exports by destination', 'Imports by provenance'), coalesce(p.name, partner),
@@ -124,7 +140,7 @@ SELECT indicator, subject, period, quantity, iif(is_shown OR indicator IN ('A02'
        iif(is_shown, first_number, NULL) AS first_number, iif(is_shown, last_number, NULL) AS last_number
 FROM (
   SELECT *, indicator IN ('A01', 'A04', 'A05', 'A08', 'A09', 'A10', 'A13', 'A14', 'A15', 'A16', 'A17', 'A18',
-                          'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31')
+                          'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31', 'A32', 'A33')
             OR quantity IN ('reported_export_certs_vs_ledger_pct', 'reported_export_carats_vs_ledger_pct',
                             'reported_import_certs_vs_ledger_pct', 'reported_import_carats_vs_ledger_pct') AS is_shown
   FROM anomalies

@@ -2,16 +2,19 @@
 -- the certificates.
 --
 -- The view `counted` lists what each certificate contributes: an export when it is shipped, an import when it is
--- received, its kinds of goods, and its current state. Amounts are in centicarats and cents. They are capped at ten
--- billion carats or dollars, because a few hundred certificates with the maximum amount would overflow the sums.
+-- received, its kinds of goods, and its current state. The periods are those of the views `exports` and `imports`.
+-- Amounts are in centicarats and cents. They are capped at ten billion carats or dollars, because a few hundred
+-- certificates with the maximum amount would overflow the sums.
 CREATE VIEW counted AS
 SELECT key AS number, NULL AS entry, 'export' AS what, exporter AS participant, importer AS partner,
-       substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period, '' AS kind,
+       substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
+         ((CAST(substr(coalesce(ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS period, '' AS kind,
        min(weight_centicarats, 1000000000000) AS centicarats, min(value_cents, 1000000000000) AS cents
 FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced'
 UNION ALL
 SELECT key, NULL, 'import', importer, exporter,
-       substr(received, 1, 4) || 'Q' || ((CAST(substr(received, 6, 2) AS INTEGER) + 2) / 3), '',
+       substr(coalesce(receipt_date, received), 1, 4) || 'Q' ||
+         ((CAST(substr(coalesce(receipt_date, received), 6, 2) AS INTEGER) + 2) / 3), '',
        min(received_centicarats, 1000000000000), min(received_value_cents, 1000000000000)
 FROM certificates WHERE received IS NOT NULL
 UNION ALL
@@ -19,7 +22,7 @@ SELECT key, NULL, 'issued', exporter, '', substr(issued, 1, 4), state, min(weigh
        min(value_cents, 1000000000000)
 FROM certificates
 UNION ALL
-SELECT h.key, h.entry, 'goods', c.exporter, c.importer, substr(c.shipped, 1, 4), h.hs,
+SELECT h.key, h.entry, 'goods', c.exporter, c.importer, substr(coalesce(c.ship_date, c.shipped), 1, 4), h.hs,
        min(h.weight_centicarats, 1000000000000), min(h.value_cents, 1000000000000)
 FROM certificates_hs h JOIN certificates c ON c.key = h.key WHERE c.shipped IS NOT NULL AND c.state <> 'replaced';
 

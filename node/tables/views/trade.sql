@@ -1,9 +1,13 @@
 -- Trade statistics as the Kimberley Process counts them. An export counts when it is shipped, with its latest corrected
 -- figures, and a replaced certificate counts only once. An import counts when it is confirmed, with the received
--- figures, and a supplement counts in its own quarter. Amounts are in centicarats and cents.
+-- figures, and a supplement counts in its own quarter. Amounts are in centicarats and cents. NULL means unknown.
+--
+-- The column `at` is the time of entry. The quarter is that of the local date of shipment or receipt, if the
+-- certificate has one. Trade counts for the participants that the certificate names, even after one of them has merged.
 CREATE VIEW exports AS
 SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
-       substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+       substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
+         ((CAST(substr(coalesce(ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
        weight_centicarats, value_cents, state,
        state IN ('pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held') AS unconfirmed,
        CAST(julianday((SELECT clock FROM tables)) - julianday(shipped) AS INTEGER) AS days_since
@@ -20,7 +24,8 @@ WHERE s.log_index > coalesce((SELECT max(w.log_index) FROM event_receipt_withdra
 
 CREATE VIEW imports AS
 SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at,
-       substr(c.received, 1, 4) || 'Q' || ((CAST(substr(c.received, 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+       substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
+         ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
        1 AS certificates, c.received_centicarats - coalesce(later.weight_centicarats, 0) AS weight_centicarats,
        c.received_value_cents - coalesce(later.value_cents, 0) AS value_cents
 FROM certificates c
@@ -45,66 +50,157 @@ FROM (
   FROM supplements s JOIN certificates c ON c.key = s.number
   UNION ALL  -- The receipt's totals include its supplements, so subtract them from its quarter.
   SELECT 'import', c.importer, c.exporter,
-         substr(c.received, 1, 4) || 'Q' || ((CAST(substr(c.received, 6, 2) AS INTEGER) + 2) / 3), 0, -s.weight_centicarats,
-         -s.value_cents
+         substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
+           ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3),
+         0, -s.weight_centicarats, -s.value_cents
   FROM supplements s JOIN certificates c ON c.key = s.number
 )
 GROUP BY what, participant, period, partner;
 
--- Exports and imports side by side, with one row for each exporter, importer and quarter.
+-- The day and quarter from which the ledger has all of each participant's trade: the start of the ledger or the
+-- participant's first admission, whichever is later. The column `predates_ledger` is true if the participant was in the
+-- scheme before that day. Old rules versions do not record the ledger's start, so the first event stands in for it.
+CREATE VIEW first_days AS
+SELECT participant, first_day, predates_ledger,
+       iif(first_day = '', '', substr(first_day, 1, 4) || 'Q' || ((CAST(substr(first_day, 6, 2) AS INTEGER) + 2) / 3))
+         AS first_quarter
+FROM (
+  SELECT participant, substr(max(began, admitted), 1, 10) AS first_day, admitted < began AS predates_ledger
+  FROM (SELECT p.key AS participant, coalesce(iif(e.key IS NULL, p.admitted, e."from"), '') AS admitted
+        FROM participants p LEFT JOIN participants_past e ON e.key = p.key AND e.entry = 0),
+       (SELECT coalesce((SELECT began FROM network), (SELECT at FROM events ORDER BY log_index LIMIT 1), '') AS began)
+);
+
+-- Exports and imports side by side, with one row for each exporter, importer and quarter. A side without certificates
+-- is 0 if its participant was on the ledger in that quarter, and otherwise unknown.
 CREATE VIEW trade AS
 SELECT exporter, importer, quarter,
-       sum(export_certs) AS export_certs, sum(export_centicarats) AS export_centicarats, sum(export_cents) AS export_cents,
-       sum(import_certs) AS import_certs, sum(import_centicarats) AS import_centicarats, sum(import_cents) AS import_cents,
+       coalesce(sum(export_certs), no_exports) AS export_certs,
+       coalesce(sum(export_centicarats), no_exports) AS export_centicarats,
+       coalesce(sum(export_cents), no_exports) AS export_cents,
+       coalesce(sum(import_certs), no_imports) AS import_certs,
+       coalesce(sum(import_centicarats), no_imports) AS import_centicarats,
+       coalesce(sum(import_cents), no_imports) AS import_cents,
        sum(unconfirmed_certs) AS unconfirmed_certs, sum(unconfirmed_centicarats) AS unconfirmed_centicarats,
        sum(overdue_certs) AS overdue_certs
 FROM (
-  SELECT participant AS exporter, partner AS importer, quarter, certificates AS export_certs,
-         centicarats AS export_centicarats, cents AS export_cents, 0 AS import_certs, 0 AS import_centicarats,
-         0 AS import_cents, 0 AS unconfirmed_certs, 0 AS unconfirmed_centicarats, 0 AS overdue_certs
-  FROM flows WHERE flow = 'export'
-  UNION ALL
-  SELECT partner, participant, quarter, 0, 0, 0, certificates, centicarats, cents, 0, 0, 0 FROM flows WHERE flow = 'import'
-  UNION ALL
-  SELECT exporter, importer, quarter, 0, 0, 0, 0, 0, 0, 1, min(weight_centicarats, 1000000000000),
-         days_since > (SELECT confirmation_clock_days FROM parameters_now)
-  FROM exports WHERE unconfirmed
+  SELECT *, iif(quarter < (SELECT first_quarter FROM first_days WHERE participant = exporter), NULL, 0) AS no_exports,
+         iif(quarter < (SELECT first_quarter FROM first_days WHERE participant = importer), NULL, 0) AS no_imports
+  FROM (
+    SELECT participant AS exporter, partner AS importer, quarter, certificates AS export_certs,
+           centicarats AS export_centicarats, cents AS export_cents, NULL AS import_certs, NULL AS import_centicarats,
+           NULL AS import_cents, 0 AS unconfirmed_certs, 0 AS unconfirmed_centicarats, 0 AS overdue_certs
+    FROM flows WHERE flow = 'export'
+    UNION ALL
+    SELECT partner, participant, quarter, NULL, NULL, NULL, certificates, centicarats, cents, 0, 0, 0
+    FROM flows WHERE flow = 'import'
+    UNION ALL
+    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, min(weight_centicarats, 1000000000000),
+           days_since > (SELECT confirmation_clock_days FROM parameters_now)
+    FROM exports WHERE unconfirmed
+  )
 )
 GROUP BY exporter, importer, quarter;
 
--- Each participant's yearly totals as the Kimberley Process publishes them, plus a row 'all'. Production is taken from
--- the reports, and capped at ten trillion carats or dollars so that a wrong report cannot overflow the total.
-CREATE VIEW summary AS
-WITH lines(year, participant, mined_centicarats, mined_cents, exports, exported_centicarats, exported_cents, imports,
-           imported_centicarats, imported_cents) AS (
-  SELECT substr(period, 1, 4), participant, min(produced_centicarats, 1000000000000000),
-         min(produced_value_cents, 1000000000000000), 0, 0, 0, 0, 0, 0
-  FROM statistics WHERE period NOT LIKE '%Q%' AND version > 0
+-- The known figures of each participant and year, with the number of half-years and quarters that come from reports.
+-- Reports supply all production, and the trade of quarters before the participant was on the ledger. Reported amounts
+-- are capped at ten trillion carats or dollars, so that a wrong report cannot overflow a total.
+CREATE VIEW known_figures AS
+WITH reports AS (
+  SELECT *, 1000000000000000 AS most FROM statistics WHERE version > 0
+), earlier AS (
+  SELECT * FROM reports JOIN first_days USING (participant) WHERE period LIKE '%Q%' AND period < first_quarter
+), lines(year, participant, halves, quarters, mined_centicarats, mined_cents, flow, certificates, centicarats, cents) AS (
+  SELECT substr(period, 1, 4), participant, iif(period LIKE '%H%', 1, 2), 0, min(produced_centicarats, most),
+         min(produced_value_cents, most), NULL, NULL, NULL, NULL
+  FROM reports WHERE period NOT LIKE '%Q%'
   UNION ALL
-  SELECT year, participant, 0, 0, certificates, centicarats, cents, 0, 0, 0 FROM flows WHERE flow = 'export'
+  SELECT substr(period, 1, 4), participant, 0, 1, NULL, NULL, 'export', exported_certificates,
+         min(exported_centicarats, most), min(exported_value_cents, most)
+  FROM earlier
   UNION ALL
-  SELECT year, participant, 0, 0, 0, 0, 0, certificates, centicarats, cents FROM flows WHERE flow = 'import'
-), years AS (
-  SELECT year, participant, sum(mined_centicarats) AS mined_centicarats, sum(mined_cents) AS mined_cents,
-         sum(exports) AS exports, sum(exported_centicarats) AS exported_centicarats, sum(exported_cents) AS exported_cents,
-         sum(imports) AS imports, sum(imported_centicarats) AS imported_centicarats, sum(imported_cents) AS imported_cents
-  FROM lines GROUP BY year, participant
+  SELECT substr(period, 1, 4), participant, 0, 0, NULL, NULL, 'import', imported_certificates,
+         min(imported_centicarats, most), min(imported_value_cents, most)
+  FROM earlier
+  UNION ALL
+  SELECT year, participant, 0, 0, NULL, NULL, flow, certificates, centicarats, cents
+  FROM flows WHERE participant || '-' || quarter NOT IN (SELECT key FROM earlier)
 )
-SELECT * FROM years
-UNION ALL
-SELECT year, 'all', sum(mined_centicarats), sum(mined_cents), sum(exports), sum(exported_centicarats), sum(exported_cents),
-       sum(imports), sum(imported_centicarats), sum(imported_cents)
-FROM years GROUP BY year;
+SELECT year, participant, sum(halves) AS reported_halves, sum(quarters) AS reported_quarters,
+       sum(mined_centicarats) AS mined_centicarats, sum(mined_cents) AS mined_cents,
+       sum(certificates) FILTER (WHERE flow = 'export') AS exports,
+       sum(centicarats) FILTER (WHERE flow = 'export') AS exported_centicarats,
+       sum(cents) FILTER (WHERE flow = 'export') AS exported_cents,
+       sum(certificates) FILTER (WHERE flow = 'import') AS imports,
+       sum(centicarats) FILTER (WHERE flow = 'import') AS imported_centicarats,
+       sum(cents) FILTER (WHERE flow = 'import') AS imported_cents
+FROM lines GROUP BY year, participant;
+
+-- Each participant's yearly totals as the Kimberley Process publishes them, plus a row 'all' with the sum of the known
+-- figures. Production without a report is unknown, unless the participant has no mines. Trade without certificates or
+-- a report is unknown if the participant was not yet on the ledger.
+--
+-- The column `incomplete` names the figures that miss a part of the year. In the row 'all', it also considers that
+-- year's members without any figures.
+CREATE VIEW summary AS
+WITH known AS (
+  SELECT * FROM known_figures
+), expected AS (
+  SELECT year, participant FROM known
+  UNION
+  SELECT year, key FROM (SELECT DISTINCT year FROM known), participants
+  WHERE coalesce(substr(admitted, 1, 4), '') <= year AND coalesce(withdrawn, '9') >= year || '-01-02'
+), gaps AS (
+  SELECT *, reported_halves IS NOT NULL AS is_listed, iif(role = 'trader', 0, NULL) AS no_production,
+         iif(year < substr(first_day, 1, 4), NULL, 0) AS no_trade,
+         role IS NOT 'trader' AND coalesce(reported_halves, 0) < 2 AS lacks_production,
+         CASE WHEN year < substr(first_day, 1, 4) THEN coalesce(reported_quarters, 0) < 4
+              WHEN predates_ledger  -- The reported quarters must reach the first day on the ledger.
+                THEN date(year || '-01-01', (3 * coalesce(reported_quarters, 0)) || ' months') < first_day
+              ELSE 0 END AS lacks_trade
+  FROM expected LEFT JOIN known USING (year, participant) LEFT JOIN first_days USING (participant)
+  LEFT JOIN participants p ON p.key = participant
+), totals AS (
+  SELECT year, participant, coalesce(mined_centicarats, no_production) AS mined_centicarats,
+         coalesce(mined_cents, no_production) AS mined_cents, coalesce(exports, no_trade) AS exports,
+         coalesce(exported_centicarats, no_trade) AS exported_centicarats,
+         coalesce(exported_cents, no_trade) AS exported_cents, coalesce(imports, no_trade) AS imports,
+         coalesce(imported_centicarats, no_trade) AS imported_centicarats,
+         coalesce(imported_cents, no_trade) AS imported_cents, lacks_production, lacks_trade
+  FROM gaps WHERE is_listed
+  UNION ALL
+  SELECT year, 'all', coalesce(sum(mined_centicarats), iif(max(lacks_production), NULL, 0)),
+         coalesce(sum(mined_cents), iif(max(lacks_production), NULL, 0)),
+         coalesce(sum(exports), iif(max(lacks_trade), NULL, 0)),
+         coalesce(sum(exported_centicarats), iif(max(lacks_trade), NULL, 0)),
+         coalesce(sum(exported_cents), iif(max(lacks_trade), NULL, 0)),
+         coalesce(sum(imports), iif(max(lacks_trade), NULL, 0)),
+         coalesce(sum(imported_centicarats), iif(max(lacks_trade), NULL, 0)),
+         coalesce(sum(imported_cents), iif(max(lacks_trade), NULL, 0)), max(lacks_production), max(lacks_trade)
+  FROM gaps GROUP BY year
+)
+SELECT year, participant, mined_centicarats, mined_cents, exports, exported_centicarats, exported_cents, imports,
+       imported_centicarats, imported_cents,
+       CASE WHEN lacks_production AND lacks_trade THEN 'production and trade' WHEN lacks_production THEN 'production'
+            WHEN lacks_trade THEN 'trade' END AS incomplete
+FROM totals;
 
 -- Compares each figure of a quarterly trade report with the ledger. All figures are in hundredths, including counts.
+-- The ledger's figure is unknown for a quarter before the participant was on the ledger, even if some of that quarter's
+-- certificates were entered later.
 CREATE VIEW reported AS
 WITH reportable AS (
   SELECT participant, quarter AS period, flow, sum(certificates) AS certificates, sum(centicarats) AS centicarats,
          sum(cents) AS cents
   FROM flows GROUP BY participant, quarter, flow
 ), both AS (
-  SELECT c.*, s.*, s.version AS version FROM reportable c JOIN statistics s ON s.key = c.participant || '-' || c.period
-  WHERE s.version > 0
+  SELECT s.*, flow,
+         CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
+         CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
+         CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
+  FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import')
+  LEFT JOIN reportable USING (participant, period, flow) LEFT JOIN first_days USING (participant)
+  WHERE s.version > 0 AND s.period LIKE '%Q%'
 )
 SELECT participant, period, flow || '_certs' AS what,
        100 * iif(flow = 'export', exported_certificates, imported_certificates) AS reported, 100 * certificates AS ledger, version
