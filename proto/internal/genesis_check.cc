@@ -152,6 +152,8 @@ class Checker {
 
   void check_parameters() {
     for (const ParameterRange& range : parameter_ranges()) {
+      const auto* field = v1::Parameters::descriptor()->FindFieldByName(std::string(range.name));
+      if (field->has_presence() && !v1::Parameters::GetReflection()->HasField(genesis_.parameters(), field)) continue;
       const std::int64_t value = parameter(genesis_.parameters(), range.name);
       require(value >= range.minimum && value <= range.maximum, "parameters." + std::string(range.name),
               "must be from " + std::to_string(range.minimum) + " to " + std::to_string(range.maximum));
