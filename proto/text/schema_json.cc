@@ -131,6 +131,11 @@ json::object schema_to_json() {
     for (const int other : option.also_signed_by())
       others.emplace_back(lower(v1::EventOption::Signer_Name(static_cast<v1::EventOption::Signer>(other))));
     if (!others.empty()) event["also_signed_by"] = std::move(others);
+    json::array later;
+    for (const v1::EventOption::LaterSigner& one : option.later_signed_by())
+      later.push_back(
+          json::object{{"signer", lower(v1::EventOption::Signer_Name(one.signer()))}, {"since", one.since()}});
+    if (!later.empty()) event["later_signed_by"] = std::move(later);
     if (!option.decides().empty()) event["decides"] = option.decides();
     if (!option.on().empty()) event["on"] = option.on();
     if (!option.from().empty()) event["from"] = states_to_json(option.from());
