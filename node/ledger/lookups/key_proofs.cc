@@ -14,7 +14,8 @@ Result<void> check_key_proofs(const Context& context, const google::protobuf::Me
       return fail(Reason::MISSING_FIELD, std::string(key.field),
                   concat({"the new key for ", key.description,
                           " must prove that its holder agrees to the registration. Give the key's file instead of its "
-                          "public key, or have its holder run `kimberlite keys prove` and add that proof."}));
+                          "public key, or have its holder run `kimberlite keys prove` and add that proof. If you "
+                          "signed offline with --save, add --rules with the network's rules version."}));
     if (!key.proof.empty() && !is_proven(key))
       return fail(
           Reason::PROOF_INVALID, std::string(key.field),

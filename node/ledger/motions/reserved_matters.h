@@ -11,7 +11,7 @@ class Event;
 namespace kimberlite::ledger {
 
 /// Returns true if a motion that contains `event` is a reserved matter. That holds for every event except the selection
-/// of a Vice-Chair, a review mission, the renewal of a measure, and changes to a measure under which trade continues.
+/// of a Vice-Chair, a review mission, the renewal of a measure, and decisions on exports that observers monitor.
 bool is_reserved_matter(const Transaction& transaction, const v1::Event& event);
 
 }  // namespace kimberlite::ledger
