@@ -12,13 +12,13 @@ struct Context;
 
 /// Adds `keys` and `whoami`.
 void add_key_commands(CLI::App& app, Context& context);
-/// Adds `network new`.
+/// Adds `network create`.
 void add_network_commands(CLI::App& app, Context& context);
 /// Adds `offer`, `network gather` and `network check`. Call it after add_network_commands.
 void add_founding_commands(CLI::App& app, Context& context);
 /// Adds `network recovery`. Call it after add_network_commands.
 void add_disaster_recovery_command(CLI::App& app, Context& context);
-/// Adds `sandbox`.
+/// Adds `sandbox start`.
 void add_sandbox_command(CLI::App& app, Context& context);
 /// Adds one command for each event, such as `issue` and `ship`, and `send` for any event as JSON.
 void add_event_commands(CLI::App& app, Context& context);

@@ -20,7 +20,7 @@ struct Node {
 
 void collect(const CLI::App& app, const std::string& path, std::vector<Node>& nodes) {
   Node node{.path = path, .help = app.get_description(), .commands = {}, .options = {}};
-  for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
+  for (const CLI::App* command : app.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); }))
     node.commands.push_back(command);
   for (const CLI::Option* option : app.get_options())
     if (!option->get_lnames().empty()) node.options.push_back(option);

@@ -1,6 +1,6 @@
 # Starts, monitors and stops the daemons of a network on this machine. Source this file after common.sh.
 #
-# DIR is a folder that `kimberlite network new --out DIR` created. These functions write kimberlited.log and
+# DIR is a folder that `kimberlite network create --out DIR` created. These functions write kimberlited.log and
 # kimberlited.pid next to each nodes/NODE/kimberlited.toml. Before they signal a process, they check in /proc that the
 # recorded PID still belongs to that node's daemon.
 

@@ -49,7 +49,8 @@ inline std::string format_help_entry(std::string_view name, std::string_view des
   return text + wrap_help(description, kDescriptionColumn, kDescriptionColumn) + "\n";
 }
 
-/// Wraps help at kHelpColumns, and hides aliases. An option's aliases are its long names after the first.
+/// Wraps help at kHelpColumns, and hides aliases and commands with an empty group. An option's aliases are its long
+/// names after the first.
 class HelpFormat : public CLI::Formatter {
  public:
   HelpFormat() {
@@ -68,7 +69,7 @@ class HelpFormat : public CLI::Formatter {
   std::string make_subcommands(const CLI::App* command, CLI::AppFormatMode /*mode*/) const override {
     std::string text;
     for (const CLI::App* each : command->get_subcommands({}))
-      text += format_help_entry(each->get_name(), each->get_description());
+      if (!each->get_group().empty()) text += format_help_entry(each->get_name(), each->get_description());
     return text.empty() ? "" : "\nCommands:\n" + text;
   }
 
