@@ -141,7 +141,12 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
 }  // namespace
 
 std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document) {
-  return field_differences(effective_fields(document), effective_fields(genesis_with_defaults(document)));
+  // The document's own rules version decides which parameters exist.
+  v1::Genesis defaults = genesis_with_defaults(document);
+  defaults.set_rules(document.rules());
+  boost::json::object expected = effective_fields(std::move(defaults));
+  expected["rules"] = effective_fields(founding_defaults()).at("rules");
+  return field_differences(effective_fields(document), expected);
 }
 
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,

@@ -162,6 +162,21 @@ TEST(GenesisReview, WarnsOnlyAboutAnOldRulesVersion) {
   EXPECT_EQ(old_rules_warning(genesis), "");
 }
 
+TEST(GenesisReview, TheDefaultParametersOfANewerVersionAreNoDifference) {
+  const auto differing_fields = [](std::uint32_t rules) {
+    const TemporaryFolder folder;
+    NetworkTemplate wanted = simple_network(4, "wall");
+    wanted.genesis->set_rules(rules);
+    std::set<std::string> paths;
+    const NewNetwork network = write_somewhere(wanted, folder.path() / "net").value();
+    for (const FieldDifference& one : differences_from_defaults(*network.genesis.genesis)) paths.insert(one.path);
+    return paths;
+  };
+  std::set<std::string> expected = differing_fields(kDefaultRulesVersion);
+  EXPECT_TRUE(expected.insert("rules").second);
+  EXPECT_EQ(differing_fields(kNewestRulesVersion), expected);
+}
+
 // After a node's folder is handed to its operator, no copy of the node key may remain.
 TEST(NetworkNew, StoresOnlyOneCopyOfNodeKey) {
   const TemporaryFolder folder;
