@@ -114,7 +114,20 @@ struct LoadedImport {
   ImportFile file;
   std::string bytes;
   registers::ReadingOptions reading;
+  std::optional<Error> status_error;  ///< why no node reported the rules version that a sheet is read with
 };
+
+/// Returns the status of a node, and stores that node's address in `responding_node` if it is not null. Does not wait
+/// again for nodes that did not respond when the file was read.
+Result<v1::GetStatusResponse> status_for(const Context& context, const ClientConfig& config,
+                                         const LoadedImport& prepared,
+                                         std::optional<NodeAddress>* responding_node = nullptr) {
+  if (prepared.status_error) return std::unexpected(*prepared.status_error);
+  return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) {
+    if (responding_node != nullptr) *responding_node = node.address();
+    return node.status();
+  });
+}
 
 std::string failed_lines(const LoadedImport& prepared, const std::vector<LineResult>& failed) {
   std::vector<registers::Problem> problems;
@@ -221,10 +234,7 @@ ExitCode check_import(const Context& context, ImportArguments& arguments, Loaded
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   std::optional<NodeAddress> responding_node;
-  const auto status = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) {
-    responding_node = node.address();
-    return node.status();
-  });
+  const auto status = status_for(context, *config, prepared, &responding_node);
   if (!status) return check_without_ledger(context, arguments, prepared, genesis, status.error().to_string());
   if (status->rules() > ledger::newest_supported_rules_version())
     return check_without_ledger(context, arguments, prepared, genesis,
@@ -233,7 +243,7 @@ ExitCode check_import(const Context& context, ImportArguments& arguments, Loaded
   if (!journal) return context.report(journal.error());
   assign_ids(prepared.file, arguments.options.default_actor, status->rules());
   NodeClient node(*responding_node, context.timeout_ms());
-  DryRunLedger dry_run(node, genesis->chain_id, *status);
+  DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
   ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
                                      TimeMs{status->ledger_time_ms()});
@@ -249,7 +259,7 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Load
   complete_lines(prepared.file, *genesis, arguments.options.default_actor);
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
-  const auto status = call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = status_for(context, *config, prepared);
   if (!status) return context.report(status.error());
   assign_ids(prepared.file, arguments.options.default_actor, status->rules());
   Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
@@ -277,11 +287,25 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return options;
   options.participants = participant_names(*genesis);
+  options.rules_version = std::max(genesis->genesis->rules(), kFirstRulesVersion);
   // If the home folder has keys of only one party, that party is the default signer.
   const auto parties = Wallet(keys_folder(context)).parties();
   if (options.party.empty() && parties.size() == 1) options.party = parties.front();
   options.signers.insert(parties.begin(), parties.end());
   return options;
+}
+
+/// Replaces the genesis document's rules version in `reading` with the network's current one, if that can change how
+/// the file is read. Returns the error if no node responds.
+std::optional<Error> update_rules_version(const Context& context, registers::ReadingOptions& reading) {
+  if (reading.format != registers::ImportFormat::kSheet || reading.rules_version >= kNewestRulesVersion)
+    return std::nullopt;
+  const auto config = load_client_config(context.options);
+  if (!config) return std::nullopt;
+  const auto status = call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  if (!status) return status.error();
+  reading.rules_version = status->rules();
+  return std::nullopt;
 }
 
 Error open_questions_error(const std::string& place) {
@@ -331,6 +355,7 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
   RegisterLayouts layouts(context);
   registers::ReadingOptions reading = reading_options(context, arguments, *bytes);
+  std::optional<Error> status_error = update_rules_version(context, reading);
   reading.saved = [&layouts](const std::string& layout) { return layouts.load(layout); };
   auto file = registers::read_import(*bytes, reading);
   if (!file) return context.report(file.error(), ExitCode::kUsage);
@@ -341,7 +366,7 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
       return context.report(understood.error(), ExitCode::kUsage);
   }
   const bool has_open_questions = file->reading && file->reading->has_blocking_questions();
-  LoadedImport prepared{*std::move(file), *std::move(bytes), std::move(reading)};
+  LoadedImport prepared{*std::move(file), *std::move(bytes), std::move(reading), std::move(status_error)};
   if (!arguments.check_only) return send_all(context, arguments, prepared);
   const ExitCode checked = check_import(context, arguments, prepared);
   return has_open_questions ? context.report(open_questions_error(place), ExitCode::kUsage) : checked;

@@ -3,19 +3,22 @@
 #include <algorithm>
 #include <utility>
 
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
 #include "proto/envelope.h"
 
 namespace kimberlite::cli {
 
-DryRunLedger::DryRunLedger(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status)
+DryRunLedger::DryRunLedger(NodeClient& node, const GenesisDocument& genesis, const v1::GetStatusResponse& status)
     : state_([&node](const std::string& key) { return node.value(key); },
              [&node](const std::string& prefix) {
                auto records = node.values(prefix);
                return records ? std::optional(*std::move(records)) : std::nullopt;
              }),
-      chain_id_(chain_id),
+      chain_id_(genesis.chain_id),
+      genesis_time_(genesis.genesis->genesis_time_ms()),
       node_name_(node.address().name),
       records_current_(check_ready(status)),
       next_block_(guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()},
@@ -39,8 +42,8 @@ Result<Verdict> DryRunLedger::apply_rules(const SignedBytes& envelope) {
   }
   const auto elapsed = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - start_);
   const auto applied = state_.read([&](const StateReader& records) {
-    return ledger::apply_envelope(records, {TimeMs{next_block_.time_ms.value + elapsed.count()}, next_block_.epoch},
-                                  **opened);
+    return guidance::dry_run(records, {TimeMs{next_block_.time_ms.value + elapsed.count()}, next_block_.epoch},
+                             genesis_time_, **opened);
   });
   TRY(applied);
   if (*applied) {

@@ -15,13 +15,14 @@
 #include "node/ledger/rules.h"
 #include "proto/base/error.h"
 #include "proto/digest.h"
+#include "proto/genesis.h"
 
 namespace kimberlite::cli {
 
 class DryRunLedger : public LedgerBackend {
  public:
   /// `status` is the node's current status. REQUIRES: `node` outlives this object.
-  DryRunLedger(NodeClient& node, const Digest& chain_id, const v1::GetStatusResponse& status);
+  DryRunLedger(NodeClient& node, const GenesisDocument& genesis, const v1::GetStatusResponse& status);
 
   void send(SignedBytes envelope, std::string_view party) override;
   /// Returns the predicted verdicts. A result is an error if the node does not respond, or MALFORMED if the node
@@ -36,6 +37,7 @@ class DryRunLedger : public LedgerBackend {
 
   RemoteState state_;
   Digest chain_id_;
+  TimeMs genesis_time_;
   std::string node_name_;
   Result<void> records_current_;
   ledger::BlockInfo next_block_;

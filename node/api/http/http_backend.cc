@@ -1,4 +1,5 @@
 #include "node/api/http/http_backend.h"
+#include "kimberlite/v1/genesis.pb.h"
 
 #include <chrono>
 #include <future>
@@ -115,6 +116,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
                              std::move(status.tables_stale_reason)};
           },
       .genesis = [&node] { return node.genesis().bytes; },
+      .genesis_time = TimeMs{node.genesis().genesis->genesis_time_ms()},
       .authorize = [&node](const auto& caller, const auto& check_access) { return node.reader(caller, check_access); },
       .tables = [&node] { return node.tables(); },
       .refusals = [&node] { return node.refusals(); },

@@ -50,6 +50,8 @@ struct HttpBackend {
   std::function<Readiness()> readiness;
   /// Returns the genesis document.
   std::function<std::string()> genesis;
+  /// Dry runs fail before this time under every rules version, as submissions do.
+  TimeMs genesis_time{};
   /// Authenticates the caller and runs the callback `check_access` on the resulting reader, like
   /// `runtime::Node::reader`.
   std::function<Result<access::Reader>(const access::Caller& caller, const access::AccessCheck& check_access)>

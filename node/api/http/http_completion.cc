@@ -12,6 +12,7 @@
 #include "node/access/refusal.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/completion.h"
+#include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/warnings.h"
@@ -105,8 +106,9 @@ class VisibleState : public StateReader {
 /// An overlay on the state that applies events in order, each in its own envelope, without storing anything.
 class DryRunState : public StateReader {
  public:
-  DryRunState(const storage::Snapshot& snapshot, const v1::GetStatusResponse& status)
+  DryRunState(const storage::Snapshot& snapshot, const v1::GetStatusResponse& status, TimeMs genesis_time)
       : snapshot_(snapshot),
+        genesis_time_(genesis_time),
         place_(guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()},
                                     Epoch{status.epoch()})),
         chain_id_(status.chain_id()) {}
@@ -127,7 +129,7 @@ class DryRunState : public StateReader {
     if (const auto shape = check_envelope_shape(*envelope); !shape)
       return fail(shape.error().reason, json_field_path(shape.error().field), shape.error().message);
     const OpenedEnvelope opened({}, Digest{}, key, std::move(envelope));
-    auto applied = ledger::apply_envelope(*this, place_, opened);
+    auto applied = guidance::dry_run(*this, place_, genesis_time_, opened);
     if (!applied) {
       const auto visible_refusal =
           access::redacted_refusal(*this, snapshot_.tip().block_time_ms, opened, applied.error());
@@ -139,6 +141,7 @@ class DryRunState : public StateReader {
 
  private:
   const storage::Snapshot& snapshot_;
+  TimeMs genesis_time_;
   const ledger::BlockInfo place_;
   const std::string chain_id_;
   StateChanges changes_;
@@ -177,7 +180,7 @@ ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& requ
   if (!parsed) return error_response(parsed.error());
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
     const auto snapshot = backend.snapshot();
-    DryRunState dry_run_state(*snapshot, status);
+    DryRunState dry_run_state(*snapshot, status, backend.genesis_time);
     const VisibleState state(dry_run_state, *reader);
     v1::KeyRecord signer;
     if (const auto record = state.get("key/" + key)) signer.ParseFromString(*record);

@@ -17,6 +17,7 @@
 #include "node/api/http/openapi.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/api/ledger_messages.h"
+#include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
 #include "node/tables/query.h"
@@ -163,7 +164,7 @@ ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request
     const auto snapshot = backend.snapshot();
     const auto place =
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
-    const auto applied = ledger::apply_envelope(*snapshot, place, **envelope);
+    const auto applied = guidance::dry_run(*snapshot, place, backend.genesis_time, **envelope);
     if (!applied) {
       if (!status.progressing()) return error_response(stale_node_error(status.why()));
       const ledger::Refusal refusal =

@@ -36,7 +36,8 @@ class ClientIntake {
     Metrics& metrics;
     boost::asio::io_context& context;
     std::size_t submissions_max{};
-    /// Returns a rejection if the envelope activates a rules version that some validator does not support yet.
+    /// Returns a rejection if the network has not begun, or if the envelope activates a rules version that some
+    /// validator does not support yet.
     std::function<std::optional<ledger::Refusal>(const OpenedEnvelope&)> too_early;
     /// Returns why this node's final state may be stale, or an empty string if it is current. A stale node responds
     /// with UNAVAILABLE where it would otherwise reject an envelope.

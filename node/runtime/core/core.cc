@@ -36,7 +36,7 @@ Core::Core(Parts parts)
                .metrics = parts_.metrics,
                .context = parts_.context,
                .submissions_max = parts_.submissions_max,
-               .too_early = [this](const OpenedEnvelope& envelope) { return refuse_early_rules(envelope); },
+               .too_early = [this](const OpenedEnvelope& envelope) { return refuse_early_envelope(envelope); },
                .why_not_ready = [this] { return status().why; },
                .pool_changed = [this] { update_work(); },
                .more_work =

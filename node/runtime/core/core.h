@@ -258,7 +258,7 @@ class Core {
 
   // Rules versions (core_rules.cc).
   [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> rules_of_validators() const;
-  [[nodiscard]] std::optional<ledger::Refusal> refuse_early_rules(const OpenedEnvelope& envelope) const;
+  [[nodiscard]] std::optional<ledger::Refusal> refuse_early_envelope(const OpenedEnvelope& envelope) const;
   [[nodiscard]] bool needs_future_rules(const OpenedEnvelope& envelope) const;
   void stop_if_rules_unsupported(const storage::Snapshot& state);
 

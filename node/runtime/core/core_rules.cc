@@ -1,14 +1,18 @@
 // Core's handling of rules versions. It tracks which versions the validators support, and stops the node when the
 // network activates a version that this release does not support.
+#include <algorithm>
 #include <string>
 #include <utility>
 
 #include <absl/strings/str_join.h>
 
 #include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/rules.pb.h"
+#include "node/ledger/rules.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/runtime/core/core.h"
+#include "node/runtime/machine/clock.h"
 #include "node/runtime/machine/log.h"
 #include "proto/rules_features.h"
 
@@ -27,9 +31,20 @@ std::vector<std::pair<std::string, std::uint32_t>> Core::rules_of_validators() c
   return numbers;
 }
 
-// Rejects an envelope that activates a rules version unless every validator has reported support for it. A validator
-// without support could no longer vote, and one that has never connected may run any release.
-std::optional<ledger::Refusal> Core::refuse_early_rules(const OpenedEnvelope& envelope) const {
+// Rejects a client's envelope in two cases. Both are this node's policy, and do not affect which blocks are valid.
+// - The network has not begun. Older rules versions would record the envelope. A replay network's time is never before
+//   its genesis time.
+// - The envelope activates a rules version, and some validator has not reported support for it. A validator without
+//   support could no longer vote, and one that has never connected may run any release.
+std::optional<ledger::Refusal> Core::refuse_early_envelope(const OpenedEnvelope& envelope) const {
+  const v1::Genesis& genesis = *parts_.genesis.genesis;
+  const TimeMs begins{genesis.genesis_time_ms()};
+  // The newest block's time counts too, so that a slow local clock cannot close a network that has begun.
+  if (genesis.clock() != v1::CLOCK_REPLAY &&
+      std::max(wall_now_ms(), execution_.final_state().tip().block_time_ms) < begins) {
+    Error error = ledger::not_begun_error(begins);
+    return ledger::Refusal{error.reason, 0, std::move(error.field), std::move(error.message)};
+  }
   const std::uint32_t begun = ledger::rules_version_started_by(envelope.envelope());
   if (begun == 0) return std::nullopt;
   std::vector<std::string> behind;

@@ -420,7 +420,9 @@ void Deployment::submit_certificate() {
   const Digest id = (*open_envelope(envelope, participants.genesis().chain_id))->id();
   required_.emplace(id, envelope);
   world.after(kResubmitDeltas * options_.delta_ms, [this, id] { resubmit_if_lost(id); });
-  submit_at(*at, envelope, [this, id](const runtime::SubmitResult& result) {
+  submit_at(*at, envelope, [this, id, node = *at](const runtime::SubmitResult& result) {
+    // Until the first block, a node with a slow clock can conclude that the network has not begun.
+    if (wrong_clocks_.contains(node) && result.refusal.field == "genesis_time") return;
     if (result.outcome == runtime::Outcome::kRefused && required_.contains(id) &&
         result.refusal.reason != Reason::UNAVAILABLE && result.refusal.reason != Reason::OVERLOADED)
       throw simulation::Violation("L1", "an acceptable event is refused: " + result.refusal.message);
