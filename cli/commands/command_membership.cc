@@ -78,14 +78,17 @@ ExitCode show_membership(const Context& context, const std::string& day) {
         member_count += membership_status < ledger::MembershipStatus::kWithdrawn ? 1 : 0;
         const std::string powers = powers_of(membership_status, ledger::chair_at(chair, *time) == one.code());
         const std::string name(ledger::membership_status_name(membership_status));
+        // A participant whose withdrawal is pending is still a member. The record does not state since when the
+        // withdrawal has been pending, so the list for another day omits it.
+        const bool withdraws =
+            day.empty() && one.left_by() == v1::ROLL_EXIT_WITHDRAWAL && one.withdrawn_ms() > time->value;
+        const std::string end = withdraws ? format_time(TimeMs{one.withdrawn_ms()}) : "";
         if (context.options.json) {
-          context.out << json::object{{"code", one.code()},
-                                      {"name", one.name()},
-                                      {"standing", name},
-                                      {"powers", powers}}
-                      << '\n';
+          json::object row{{"code", one.code()}, {"name", one.name()}, {"standing", name}, {"powers", powers}};
+          if (withdraws) row["withdraws"] = end;
+          context.out << row << '\n';
         } else {
-          table.add({one.code(), one.name(), name, powers});
+          table.add({one.code(), one.name(), withdraws ? name + ", withdraws at " + end : name, powers});
         }
       });
   if (!read) return context.report(read.error());
