@@ -1,6 +1,6 @@
 // This build must open, verify and continue the folders that earlier releases wrote, with the same keys and vote
 // journals. tests/data/networks/ has one archive for each storage format and each rules version ever released. It holds
-// the folder that `kimberlite network new` made, with its nodes in their second epoch and one of them killed. An
+// the folder that that release's client made, with its nodes in their second epoch and one of them killed. An
 // archive is never regenerated. upgrade_test.cc and `chaos --previous` run two builds in one network.
 #include <gtest/gtest.h>
 #include <signal.h>

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "proto/rules_features.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/rules_upgrade.h"
@@ -16,6 +17,7 @@ namespace kimberlite::cluster {
 namespace {
 
 constexpr int kExitTooOld = 3;
+constexpr std::uint32_t kNextVersion = kNewestRulesVersion + 1;
 
 TEST(TooOldNode, BlocksActivationOfNewRulesWhileConnected) {
   DaemonNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
@@ -23,17 +25,17 @@ TEST(TooOldNode, BlocksActivationOfNewRulesWhileConnected) {
   const std::string& through = network.codes().back();
   network.upgrade(late);  // This build supports one rules version fewer than the others.
   start_ready(network);
-  ASSERT_TRUE(wait_rules_known(network, through, 3, kWaitTimeoutMs));
-  EXPECT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, 4)), "NODES_NOT_READY");
+  ASSERT_TRUE(wait_rules_known(network, through, kNewestRulesVersion, kWaitTimeoutMs));
+  EXPECT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, kNextVersion)), "NODES_NOT_READY");
 }
 
 TEST(TooOldNode, ExitsWithAReasonAndResumesAfterUpgrade) {
   ReadyNetwork network({.daemon = KIMBERLITED_NEXT_PATH});
   const std::string& late = network.codes().front();
   const std::string& through = network.codes().back();
-  ASSERT_TRUE(wait_rules_known(network, through, 4, kWaitTimeoutMs));
+  ASSERT_TRUE(wait_rules_known(network, through, kNextVersion, kWaitTimeoutMs));
   network.signal(late, SIGKILL);
-  ASSERT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, 4)), "final");
+  ASSERT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, kNextVersion)), "final");
   ASSERT_EQ(submit_for_outcome(network, through, network.issue("BW", "EC", 1)), "final");
 
   // The node discovers the new rules version in the blocks that it missed.

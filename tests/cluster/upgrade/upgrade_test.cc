@@ -1,6 +1,6 @@
 // A network of the last release is upgraded to this build, one node after another, under load. Halfway, the next rules
-// version begins, so that both builds must agree under both versions. This is a program of its own, because it needs
-// that release's daemon:
+// version begins, so that both builds must agree under both versions. The newest version, which that release lacks,
+// can begin only after the last upgrade. This is a program of its own, because it needs that release's daemon:
 //   KIMBERLITE_PREVIOUS=$(tests/cluster/previous-daemon) build/release/tests/cluster/upgrade_tests
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -12,6 +12,7 @@
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/checkpoint.h"
+#include "proto/rules_features.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/load.h"
@@ -56,9 +57,21 @@ TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
       expected = "final";
       EXPECT_EQ(submit_for_outcome(network, last, sign_meeting_convene(network, last, "AT-OLD-NODE")), expected);
     }
+    if (code != last) {
+      ASSERT_TRUE(wait_rules_known(network, code, kRulesAfterUpgrade, kWaitTimeoutMs)) << network.describe();
+      for (const std::string& through : {code, last})
+        EXPECT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, kNewestRulesVersion)),
+                  "NODES_NOT_READY")
+            << through;
+    }
     // Check the nodes of the previous release too, because they disconnect a peer that sends an unknown message.
     for (const auto& each : network.codes()) EXPECT_EQ(peer_faults(network, each), "kimberlite_peer_faults 0") << each;
   }
+
+  ASSERT_TRUE(wait_rules_known(network, last, kNewestRulesVersion, kWaitTimeoutMs)) << network.describe();
+  ASSERT_EQ(submit_for_outcome(network, last, sign_rules_begin(network, kNewestRulesVersion)), "final");
+  ASSERT_TRUE(load.wait_more(kBetweenSteps)) << network.describe();
+  EXPECT_EQ(test::must(network.client(last).status())->rules(), kNewestRulesVersion);
 
   load.stop();
   EXPECT_EQ(load.refusals(), std::vector<std::string>{});
