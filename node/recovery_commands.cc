@@ -143,6 +143,8 @@ Result<void> write_statement(const runtime::Configuration& configuration, const 
   }));
   if (!confirms) std::cout << describe(*statement);
   TRY(write(arguments.out, statement->bytes));
+  std::cout << "The network runs rules version " << statement->rules
+            << ". Sign the registrations of new nodes with --rules " << statement->rules << ".\n";
   std::cout << "Wrote " << printable(arguments.out) << ". "
             << (arguments.dry_run
                     ? "This is a drill: the node can still vote, and a real recovery cannot use this statement.\n"

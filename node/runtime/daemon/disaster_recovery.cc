@@ -9,13 +9,16 @@
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/rescue.pb.h"
+#include "kimberlite/v1/rules.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/voting_set.h"
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/undecided_bodies.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 
 namespace kimberlite::runtime {
@@ -421,7 +424,8 @@ Result<Statement> make_recovery_statement(const StoppedNode& node, const Stateme
   statement.set_signature(
       std::string(node.key.sign_tagged(kRecoveryStatementTag, recovery_statement_payload(statement)).view()));
   return Statement{serialize_canonical(statement), voting.epoch, voting.validators.size(),
-                   summarize_statement(statement, node.participant)};
+                   summarize_statement(statement, node.participant),
+                   std::max(ledger::newest_rules(*state).number(), kFirstRulesVersion)};
 }
 
 Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files) {

@@ -47,6 +47,7 @@ struct Statement {
   Epoch epoch;
   std::size_t validators{};  ///< the size of the epoch's validator set
   RecoveryStatement summary;
+  std::uint32_t rules{};  ///< the rules version that applies to the envelopes of a recovery
 };
 
 /// Returns a signed statement of how far the node got in its epoch. First writes a fence record into the vote journal,

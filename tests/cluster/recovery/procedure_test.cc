@@ -150,7 +150,8 @@ TEST_F(RecoveryProcedure, ANodeDoesNotVoteAfterItsStatement) {
 
 TEST_F(RecoveryProcedure, ADrillChangesNothingAndCannotBeSigned) {
   for (const std::string code : {"BW", "EC"})
-    run_recovery(code, {"statement", "--dry-run", "--out", file(code + ".drill")});
+    EXPECT_THAT(run_recovery(code, {"statement", "--dry-run", "--out", file(code + ".drill")}),
+                HasSubstr("The network runs rules version 2."));
   propose("BW", "drill", {{file("BW.drill"), file("EC.drill")}, register_new_node()});
   const std::string before = read(file("drill"));
   EXPECT_THAT(cli({"network", "recovery", file("drill"), "--as", "BW", "--dry-run"}), HasSubstr("Nothing was signed"));
