@@ -10,8 +10,11 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "node/ledger/state_key.h"
 #include "proto/digest.h"
 #include "proto/event.h"
+#include "proto/key_claim.h"
+#include "proto/rules_features.h"
 #include "proto/strict.h"
 
 namespace kimberlite::cli {
@@ -49,15 +52,24 @@ std::string admitted_without_keys(const registers::ImportLine& line) {
   return admission.root_key().empty() ? admission.code() : "";
 }
 
-void add_keys_to_admission(v1::Event& event, const v1::ParticipantAdmit& keys) {
+/// Calls `change` with the admission that the event is or proposes.
+template <typename Change>
+void change_admission(v1::Event& event, const Change& change) {
   auto motion = admitting_motion(event);
-  if (!motion) {
-    event.mutable_participant_admit()->MergeFrom(keys);
-    return;
-  }
-  motion->admission.mutable_participant_admit()->MergeFrom(keys);
+  change(*(motion ? motion->admission : event).mutable_participant_admit());
+  if (!motion) return;
   motion->motion.set_event(serialize_canonical(motion->admission));
   event = make_event(motion->motion);
+}
+
+/// Returns whether the ledger has this motion, with an admission that has no proofs of possession.
+Result<bool> is_motion_without_proofs(const std::string& motion, LedgerBackend& backend, const std::string& party) {
+  if (motion.empty()) return false;
+  TRY_ASSIGN(const auto value, backend.record(ledger::key_of<v1::ProposalRecord>(motion), party));
+  v1::ProposalRecord proposal;
+  v1::Event proposed;
+  return value && proposal.ParseFromString(*value) && proposed.ParseFromString(proposal.event()) &&
+         proposed.has_participant_admit() && proposed.participant_admit().proofs().empty();
 }
 
 /// Returns the participants that need keys generated. The file admits each of them without keys, and a line in the
@@ -106,9 +118,12 @@ void read_names(const ImportFile& file, NewParticipants& new_participants) {
 Result<v1::ParticipantAdmit> keys_of(const std::string& code, const NewParticipant& new_participant, Wallet& wallet,
                                      bool save) {
   v1::ParticipantAdmit keys;
+  keys.set_code(code);
+  std::map<std::string, Signer> signers;  // by public key
   const auto make = [&](const std::string& file, std::string& out) -> Result<void> {
     TRY_ASSIGN(const auto signer, wallet.find_or_create(code, file, save));
     out = signer.key->public_key().view();
+    signers.emplace(out, signer);
     return {};
   };
   TRY(make("root.key", *keys.mutable_root_key()));
@@ -125,6 +140,8 @@ Result<v1::ParticipantAdmit> keys_of(const std::string& code, const NewParticipa
   TRY(make_all(new_participant.offices, "body-", *keys.mutable_bodies()));
   TRY(make_all(new_participant.traders, "trader-", *keys.mutable_traders()));
   keys.set_receipt_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
+  for (const NewKey& key : new_keys_in(keys, {}, {}))
+    set_key_proof(keys, key.public_key, signers.at(key.public_key).key->sign_tagged(kKeyClaimTag, key.claim));
   return keys;
 }
 
@@ -135,10 +152,23 @@ Result<std::size_t> generate_admission_keys(ImportFile& file, const ImportOption
   read_names(file, new_participants);
   for (const auto& [code, new_participant] : new_participants) {
     TRY_ASSIGN(const auto keys, keys_of(code, new_participant, wallet, save));
-    for (registers::ImportLine& line : file.lines)
-      if (admitted_without_keys(line) == code) add_keys_to_admission(*line.event, keys);
+    for (registers::ImportLine& line : file.lines) {
+      if (admitted_without_keys(line) != code) continue;
+      change_admission(*line.event, [&](v1::ParticipantAdmit& admission) { admission.MergeFrom(keys); });
+      line.has_generated_keys = true;
+    }
   }
   return new_participants.size();
+}
+
+Result<void> drop_unneeded_proofs(v1::Event& event, std::uint32_t rules_version, LedgerBackend& backend,
+                                  const std::string& party) {
+  if (has_feature(rules_version, RulesFeature::kEveryKeyProvesPossession)) {
+    TRY_ASSIGN(const bool is_older, is_motion_without_proofs(event.participant_admit().motion(), backend, party));
+    if (!is_older) return {};
+  }
+  change_admission(event, [](v1::ParticipantAdmit& admission) { admission.clear_proofs(); });
+  return {};
 }
 
 }  // namespace kimberlite::cli

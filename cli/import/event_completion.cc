@@ -4,9 +4,11 @@
 
 #include "cli/home/signing.h"
 #include "cli/import/line_order.h"
+#include "kimberlite/v1/rules.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/formats.h"
 #include "proto/event.h"
 
@@ -47,6 +49,10 @@ std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer
 Result<v1::ReceiptPolicy> EventCompletion::receipt_policy(const std::string& party, TimeMs ledger_time) {
   return read(party,
               [&](const StateReader& state) { return guidance::receipt_policy_in_force(state, party, ledger_time); });
+}
+
+Result<std::uint32_t> EventCompletion::rules_version(const std::string& party) {
+  return read(party, [](const StateReader& state) { return ledger::newest_rules(state).number(); });
 }
 
 Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& party, const std::string& number) {

@@ -40,6 +40,8 @@ class EventCompletion {
   std::vector<guidance::EventWarning> warnings_about(const Signer& signer, const v1::Event& event);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
+  /// Returns the rules version for the next block. Fails with the errors of the nodes.
+  Result<std::uint32_t> rules_version(const std::string& party);
   /// Returns the certificate's record, or the errors of the nodes. A missing certificate fails with
   /// UNKNOWN_CERTIFICATE, or with UNAVAILABLE if the node is not ready and so may be out of date.
   Result<v1::CertificateRecord> certificate(const std::string& party, const std::string& number);

@@ -96,7 +96,7 @@ std::string time_mismatch_notice(std::uint64_t lines) {
          " a time (field t) that differs from the ledger's clock. The ledger records the time at which it\n"
          "accepts an event, and uses t only to date a certificate that has no issue_date. To replay past events\n"
          "at their original times, create a replay network that begins before them:\n"
-         "`kimberlite network new --clock replay --begin DATE`.\n";
+         "`kimberlite network create --clock replay --begin DATE`.\n";
 }
 
 void ImportReport::add(LineResult result) {

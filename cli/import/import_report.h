@@ -29,7 +29,7 @@ struct LineResult {
   std::string field;   ///< the invalid field, by its name in the import file
   std::string message;
   bool resumed = false;    ///< whether the verdict comes from an earlier run's journal
-  bool on_ledger = false;  ///< whether it was refused only because it was already on the ledger
+  bool on_ledger = false;  ///< whether it counts as accepted because it was already on the ledger
   std::string expected;    ///< "accepted", "refused" or "refused REASON"
   bool differs = false;    ///< whether the outcome differs from `expected`
   std::vector<guidance::EventWarning> warnings;

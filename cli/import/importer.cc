@@ -6,14 +6,17 @@
 #include <utility>
 
 #include "cli/home/token_key.h"
+#include "cli/import/admission_keys.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/genesis_line.h"
+#include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/envelope.h"
 #include "proto/event.h"
+#include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
@@ -55,6 +58,15 @@ bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
   return !certificate.has_acknowledgement() &&
          (certificate.state() == v1::CERTIFICATE_STATE_SHIPPED ||
           certificate.state() == v1::CERTIFICATE_STATE_ARRIVED || certificate.state() == v1::CERTIFICATE_STATE_HELD);
+}
+
+/// Returns whether the trader has reported the event's figures, now or before a correction.
+bool has_acknowledged(const v1::CertificateRecord& certificate, const v1::ReceiptAcknowledge& event) {
+  const auto is_same = [&](const v1::Acknowledgement& given) {
+    return given.weight_centicarats() == event.weight_centicarats() && given.value_cents() == event.value_cents() &&
+           given.parcels() == event.parcels() && given.seals_intact() == event.seals_intact();
+  };
+  return is_same(certificate.acknowledgement()) || std::ranges::any_of(certificate.earlier_acknowledgements(), is_same);
 }
 
 }  // namespace
@@ -168,10 +180,10 @@ Result<void> Importer::start_ready_lines(ImportFile& file) {
   return {};
 }
 
-/// Returns the key that signs the event. For an acknowledgement, that is the key of the certificate's importing trader.
+/// Returns the key that signs the event. The certificate's importing trader signs an acknowledgement or a dispute.
 Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& party) {
-  if (!event.has_receipt_acknowledge()) return choice_.choose(party, event);
-  const auto certificate = completion_.certificate(party, event.receipt_acknowledge().number());
+  if (!event.has_receipt_acknowledge() && !event.other().Is<v1::ReceiptDispute>()) return choice_.choose(party, event);
+  const auto certificate = completion_.certificate(party, event_certificate_number(event));
   return certificate ? choice_.choose(party, event, certificate->importer_trader())
                      : std::unexpected(certificate.error());
 }
@@ -203,9 +215,15 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
     if (moves_clock(line)) TRY(advance_clock(*line.time, result.party));
     report_.time_mismatches += *line.time == ledger_time_ ? 0 : 1;
   }
+  if (line.has_generated_keys) {
+    TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
+    TRY(drop_unneeded_proofs(*line.event, version, backend_, result.party));
+  }
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
   TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.filled_fields, written));
+  TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
+  if (is_skipped) return {};
   result.warnings = completion_.warnings_about(*signer, event);
   TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());
@@ -218,6 +236,29 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
   if (options_.pace > 0)
     std::this_thread::sleep_until(start_ + std::chrono::microseconds(sent_++ * 1'000'000 / options_.pace));
   return sign(std::move(active));
+}
+
+Result<bool> Importer::skip_repeated_acknowledgement(ActiveLine& active, const v1::Event& event) {
+  if (!event.has_receipt_acknowledge()) return false;
+  LineResult& result = active.result;
+  TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
+  if (!has_feature(version, RulesFeature::kRestatedAcknowledgements)) return false;
+  TRY_ASSIGN(const auto certificate, completion_.certificate(result.party, event.receipt_acknowledge().number()));
+  if (!certificate.has_acknowledgement()) return false;
+  const bool is_known = has_acknowledged(certificate, event.receipt_acknowledge());
+  if (!is_known && active.line->expect == "accepted") return false;
+  // A line that repeats an accepted line of the same file is a mistake.
+  result.on_ledger = is_known && active.line->expect != "refused" && !accepted_.contains(duplicate_key(result));
+  result.outcome = result.on_ledger ? LineOutcome::kAccepted : LineOutcome::kRefused;
+  if (!result.on_ledger) {
+    result.reason = reason_name(Reason::ALREADY_ACKNOWLEDGED);
+    result.field = "number";
+    result.message =
+        "the importing trader has already acknowledged receipt, and an import does not correct that. To correct it, "
+        "run `kimberlite acknowledge`.";
+  }
+  finish_line(active);
+  return true;
 }
 
 Result<void> Importer::sign(ActiveLine active) {

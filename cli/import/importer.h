@@ -2,8 +2,8 @@
 // the outcome that the line expects.
 //
 // On a replay network, whose time is simulated, the importer first advances the clock to each line's time. Before a
-// receipt confirmation, it submits the importing trader's acknowledgement if the receipt policy requires one. Not
-// thread-safe.
+// receipt confirmation, it submits the importing trader's acknowledgement if the receipt policy requires one. It
+// corrects an acknowledgement only for a line that has new figures and expects to be accepted. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -84,6 +84,9 @@ class Importer {
   // An error from any of the following methods stops the import.
   Result<void> start_ready_lines(ImportFile& file);
   Result<void> start_line(LineOrder::Line index, registers::ImportLine& line);
+  /// Finishes a line without sending it, if the ledger would accept `event` as a correction of an acknowledgement and
+  /// the line does not ask for that. Returns whether it did.
+  Result<bool> skip_repeated_acknowledgement(ActiveLine& active, const v1::Event& event);
   /// Signs the line's current event and queues the envelope. If the journal shows that an earlier run signed the event,
   /// reuses that envelope. If the earlier envelope was accepted, sends nothing.
   Result<void> sign(ActiveLine active);

@@ -27,6 +27,14 @@ std::string name_in_record(std::string_view event, const std::string& name) {
   return is_received ? "received_" + name : name;
 }
 
+/// Returns false if the certificate has no value to compare with the event's field. Only the history has the reason for
+/// a late shipment or receipt, and older rules versions stored no date for them.
+bool is_stored(const v1::CertificateRecord& certificate, std::string_view event, std::string_view name) {
+  if (name == "ship_date") return certificate.ship_day() != 0;
+  if (name == "receipt_date") return certificate.receipt_day() != 0;
+  return name != "late_cause" || event == "cert.issue";
+}
+
 }  // namespace
 
 bool is_on_ledger(const StateReader& state, const v1::Event& event) {
@@ -45,6 +53,7 @@ bool is_on_ledger(const StateReader& state, const v1::Event& event) {
     if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
       value = record.if_contains(name);
     if (value == nullptr) continue;
+    if (!is_stored(*certificate, content->kind->name, name)) continue;
     const auto* kept = record.if_contains(name_in_record(content->kind->name, name));
     if (kept == nullptr || *kept != *value) return false;
   }

@@ -33,6 +33,7 @@ struct ImportLine {
   /// `event` is non-null. Lines that fill in the same fields share one object.
   std::shared_ptr<const boost::json::object> filled_fields;
   std::optional<Error> fault;
+  bool has_generated_keys = false;  ///< whether the import added keys to the admission in `event`
 };
 
 /// Sets the line's fault, and replaces its event with the event's fields, so that reports can still name the
