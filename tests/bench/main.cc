@@ -52,10 +52,22 @@ struct Options {
   LossStudy loss;
   SoakStudy soak;
   RulesStudy rules;
+  VersionsStudy versions;
   TablesStudy tables;
   YearsStudy years;
   ImportStudy imports;
 };
+
+CLI::App* add_versions_study(CLI::App& app, VersionsStudy& study) {
+  auto* versions = app.add_subcommand("versions", "Compare the CPU time per event of the two newest rules versions");
+  versions->add_option("--certificates", study.certificates, "Number of certificates in each round")
+      ->check(CLI::Range(1, 100'000))
+      ->capture_default_str();
+  versions->add_option("--rounds", study.rounds, "Number of rounds, of which the fastest counts")
+      ->check(CLI::Range(1, 100))
+      ->capture_default_str();
+  return versions;
+}
 
 void add_options(CLI::App& app, Options& options) {
   app.require_subcommand(0, 1);
@@ -117,6 +129,7 @@ void add_options(CLI::App& app, Options& options) {
       ->delimiter(',')
       ->check(CLI::Range(1, 9'000'000))
       ->capture_default_str();
+  auto* versions = add_versions_study(app, options.versions);
   auto* tables = app.add_subcommand("tables", "Measure table queries, for ledgers of several sizes");
   tables->add_option("--certificates", options.tables.certificates, "Numbers of certificates (comma-separated)")
       ->delimiter(',')
@@ -131,7 +144,7 @@ void add_options(CLI::App& app, Options& options) {
   imports->add_option("--rows", options.imports.rows, "Number of certificates")
       ->check(CLI::Range(1, 500'000))
       ->capture_default_str();
-  for (auto* study : {sizes, recovery, loss, soak, rules, tables, years, imports})
+  for (auto* study : {sizes, recovery, loss, soak, rules, versions, tables, years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -152,6 +165,7 @@ bool run(const Options& options, ReportText& text) {
   }
   if (options.study == "loss") return study_losses(options.loss, text);
   if (options.study == "rules") return study_rules(options.rules, text);
+  if (options.study == "versions") return study_versions(options.versions, text);
   if (options.study == "tables") return study_tables(options.tables, text);
   if (options.study == "years") return study_years(options.years, text);
   if (options.study == "import") return study_import(options.imports, limits, text);

@@ -1,5 +1,10 @@
-// Measures the throughput of the ledger rules in isolation.
+// Measures the throughput of the ledger rules in isolation, and compares the cost of rules versions.
+#include <algorithm>
+#include <array>
 #include <chrono>
+#include <cstdint>
+#include <ctime>
+#include <limits>
 #include <memory>
 #include <string>
 #include <unordered_map>
@@ -105,7 +110,85 @@ void fill(HashedState& state, std::size_t count) {
   }
 }
 
+/// The largest allowed value of `daily_kilobytes`. The ledger charges this quota, and the workload does not exhaust it.
+constexpr std::int32_t kAmpleQuotaKilobytes = 1'000'000;
+/// The number of envelopes that one version applies before the other takes its turn.
+constexpr std::size_t kEnvelopesPerTurn = 200;
+constexpr double kCostRatioTarget = 1.10;
+
+/// A new ledger, and envelopes that issue, ship, acknowledge and confirm certificates. Each envelope has one event.
+struct VersionWorkload {
+  StateChanges genesis;
+  std::vector<EnvelopePtr> envelopes;
+};
+
+VersionWorkload workload_of(std::uint32_t version, std::int32_t daily_kilobytes, std::size_t certificates) {
+  v1::Genesis genesis = test::network_of({"BW", "EC", "IN", "AE"});
+  genesis.set_rules(version);
+  genesis.mutable_parameters()->set_daily_kilobytes(daily_kilobytes);
+  for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
+    participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY);
+  const GenesisDocument document = test::document_of(genesis);
+  VersionWorkload workload{ledger::genesis_state(document), {}};
+  const auto add = [&](const test::Signer& signer, v1::Event event) {
+    workload.envelopes.push_back(envelope_of(document.chain_id, signer, {std::move(event)}));
+  };
+  for (std::size_t at = 0; at < certificates; ++at) {
+    const std::string number = number_of(at);
+    add(test::office_key("BW"), test::event_of(test::production(day_of(kNow), number, "EC")));
+    add(test::office_key("BW"), test::ship(number));
+    add(test::trader("EC"), test::acknowledge(number));
+    add(test::office_key("EC"), test::confirm(number, "EC"));
+  }
+  return workload;
+}
+
+/// Returns the process's CPU time, in seconds, for applying one turn's envelopes from index `first` on.
+double cpu_seconds_of_turn(HashedState& state, const std::vector<EnvelopePtr>& envelopes, std::size_t first) {
+  const std::clock_t begin = std::clock();
+  for (std::size_t at = first; at < std::min(first + kEnvelopesPerTurn, envelopes.size()); ++at) {
+    auto applied = ledger::apply_envelope(state, {kNow, Epoch{1}}, *envelopes[at]);
+    KIMBERLITE_ASSERT(applied, applied ? "" : applied.error().message);
+    state.apply(std::move(applied->changes));
+  }
+  return static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+}
+
+/// Returns each workload's microseconds of CPU time per event in its fastest round. The workloads take short turns, so
+/// that a change in the machine's speed affects both.
+std::array<double, 2> microseconds_per_event(const std::array<VersionWorkload, 2>& workloads, std::size_t rounds) {
+  const std::size_t events = workloads[0].envelopes.size();
+  std::array<double, 2> least{};
+  least.fill(std::numeric_limits<double>::infinity());
+  for (std::size_t round = 0; round < rounds; ++round) {
+    std::array<HashedState, 2> states;
+    std::array<double, 2> seconds{};
+    for (std::size_t side = 0; side < states.size(); ++side) states.at(side).apply(workloads.at(side).genesis);
+    for (std::size_t first = 0; first < events; first += kEnvelopesPerTurn)
+      for (std::size_t side = 0; side < states.size(); ++side)
+        seconds.at(side) += cpu_seconds_of_turn(states.at(side), workloads.at(side).envelopes, first);
+    for (std::size_t side = 0; side < states.size(); ++side)
+      least.at(side) = std::min(least.at(side), seconds.at(side) * 1e6 / static_cast<double>(events));
+  }
+  return least;
+}
+
 }  // namespace
+
+bool study_versions(const VersionsStudy& study, ReportText& text) {
+  const std::uint32_t newest = ledger::newest_supported_rules_version();
+  const std::uint32_t previous = newest - 1;
+  text.line("\n| write quota | version %u, CPU us/event | version %u, CPU us/event | ratio (target: at most %.2f) |",
+            previous, newest, kCostRatioTarget);
+  text.line("|---|---:|---:|---:|");
+  for (const std::int32_t quota : {0, kAmpleQuotaKilobytes}) {
+    const auto [before, after] = microseconds_per_event(
+        {workload_of(previous, quota, study.certificates), workload_of(newest, quota, study.certificates)},
+        study.rounds);
+    text.line("| %s | %.2f | %.2f | %.3f |", quota == 0 ? "off" : "on", before, after, after / before);
+  }
+  return true;
+}
 
 bool study_rules(const RulesStudy& study, ReportText& text) {
   text.line("\n| certificates | events per envelope | events/s on one core | of the first row |");

@@ -59,6 +59,13 @@ struct RulesStudy {
 /// Measures the ledger rules on an in-memory state, without signatures, network or disk.
 bool study_rules(const RulesStudy& study, ReportText& text);
 
+struct VersionsStudy {
+  std::size_t certificates = 20'000;  ///< Number of certificates in each round.
+  std::size_t rounds = 7;             ///< Each version's fastest round counts.
+};
+/// Compares the CPU time per event of the two newest rules versions, on an in-memory state.
+bool study_versions(const VersionsStudy& study, ReportText& text);
+
 struct TablesStudy {
   std::vector<std::size_t> certificates{100'000, 1'000'000};  ///< Database sizes to measure.
 };
