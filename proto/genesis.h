@@ -38,7 +38,7 @@ struct GenesisDocument {
 /// - There are at least 4 validators, unless `development` is set.
 Result<GenesisDocument> parse_genesis(std::string_view json);
 
-/// Formats a genesis message as indented JSON, as `kimberlite network new` writes it.
+/// Formats a genesis message as indented JSON, as `kimberlite network create` writes it.
 std::string format_genesis(const v1::Genesis& genesis);
 
 }  // namespace kimberlite

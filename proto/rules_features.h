@@ -232,8 +232,8 @@ enum class RulesFeature : std::uint8_t {
   kEveryRecoveryKeyIsDelayed,
   /// `participant.withdraw` takes effect after `key_delay_days`.
   kDelayedWithdrawal,
-  /// Replacing a root key cancels a pending withdrawal, ends a recent self-suspension and revokes the delegates. A key
-  /// that a motion is replacing cannot repeat these acts or set a recovery key.
+  /// Replacing a root key cancels a pending withdrawal, ends a recent self-suspension, and revokes the delegates and
+  /// a candidate node. A key that a motion is replacing cannot repeat these acts or set a recovery key.
   kRecoveryUndoesRecentActs,
   /// Each event sees the changes that the envelope's earlier events made to the signing key.
   kSignerCheckedForEachEvent,

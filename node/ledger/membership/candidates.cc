@@ -32,13 +32,7 @@ Result<void> add_candidate(Context& context, v1::ValidatorEntry entry) {
     return fail(Reason::MISSING_FIELD, "node_address",
                 "a participant's first node needs the address at which its peers can connect, as HOST:PORT. Give the "
                 "address that the other participants' nodes will use to reach this node.");
-  if (const auto before = drop_candidate(context, entry.participant())) {
-    std::string key = signing_key_key(before->node_key());
-    auto record = context.transaction.load<v1::KeyRecord>(key);
-    KIMBERLITE_ASSERT(record, "a candidate's key is registered");
-    record->set_revoked_ms(context.now.value);
-    context.transaction.store(std::move(key), *record);
-  }
+  revoke_candidate(context, entry.participant());
   v1::CandidatesRecord candidates = load_candidates(context);
   if (candidates.nodes_size() >= kValidatorsMax)
     return fail(
@@ -64,6 +58,16 @@ std::optional<v1::ValidatorEntry> drop_candidate(Context& context, const std::st
   candidates.mutable_nodes()->erase(found);
   context.transaction.store(key_of<v1::CandidatesRecord>(), candidates);
   return dropped;
+}
+
+void revoke_candidate(Context& context, const std::string& participant) {
+  const auto candidate = drop_candidate(context, participant);
+  if (!candidate) return;
+  std::string key = signing_key_key(candidate->node_key());
+  auto record = context.transaction.load<v1::KeyRecord>(key);
+  KIMBERLITE_ASSERT(record, "a candidate's key is registered");
+  record->set_revoked_ms(context.now.value);
+  context.transaction.store(std::move(key), *record);
 }
 
 bool set_candidate_address(Context& context, const std::string& participant, const std::string& address) {

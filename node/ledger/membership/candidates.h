@@ -25,6 +25,9 @@ Result<void> add_candidate(Context& context, v1::ValidatorEntry entry);
 /// key.
 std::optional<v1::ValidatorEntry> drop_candidate(Context& context, const std::string& participant);
 
+/// Removes the participant's candidate and revokes its key. Does nothing if it has none.
+void revoke_candidate(Context& context, const std::string& participant);
+
 /// Changes the address of the participant's candidate. Returns false if it has none.
 bool set_candidate_address(Context& context, const std::string& participant, const std::string& address);
 

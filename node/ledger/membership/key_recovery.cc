@@ -9,6 +9,7 @@
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/membership/candidates.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
@@ -120,7 +121,7 @@ void end_recent_self_suspension(Context& context, const std::string& participant
 }
 
 /// Undoes what a thief of the root key `old` may have done: cancels a pending withdrawal, ends a recent self-suspension
-/// and revokes the delegates. Does nothing for other kinds of key.
+/// and revokes the delegates and a node that does not vote yet. Does nothing for other kinds of key.
 void undo_recent_acts(Context& context, const v1::KeyRecord& old) {
   if (!context.has(RulesFeature::kRecoveryUndoesRecentActs) || !is_root_key(old)) return;
   auto participant = context.transaction.find<v1::ParticipantRecord>(old.party());
@@ -135,6 +136,7 @@ void undo_recent_acts(Context& context, const v1::KeyRecord& old) {
   participant->set_root_replaced_ms(context.now.value);
   context.transaction.store(key_of<v1::ParticipantRecord>(old.party()), *participant);
   end_recent_self_suspension(context, old.party());
+  revoke_candidate(context, old.party());
 }
 
 }  // namespace

@@ -36,8 +36,8 @@ Result<void> set_recovery_key(Context& context, v1::KeyRecord key, const std::st
 /// EXISTS_ALREADY (the recovery key is already in use).
 Result<void> apply(Context& context, const v1::KeySeal& event);
 /// Handles `key.replace`, by which a recovery key takes over and the old key is revoked. For a root key, it also
-/// cancels a pending withdrawal, ends a recent self-suspension and revokes the delegates. Fails with
-/// SIGNER_NOT_AUTHORISED (not a recovery key) or EXISTS_ALREADY.
+/// cancels a pending withdrawal, ends a recent self-suspension and revokes the delegates and a candidate node. Fails
+/// with SIGNER_NOT_AUTHORISED (not a recovery key) or EXISTS_ALREADY.
 Result<void> apply(Context& context, const v1::KeyReplace& event);
 /// Handles `key.assign`, by which a motion gives a party a new top-level key. The new key takes over after
 /// `key_delay_days`. The acts that `key.replace` undoes are undone at once. Fails with NOT_CHAIR (the Vice-Chair may

@@ -9,6 +9,7 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/candidates.h"
 #include "node/ledger/membership/events.h"
+#include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/validators.h"
 #include "node/ledger/state_key.h"
 
@@ -19,6 +20,8 @@ Result<void> apply(Context& context, const v1::NodeRegister& event) {
   const std::string& participant = context.signer.party();
   if (!is_member(context, participant))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({participant, " is not currently a participant"}));
+  // A disaster recovery cannot wait for the new root key.
+  if (!context.is_recovery) TRY(require_key_not_being_replaced(context));
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   TRY(record_node_change(context, participant));

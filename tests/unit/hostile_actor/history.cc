@@ -382,22 +382,7 @@ class HonestParties {
         revocations.push_back(event_from({{"action", "key.revoke"}, {"public_key", to_hex(key.public_key())}}));
     }
     take_over(owner);
-    if (!revocations.empty() && !net_.require(owner, revocations, Harm::kRemedyRefused)) return false;
-    return replace_unknown_node(owner);
-  }
-
-  /// Registers a new node if a thief has registered one, because no revocation ends a node's key. This needs some write
-  /// quota, so the owner first waits for a day.
-  bool replace_unknown_node(const Signer& owner) {
-    const auto is_unknown_node = [&](const v1::KeyRecord& key) {
-      return key.kind() == v1::KEY_KIND_NODE && key.party() == owner.party && key.revoked_ms() == 0 &&
-             key.public_key() != node(owner.party).public_bytes();
-    };
-    if (std::ranges::none_of(all_records<v1::KeyRecord>(net_.world), is_unknown_node)) return true;
-    net_.wait(kDayMs);
-    const std::string key = new_key(owner.party).public_key().hex();
-    return net_.require(owner, {proven(owner.party, {{"action", "node.register"}, {"public_key", key}})},
-                        Harm::kRemedyRefused);
+    return revocations.empty() || net_.require(owner, revocations, Harm::kRemedyRefused);
   }
 
   /// Gives the actor the root key, and lets up to two days pass before the owner notices.
