@@ -381,6 +381,9 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
             "The applicant's signed offer from `kimberlite offer`, which supplies the participant's details and keys")
         ->type_name("FILE");
   }
+  if (std::ranges::count(event.also_signed_by(), v1::EventOption::SEALED_KEY) > 0)
+    command->add_flag("--with-recovery-key", arguments->with_recovery_key,
+                      "Sign with the recovery key, to refuse a root key that a motion has assigned to you");
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
   add_send_options(*command, *arguments, built_for_rules_version(*verb.event));
   if (verb.event->name == kReplaceEvent)

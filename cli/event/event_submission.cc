@@ -201,8 +201,10 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   }
   if (const std::string notice = normalize_countries(participant_names(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
-  const auto signer = choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
-                                     rules_assumed_ ? kNewestRulesVersion : rules_version_);
+  const auto signer = with_recovery_key_
+                          ? wallet_.recovery_key(party)
+                          : choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
+                                           rules_assumed_ ? kNewestRulesVersion : rules_version_);
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
   TRY_ASSIGN(auto completed, completion_.complete(*signer, ledger_time_, event, typed));
   event = std::move(completed);
@@ -327,7 +329,7 @@ Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   });
   TRY(status);
   NodeClient node(*responding_node, context_.timeout_ms());
-  return DryRunLedger(node, genesis_.chain_id, *status).submit(envelope, {});
+  return DryRunLedger(node, genesis_, *status).submit(envelope, {});
 }
 
 RemoteState EventSubmission::state_after_event() {
@@ -382,6 +384,7 @@ void EventSubmission::apply_send_options(const EventArguments& arguments) {
   dry_run_ = arguments.dry_run;
   save_ = arguments.save;
   quorum_checked_ = arguments.quorum_checked;
+  with_recovery_key_ = arguments.with_recovery_key;
   prompts_user_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();
 }
 

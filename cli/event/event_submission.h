@@ -37,12 +37,13 @@ struct EventArguments {
   std::string raw;                                        ///< for `send`: the whole event as JSON
   bool yes = false;                                       ///< --yes
   bool dry_run = false;                                   ///< --dry-run
-  bool quorum_checked = false;  ///< whether the caller has already checked that the event leaves a quorum online
-  ProposalArguments proposal;   ///< --propose, --closes and --meeting
-  std::string offer;            ///< --offer: the applicant's signed offer file, which supplies an admission's fields
-  std::string save;             ///< --save: file to write the signed envelope to, instead of sending it
-  std::uint32_t rules = 0;      ///< --rules: the network's rules version, for signing offline; 0 if it was not given
-  std::string revoke_since;     ///< --revoke-since of `key replace`
+  bool quorum_checked = false;     ///< whether the caller has already checked that the event leaves a quorum online
+  bool with_recovery_key = false;  ///< Sign with the recovery key instead of the usual key.
+  ProposalArguments proposal;      ///< --propose, --closes and --meeting
+  std::string offer;               ///< --offer: the applicant's signed offer file, which supplies an admission's fields
+  std::string save;                ///< --save: file to write the signed envelope to, instead of sending it
+  std::uint32_t rules = 0;         ///< --rules: the network's rules version, for signing offline; 0 if it was not given
+  std::string revoke_since;        ///< --revoke-since of `key replace`
 };
 
 class EventSubmission {
@@ -132,6 +133,7 @@ class EventSubmission {
   bool dry_run_{};
   bool declined_{};
   bool quorum_checked_{};
+  bool with_recovery_key_ = false;
   bool from_motion_or_offer_{};  ///< whether the event's fields came from a motion or an offer
   std::string save_;             ///< file to write instead of sending
   bool saved_{};
