@@ -16,9 +16,12 @@ kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium)
 kimberlite_unit_test(consensus 1 kimberlite_consensus)
 kimberlite_unit_test(storage 6 kimberlite_storage RocksDB::rocksdb-shared)
 kimberlite_unit_test(ledger 1 test_ledger Boost::headers)
-# Tests the changes of rules version 3. The `ledger` tests apply to versions 2 and 3 unless they name a version.
+# Tests the changes of rules version 3. The `ledger` tests name the version that they apply to, or use the newest.
 kimberlite_unit_test(rules_3 1 kimberlite_guidance test_ledger Boost::headers)
 target_sources(unit_rules_3 PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
+# Tests the changes of rules version 4, and the property that a hostile party can take or block nothing of others.
+kimberlite_unit_test(rules_4 1 kimberlite_guidance test_ledger Boost::headers)
+kimberlite_unit_test(hostile_actor 1 kimberlite_guidance test_ledger Boost::headers)
 kimberlite_unit_test(guidance 1 kimberlite_guidance test_ledger)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
 kimberlite_unit_test(tables 1 test_ledger kimberlite_tables)

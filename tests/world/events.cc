@@ -6,9 +6,12 @@
 
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/motions.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/envelope.h"
 #include "proto/event.h"
+#include "proto/key_claim.h"
+#include "proto/strict.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::test {
@@ -275,6 +278,22 @@ v1::Event admit(const std::string& code, bool with_node) {
   if (!with_node) return admission;
   return with(admission,
               {{"node_key", node(code).public_key().hex()}, {"node_address", "node." + code + ".example:7000"}});
+}
+
+v1::Event with_key_proofs(const v1::Event& event, const Digest& chain_id, const std::string& party) {
+  const auto content = open_event(event);
+  if (!content) return event;
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  if (auto* motion = dynamic_cast<v1::MotionOpen*>(message.get()); motion != nullptr && !motion->event().empty()) {
+    v1::Event proposed;
+    proposed.ParseFromString(motion->event());
+    motion->set_event(serialize_canonical(with_key_proofs(proposed, chain_id, party)));
+  }
+  for (const NewKey& key : new_keys_in(*message, chain_id.view(), party))
+    if (const SecretKey* secret = find_named_key(key.public_key); secret != nullptr && key.proof.empty())
+      set_key_proof(*message, key.public_key, secret->sign_tagged(kKeyClaimTag, key.claim));
+  return make_event(*message);
 }
 
 std::string sign(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,

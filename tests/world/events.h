@@ -93,6 +93,10 @@ v1::Event retire_node();
 v1::Event admit(const std::string& code, bool with_node = true);
 v1::Event withdraw();
 
+/// Returns the event with the missing proofs of possession added, for the keys that key_named() has made. It also adds
+/// them to the event that a motion contains. `party` is the party that signs.
+v1::Event with_key_proofs(const v1::Event& event, const Digest& chain_id, const std::string& party);
+
 /// Returns the serialized, signed envelope with this event. `count` sets the nonce, so that otherwise equal envelopes
 /// differ.
 std::string sign(const Digest& chain_id, const Signer& signer, const v1::Event& event, TimeMs not_after,

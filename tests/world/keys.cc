@@ -7,13 +7,34 @@
 
 namespace kimberlite::test {
 
+namespace {
+
+struct NamedKeys {
+  std::mutex mutex;
+  std::map<std::string, SecretKey> by_name;
+};
+
+NamedKeys& named_keys() {
+  static NamedKeys keys;
+  return keys;
+}
+
+}  // namespace
+
 const SecretKey& key_named(const std::string& name) {
-  static std::mutex mutex;
-  static std::map<std::string, SecretKey> keys;
-  const std::lock_guard lock(mutex);
-  const auto known = keys.find(name);
-  if (known != keys.end()) return known->second;
-  return keys.emplace(name, *SecretKey::from_seed(sha256("key of ", name).view())).first->second;
+  NamedKeys& keys = named_keys();
+  const std::lock_guard lock(keys.mutex);
+  const auto known = keys.by_name.find(name);
+  if (known != keys.by_name.end()) return known->second;
+  return keys.by_name.emplace(name, *SecretKey::from_seed(sha256("key of ", name).view())).first->second;
+}
+
+const SecretKey* find_named_key(std::string_view public_key) {
+  NamedKeys& keys = named_keys();
+  const std::lock_guard lock(keys.mutex);
+  for (const auto& [name, key] : keys.by_name)
+    if (key.public_key().view() == public_key) return &key;
+  return nullptr;
 }
 
 SecretKey sample_key(unsigned char byte) {

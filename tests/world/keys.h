@@ -9,6 +9,8 @@ namespace kimberlite::test {
 
 /// Returns the key for `name`. The reference is valid for the life of the process.
 const SecretKey& key_named(const std::string& name);
+/// Returns the key with this public key if key_named() has made it, and null otherwise.
+const SecretKey* find_named_key(std::string_view public_key);
 /// Returns the key whose seed is 32 copies of `byte`.
 SecretKey sample_key(unsigned char byte);
 /// Returns the public key of sample_key(byte) as raw bytes.

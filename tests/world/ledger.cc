@@ -9,6 +9,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
@@ -171,7 +172,11 @@ Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& 
   auto envelope = std::make_unique<v1::Envelope>();
   envelope->set_participant(signer.party);
   envelope->set_not_after_ms(not_after_ms);
-  for (const v1::Event& event : events) *envelope->add_events() = event;
+  const v1::NetworkRecord network = ledger::load_network(ledger::Transaction(state_));
+  const bool adds_proofs = adds_key_proofs && has_feature(ledger::rules_version_in_force(network, block_time_),
+                                                          RulesFeature::kEveryKeyProvesPossession);
+  for (const v1::Event& event : events)
+    *envelope->add_events() = adds_proofs ? with_key_proofs(event, world_chain_id(), signer.party) : event;
   const Digest id = sha256("envelope", signer.public_key().view(), envelope->SerializeAsString());
   // Set after the id is computed, because the golden state roots depend on ids without it.
   envelope->set_chain_id(std::string(world_chain_id().view()));

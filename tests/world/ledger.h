@@ -95,10 +95,13 @@ class World {
   void begin_next_epoch() { ++epoch_.value; }
   [[nodiscard]] Epoch epoch() const { return epoch_; }
 
+  /// If true, submit() applies with_key_proofs() to each event, under the rules versions that require proofs.
+  bool adds_key_proofs = true;
   /// Called with each accepted envelope and its state changes.
   std::function<void(const EnvelopePtr&, const StateChanges&)> applied;
 
-  /// Stores an adopted motion directly, bypassing the rules, and returns its id.
+  /// Stores an adopted motion directly, bypassing the rules, and returns its id. The motion names only a subject, so
+  /// it authorizes nothing from rules version 4 on.
   std::string adopt(const std::string& subject);
   /// Stores an active measure directly, bypassing the rules.
   void impose(const std::string& id, const std::string& target, v1::MeasureKind kind,

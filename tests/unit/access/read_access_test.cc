@@ -103,6 +103,8 @@ TEST_F(ReadAccessTest, AParticipantReadsEverythingOnlyFromTheDayOfItsAdmission) 
 
 TEST_F(ReadAccessTest, AFormerParticipantThatAppliesAgainIsAnApplicant) {
   accept(world_, root("AE"), withdraw());
+  EXPECT_TRUE(reader(make_token(root("AE")))) << "the withdrawal is still pending";
+  world_.advance_days(14);
   expect_refused(make_token(root("AE")), "has left the Kimberley Process");
   accept(world_, root("EC"), application_of(root("AE")));
   EXPECT_EQ(reader(make_token(root("AE"))).value().scope, AccessScope::kOwnApplication);

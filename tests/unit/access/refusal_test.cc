@@ -50,6 +50,7 @@ TEST_F(RefusalTest, HidesPartiesOfAnotherTradersCertificate) {
 TEST_F(RefusalTest, AFormerParticipantLearnsNothingAboutACertificate) {
   EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, root("AE"), withdraw());
+  world_.advance_days(14);
   EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
 }
 
@@ -70,6 +71,7 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
 TEST_F(RefusalTest, KeepsMessageIfSignerMayReadTheRecord) {
   EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
   accept(world_, trader("EC"), acknowledge(kNumber));
+  accept(world_, office_key("EC"), confirm(kNumber, "EC"));
   EXPECT_THAT(refusal_for(trader("EC"), acknowledge(kNumber)).message, HasSubstr("has already acknowledged receipt"));
 }
 

@@ -44,7 +44,7 @@ TEST(CandidateNodes, NodeVotesOnlyAfterItSendsReady) {
 
 // If they counted, three admissions with nodes that never run would halt a network of four healthy nodes.
 TEST(CandidateNodes, CandidatesDoNotCountForQuorum) {
-  World world = new_world();
+  World world = new_world(3);
   for (const std::string code : {"NA", "NB", "NC"})
     accept(world, root("EC"), with(admit(code), {{"motion", world.adopt("admit:" + code)}}));
   EXPECT_EQ(voting_set(world.state()).validators.size(), 8U);

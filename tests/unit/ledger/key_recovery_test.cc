@@ -33,7 +33,7 @@ v1::Event assign(const Signer& lost, const std::string& new_key, const std::stri
 }
 
 TEST(KeyRecovery, RecoveryKeyReplacesStolenKey) {
-  World world = new_world();
+  World world = new_world(3);
   const Signer recovery_key{"BW", &key_named("BW sealed")};
   expect_refused(world, recovery_key, take_over("BW third"), Reason::UNKNOWN_KEY);
   accept(world, root("BW"), name_recovery_key("BW sealed"));
@@ -54,7 +54,7 @@ TEST(KeyRecovery, LatestRecoveryKeyCountsUnderVersion2) {
 }
 
 TEST(KeyRecovery, ObserversAndSecurityCouncilHaveRecoveryKeys) {
-  World world = new_world();
+  World world = new_world(3);
   expect_refused(world, office_key("BW"), name_recovery_key("x"), Reason::SIGNER_NOT_AUTHORISED);
   accept(world, observer("WDC"), name_recovery_key("WDC sealed"));
   accept(world, {"WDC", &key_named("WDC sealed")}, take_over("WDC third"));
@@ -85,13 +85,13 @@ TEST(KeyRecovery, OldKeyCanVetoAssignedKeyDuringDelay) {
 }
 
 TEST(KeyRecovery, TheViceChairSignsForTheChairsOwnKey) {
-  World world = new_world();
+  World world = new_world(3);
   accept(world, root("IN"), assign(root("EC"), "EC given", world.adopt("key:EC")));
 }
 
 // A party can register a public key that it does not hold.
 TEST(KeyProofs, ProvenRegistrationReplacesUnprovenOne) {
-  World world = new_world();
+  World world = new_world(3);
   accept(world, root("ZA"),
          with(register_office("ZA", "ZA-NEW"), {{"public_key", office_key("BW", "BW-NEW").public_key().hex()}}));
   v1::Event own = register_office("BW", "BW-NEW");

@@ -18,7 +18,7 @@ v1::Event mined_in(const World& world, const std::string& number, const std::str
 }
 
 TEST(Measures, PartialExportAllowsOnlyListedZones) {
-  World world = new_world();
+  World world = new_world(3);
   accept(world, office_key("BW"), mined_in(world, "BW-0000001", ""));
   accept(world, root("EC"),
          with(impose("M-ZONES", "BW", v1::MEASURE_KIND_PARTIAL_EXPORT, "PLENARY"),

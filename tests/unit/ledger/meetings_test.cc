@@ -64,7 +64,7 @@ TEST(Meetings, MinutesRequireValidPastDates) {
 }
 
 TEST(Parameters, ChangeByMotionAfterNotice) {
-  World world = new_world();
+  World world = new_world(3);
   const v1::Event early = with(R"({"action":"rule.change","parameter":"validity_days","value":30})",
                                {{"from_ms", world.now().value + 89 * kDayMs}});
   expect_refused(world, root("EC"), with(early, {{"parameter", "validity_day"}}), Reason::FIELD_OUT_OF_RANGE,

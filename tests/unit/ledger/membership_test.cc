@@ -38,7 +38,7 @@ v1::Event merge(const std::string& code, const std::string& into) {
 }
 
 TEST(Membership, AdmittedParticipantCanTradeAtOnce) {
-  World world = new_world();
+  World world = new_world(3);
   accept(world, root("EC"), admit_whole("NA", world.adopt("admit:NA")));
   accept(world, office_key("NA"), production(world, "NA-0000001", "EC"), ship("NA-0000001"));
   accept(world, office_key("EC"), confirm("NA-0000001", "EC"));
@@ -46,7 +46,7 @@ TEST(Membership, AdmittedParticipantCanTradeAtOnce) {
 }
 
 TEST(Membership, TheFirstFailingGuardGivesTheReason) {
-  World world = new_world();
+  World world = new_world(3);
   world.impose("M-LR-1521", "NA", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC");
   expect_refused(world, root("BW"), admit_whole("BW", ""), Reason::ALREADY_ON_ROLL);
   expect_refused(world, root("BW"), with(admit_whole("NA", ""), {{"prefix", "EC"}}), Reason::NOT_CHAIR);
@@ -68,7 +68,7 @@ TEST(Membership, NonMemberCannotIssue) {
 }
 
 TEST(Membership, RemovalDropsValidatorAndReadmissionEndsRemoval) {
-  World world = new_world();
+  World world = new_world(3);
   accept(world, root("EC"), remove_by(world.adopt("removal:ZA"), "ZA"));
   EXPECT_EQ(participant(world, "ZA").left_by(), v1::ROLL_EXIT_REMOVAL);
   EXPECT_FALSE(voting_set(world.state()).validators.index_of(node("ZA").public_key()));
@@ -108,7 +108,7 @@ TEST(Membership, SuccessorReceivesAndShipsAfterMerger) {
 }
 
 TEST(Membership, SplitMovesTerritoryToNewParticipant) {
-  World world = new_world();
+  World world = new_world(3);
   const v1::Event greenland = admit_whole("GL", world.adopt("admit:GL"));
   expect_refused(world, root("EC"), greenland, Reason::EXISTS_ALREADY, "events[0].participant_admit.territories");
   accept(world, root("EC"), with(greenland, {{"splits_from", "EC"}}));
@@ -116,7 +116,7 @@ TEST(Membership, SplitMovesTerritoryToNewParticipant) {
 }
 
 TEST(Membership, ViceChairPresidesAfterChairLeaves) {
-  World world = new_world();
+  World world = new_world(3);
   accept(world, root("EC"), withdraw());
   world.begin_next_epoch();
   expect_refused(world, root("EC"), admit_whole("NA", world.adopt("admit:NA")), Reason::NOT_CHAIR);
@@ -140,7 +140,7 @@ TEST(Membership, ObserverIsAdmittedAndLeaves) {
 }
 
 TEST(Membership, AnApplicationIsAssessedAndEndsWithTheAdmission) {
-  World world = new_world();
+  World world = new_world(3);
   const char* application = R"({"action":"roll.apply","code":"NA","name":"Namibia","authorities":"Ministry of Mines"})";
   const char* assessment = R"({"action":"roll.assess","code":"NA","recommendation":"admit",
                                "text":"three missions found its controls in order"})";
@@ -166,7 +166,7 @@ TEST(Membership, ImporterDeclaresRecognitionAndReceiptPolicy) {
 }
 
 TEST(MembershipStatus, IsDerivedForAnyDay) {
-  World world = new_world();
+  World world = new_world(3);
   const TimeMs before = world.now();
   accept(world, root("EC"), remove_by(world.adopt("removal:ZA"), "ZA"));
   world.begin_next_epoch();

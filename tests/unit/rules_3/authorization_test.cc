@@ -28,28 +28,32 @@ v1::Event note(const std::string& text = "seen") {
   return json_event({{"action", "cert.note"}, {"number", kNumber}, {"text", text}});
 }
 
-TEST(Authorization, OnlyKeyKindsListedInSchemaMaySign) {
-  World world = rules_3_world();
+void expect_only_listed_kinds_to_sign(std::uint32_t rules) {
+  World world = new_world(rules);
   const std::vector<std::pair<v1::EventOption::Signer, Signer>> signers{
       {v1::EventOption::TRADER, trader("BW", "BW-TRADER-02")},
       {v1::EventOption::ANY_BODY, office_key("BW")},
       {v1::EventOption::OWN_KEY, root("BW")},
   };
   for (const EventKind& kind : event_kinds()) {
+    if (kind.since > rules) continue;
     const std::unique_ptr<google::protobuf::Message> empty(
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type)->New());
     for (const auto& [as, signer] : signers) {
-      const auto& option = *kind.option;
       const auto covers = [&](int named) {
         const bool is_office = named == v1::EventOption::EXPORTING_BODY || named == v1::EventOption::IMPORTING_BODY;
         return named == as || (is_office && as == v1::EventOption::ANY_BODY) ||
                (named == v1::EventOption::CHAIR && as == v1::EventOption::OWN_KEY);
       };
-      if (covers(option.signed_by()) || std::ranges::any_of(option.also_signed_by(), covers)) continue;
+      if (std::ranges::any_of(signers_of(kind, rules), covers)) continue;
       EXPECT_EQ(world.submit(signer, std::vector{make_event(*empty)}).verdict(), "SIGNER_NOT_AUTHORISED")
           << kind.name << " by " << v1::EventOption::Signer_Name(as);
     }
   }
+}
+
+TEST(Authorization, OnlyKeyKindsListedInSchemaMaySign) {
+  for (const std::uint32_t rules : {3U, 4U}) expect_only_listed_kinds_to_sign(rules);
 }
 
 TEST(Authorization, TraderCannotActForItsParticipant) {
