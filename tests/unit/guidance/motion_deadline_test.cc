@@ -31,6 +31,7 @@ TEST(DefaultMotionDeadline, GivesAReservedMatterTheFullTimeAndEndsDuringItsMeeti
   EXPECT_EQ(deadline("P", 3, "2027-02-21T00:00:00Z"), "2027-02-21T00:11:00Z");
   event.mutable_measure_impose()->set_kind(v1::MEASURE_KIND_MONITORED_EXPORT);
   event.mutable_measure_impose()->add_approvers("WDC");
+  state.put("observer/WDC", v1::ObserverRecord());
   EXPECT_EQ(deadline("P", 4, "2027-02-21T00:00:00Z"), "2027-02-21T00:11:00Z");
 }
 
