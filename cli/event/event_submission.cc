@@ -22,6 +22,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/roll.pb.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
@@ -377,6 +378,10 @@ Result<void> EventSubmission::add_key_proofs(const std::string& party, const Pro
       return {};
   TRY_ASSIGN(auto proven, with_possession_proofs(event, sources, genesis_.chain_id, party));
   event = std::move(proven);
+  if (v1::RollApply application; event.other().UnpackTo(&application) && application.proof().empty())
+    warn(
+        "the root key has no proof of possession, so the application only names it, and a new applicant cannot sign "
+        "or read with it. Have the applicant run `kimberlite keys prove`, and record the application with --proof.");
   return {};
 }
 

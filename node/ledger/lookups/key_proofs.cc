@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "proto/key_claim.h"
@@ -9,8 +10,11 @@
 namespace kimberlite::ledger {
 
 Result<void> check_key_proofs(const Context& context, const google::protobuf::Message& event) {
+  // An application does not wait for the proof. Its handler registers the key only if there is one.
+  const bool needs_proofs =
+      context.has(RulesFeature::kEveryKeyProvesPossession) && event.GetDescriptor() != v1::RollApply::descriptor();
   for (const NewKey& key : new_keys_in(event, context.chain_id, context.signer.party())) {
-    if (key.proof.empty() && context.has(RulesFeature::kEveryKeyProvesPossession))
+    if (key.proof.empty() && needs_proofs)
       return fail(Reason::MISSING_FIELD, std::string(key.field),
                   concat({"the new key for ", key.description,
                           " must prove that its holder agrees to the registration. Give the key's file instead of its "

@@ -99,7 +99,9 @@ v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_vie
 
 bool applied_with_key(const Context& context, const std::string& code) {
   const auto record = context.transaction.find<v1::ApplicationRecord>(code);
-  return record && !record->root_key().empty();
+  if (!record || record->root_key().empty()) return false;
+  return !context.has(RulesFeature::kEveryKeyProvesPossession) ||
+         context.transaction.contains(signing_key_key(record->root_key()));
 }
 
 }  // namespace kimberlite::ledger

@@ -16,7 +16,8 @@ namespace {
 constexpr std::string_view kParticipationCommittee = "PC";
 
 /// Registers the root key with which an applicant responds to reviews before its admission. A former participant must
-/// use its existing key.
+/// use its existing key. Where keys need a proof, the application only names a key that has none: that key cannot sign
+/// or read, and stays free for its holder.
 Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   const auto known = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
   const bool own = known && known->kind() == v1::KEY_KIND_ROOT && known->party() == event.code();
@@ -28,6 +29,7 @@ Result<void> register_applicant(Context& context, const v1::RollApply& event) {
                         " is a former participant with another root key. A new applicant needs a new key, and a former "
                         "participant must use its existing root key."}));
   end_application_key(context, event.code(), event.root_key());
+  if (event.proof().empty() && context.has(RulesFeature::kEveryKeyProvesPossession)) return {};
   register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   return {};
 }
@@ -48,6 +50,10 @@ void end_application_key(Context& context, const std::string& code, const std::s
   if (!application || application->root_key().empty() || application->root_key() == next) return;
   const std::string key = signing_key_key(application->root_key());
   auto record = context.transaction.load<v1::KeyRecord>(key);
+  // A key that the application named without a proof is not registered, or has since been registered for another use.
+  if (context.has(RulesFeature::kEveryKeyProvesPossession) &&
+      (!record || record->party() != code || record->kind() != v1::KEY_KIND_ROOT))
+    return;
   record->set_revoked_ms(context.now.value);
   context.transaction.store(key, *record);
 }

@@ -73,9 +73,7 @@ constexpr const char* kBan = R"({"action":"ban.impose","origin":"CI","instrument
 TEST(Proofs, EveryEventThatAddsAKeyNeedsOne) {
   World world = world_under(4);
   const std::vector<v1::Event> events{registration(fresh_key("EC", "new"), "trader", "EC-NEW"),
-                                      register_node("EC/new node"),
-                                      application_of(root("KE")),
-                                      motion_for(world, admission_of_ke()),
+                                      register_node("EC/new node"), motion_for(world, admission_of_ke()),
                                       motion_for(world, assignment_to_za()),
                                       motion_for(world, {{"action", "observer.admit"},
                                                          {"code", "PAC"},
@@ -88,6 +86,21 @@ TEST(Proofs, EveryEventThatAddsAKeyNeedsOne) {
     expect_refused(world, root("EC"), event, Reason::MISSING_FIELD);
     EXPECT_TRUE(World(world).submit(root("EC"), with_key_proofs(event, world_chain_id(), "EC")).accepted());
   }
+}
+
+TEST(Proofs, AnApplicationWithoutOneOnlyNamesTheKey) {
+  World world = world_under(4);
+  const Signer of_bw = trader("BW", "BW-NEW");
+  world.adds_key_proofs = false;
+  accept(world, root("EC"), application_of({"KE", of_bw.key}));
+  expect_refused(world, {"KE", of_bw.key}, kBan, Reason::NOT_A_PARTICIPANT);
+  EXPECT_FALSE(world.state().contains(signing_key_key(of_bw.public_bytes())));
+
+  world.adds_key_proofs = true;
+  accept(world, root("BW"), registration(of_bw, "trader", "BW-NEW"));
+  accept(world, root("EC"), application_of(root("KE")));
+  EXPECT_EQ(key_record_of(world, of_bw).revoked_ms(), 0);
+  EXPECT_TRUE(key_record_of(world, root("KE")).kind() == v1::KEY_KIND_ROOT);
 }
 
 TEST(Proofs, AProofFromAMotionServesNoOtherPartyOrUse) {
