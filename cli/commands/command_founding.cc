@@ -39,7 +39,7 @@ namespace {
 
 namespace json = boost::json;
 
-/// Room for one of the lines that end an offer: its signature, or the proof of one key.
+/// The largest size of a line that ends an offer: its signature, or the proof of one key.
 constexpr std::size_t kOfferSignatureBytesMax = 128;
 
 struct OfferArguments {
