@@ -88,9 +88,7 @@ Result<void> require_allowed_on_day(const Context& context, std::int32_t day, st
   const Result<void> allowed = check(then);
   if (allowed) return {};
   return fail(allowed.error().reason, std::string(field),
-              concat({"the date ", format_date(day),
-                      " is not allowed, because on that day the ledger would have "
-                      "refused this event: \"",
+              concat({"the date ", format_date(day), " is not allowed. On that day, the ledger would have answered: \"",
                       allowed.error().message, "\". Check the date."}));
 }
 
