@@ -8,7 +8,7 @@
 namespace kimberlite::ledger {
 
 /// Checks the proof of every key that the event's message adds. Fails with PROOF_INVALID if a proof is wrong or, where
-/// the rules version requires proofs, with MISSING_FIELD if one is missing.
+/// the rules version requires proofs, with MISSING_FIELD if one is missing. An application for membership may omit it.
 Result<void> check_key_proofs(const Context& context, const google::protobuf::Message& event);
 
 }  // namespace kimberlite::ledger

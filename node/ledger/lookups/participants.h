@@ -46,7 +46,7 @@ bool acts_for(const Context& context, std::string_view party, std::string_view p
 /// importer_then_authority, under which the trader acknowledges first and the office then confirms.
 v1::ReceiptPolicy receipt_policy(const Transaction& transaction, std::string_view importer, TimeMs now);
 
-/// Returns true if the application of `code` includes a root key.
+/// Returns true if the application of `code` includes a root key that is registered.
 bool applied_with_key(const Context& context, const std::string& code);
 
 }  // namespace kimberlite::ledger

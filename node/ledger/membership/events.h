@@ -32,8 +32,8 @@ Result<void> apply(Context& context, const v1::KeyApprove& event);
 /// that revokes more than a trader's key) or KEY_REVOKED.
 Result<void> apply(Context& context, const v1::KeyRevoke& event);
 /// Handles `node.register`. The participant's previous node key is revoked when the new node joins the validator set.
-/// Fails with SIGNER_NOT_AUTHORISED (not a root key), NOT_A_PARTICIPANT, KEY_EXISTS, MISSING_FIELD (a first node
-/// without an address) or an error listed in validators.h.
+/// Fails with SIGNER_NOT_AUTHORISED (not a root key, or one that is being replaced), NOT_A_PARTICIPANT, KEY_EXISTS,
+/// MISSING_FIELD (a first node without an address) or an error listed in validators.h.
 Result<void> apply(Context& context, const v1::NodeRegister& event);
 /// Handles `node.set_address`, for the participant's validator and candidate. Fails with NOT_A_PARTICIPANT,
 /// NO_VOTING_NODE, EXISTS_ALREADY (the address is unchanged) or an error listed in validators.h.
