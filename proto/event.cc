@@ -140,9 +140,10 @@ std::string_view long_certificate_number(const EventContent& event) {
 }
 
 std::uint32_t required_rules_version(const EventContent& event) {
-  std::uint32_t needed = std::max(event.kind->since, long_certificate_number(event).empty()
-                                                         ? kFirstRulesVersion
-                                                         : first_version_with(RulesFeature::kPrefixDigits));
+  std::uint32_t needed = event.kind->since;
+  if (const std::string_view number = long_certificate_number(event); !number.empty())
+    needed = std::max(needed, first_version_with(is_recorded_id(number) ? RulesFeature::kUnconnectedParticipants
+                                                                        : RulesFeature::kPrefixDigits));
   for (const FieldDescriptor* field : event.kind->newer_fields) {
     const google::protobuf::Reflection& reflection = *event.message->GetReflection();
     const bool is_set = field->is_repeated() ? reflection.FieldSize(*event.message, field) > 0

@@ -189,7 +189,8 @@ Fault check_text(const FieldCheck& check, const std::string& value, bool optiona
     return fault(Reason::TEXT_TOO_LONG, "the text has " + std::to_string(value.size()) + " bytes, but at most " +
                                             std::to_string(option.bytes_max()) + " are allowed");
   if (option.form() == Form::EVENT) return check_event(value);
-  if (option.form() == Form::CERTIFICATE_NUMBER && !is_certificate_number(value))
+  if (option.form() == Form::CERTIFICATE_NUMBER &&
+      !(option.as_printed() ? is_certificate_number(value) : is_certificate_id(value)))
     return fault(Reason::MALFORMED_NUMBER, invalid_number_message(value));
   if (check.written != nullptr && !check.written->holds(value))
     return fault(check.written->reason, quoted_excerpt(value).append(" is not ").append(check.written->expected));

@@ -33,7 +33,7 @@ struct GenesisDocument {
 /// - The format is supported, required fields are set, and codes and numbers are well-formed.
 /// - All keys have 32 bytes and are distinct.
 /// - Prefixes and territories belong to listed participants, for periods that do not overlap.
-/// - Measures, lots and the Chair refer to known parties.
+/// - Measures, lots and the Chair refer to known parties. Lots and the Chair belong to connected participants.
 /// - Replay networks have a clock key, and other networks have none.
 /// - There are at least 4 validators, unless `development` is set.
 Result<GenesisDocument> parse_genesis(std::string_view json);

@@ -259,6 +259,14 @@ enum class RulesFeature : std::uint8_t {
   kRestatedAcknowledgements,
   /// The ledger accepts no envelope before the genesis time.
   kNothingBeforeGenesisTime,
+
+  // Version 4: partial adoption and origins.
+
+  /// A participant can be listed without keys. The others record their trade with it, and records state who vouches.
+  kUnconnectedParticipants,
+  /// Lots and certificates carry the set of their origins, which embargoes and bans test. Without this feature a mixed
+  /// parcel has no origin.
+  kOriginSets,
 };
 
 /// One row of the feature table.
@@ -355,6 +363,8 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kShipAndReceiptDays, "ship_and_receipt_days", 4},
     {RulesFeature::kRestatedAcknowledgements, "restated_acknowledgements", 4},
     {RulesFeature::kNothingBeforeGenesisTime, "nothing_before_genesis_time", 4},
+    {RulesFeature::kUnconnectedParticipants, "unconnected_participants", 4},
+    {RulesFeature::kOriginSets, "origin_sets", 4},
 });
 
 static_assert(

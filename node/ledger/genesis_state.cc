@@ -8,6 +8,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
@@ -116,7 +117,9 @@ void put_participant(GenesisWriter& writer, const v1::GenesisParticipant& partic
   record.set_role(participant.role());
   record.set_admitted_ms(participant.admitted_ms());
   *record.mutable_receipt_policies() = participant.receipt_policies();
+  record.set_unconnected(participant.unconnected());
   writer.put(key_of<v1::ParticipantRecord>(participant.code()), record);
+  if (participant.unconnected()) return;
   put_root_key(writer, participant);
   put_plain_key(writer, participant.node_key(), v1::KEY_KIND_NODE, participant.code());
   for (const v1::GenesisKey& office : participant.bodies())
@@ -189,6 +192,7 @@ void put_lots(GenesisWriter& writer, const v1::Genesis& genesis) {
     record.set_lot(lot.lot());
     record.set_holder(lot.holder());
     record.set_origin(lot.origin());
+    if (has_feature(genesis.rules(), RulesFeature::kOriginSets)) set_origins(record, origins_of(lot));
     record.set_weight_centicarats(lot.weight_centicarats());
     writer.put(key_of<v1::LotRecord>(lot.lot()), record);
   }

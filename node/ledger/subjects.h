@@ -28,6 +28,7 @@
   SUBJECT(kOrigin)                   \
   SUBJECT(kControls)                 \
   SUBJECT(kSpecimens)                \
+  SUBJECT(kRecording)                \
   SUBJECT(kCertificates)
 
 namespace kimberlite::ledger {

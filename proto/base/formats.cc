@@ -46,6 +46,22 @@ bool is_certificate_number(std::string_view text) {
   return starts_with_prefix(text, "-") && all_of(text.substr(3), kNumberDigits, kNumberDigitsMax, is_digit);
 }
 
+bool is_recorded_id(std::string_view text) {
+  const std::size_t hyphen = text.rfind('-');
+  if (hyphen == std::string_view::npos || !is_certificate_number(text.substr(0, hyphen))) return false;
+  std::string_view importer = text.substr(hyphen + 1);
+  if (!importer.empty() && importer.back() >= '2' && importer.back() <= '9') importer.remove_suffix(1);
+  return is_participant_code(importer);
+}
+
+bool is_certificate_id(std::string_view text) {
+  return is_certificate_number(text) || is_recorded_id(text);
+}
+
+std::string_view printed_number_of(std::string_view id) {
+  return is_recorded_id(id) ? id.substr(0, id.rfind('-')) : id;
+}
+
 TypedNumber parse_typed_number(std::string_view text) {
   constexpr std::string_view kBetween = " ._/:-";
   constexpr std::size_t kPrefixLetters = 2;

@@ -20,6 +20,13 @@ inline constexpr std::size_t kNumberDigitsMax = 8;
 inline constexpr std::size_t kUsualNumberBytes = 3 + kNumberDigits;
 /// Matches ^[A-Z]{2}-[0-9]{7,8}$, such as BW-0002601.
 bool is_certificate_number(std::string_view text);
+/// Matches the id of a recorded certificate: a number, a hyphen, its importer's code and optionally a digit from 2 to
+/// 9, such as AO-0000123-IN.
+bool is_recorded_id(std::string_view text);
+/// Returns true for anything that can name a certificate record: a number, or the id of a recorded certificate.
+bool is_certificate_id(std::string_view text);
+/// Returns the number within the id of a recorded certificate. Returns any other text unchanged.
+std::string_view printed_number_of(std::string_view id);
 /// Matches ^[A-Z]{2}-T[0-9]{6}$: the number of a technical certificate, under which refused goods are returned.
 bool is_technical_number(std::string_view text);
 /// Matches ^[A-Z0-9-]{1,32}$: the code of an office, a trader, an opening lot or a certificate.

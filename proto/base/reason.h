@@ -67,6 +67,9 @@ namespace kimberlite {
   X(SOURCE_NOT_CONFIRMED, "Confirm the receipt of that import first, or use another source.")                          \
   X(SOURCE_NOT_HELD, "Use only the exporter's own imports or opening stock as sources.")                               \
   X(SOURCE_OVERDRAWN, "Use a weight that is above zero and does not exceed the carats that remain in the source.")     \
+  X(SOURCE_FROZEN, "Use another source. These goods can be re-exported only after their exporter attests them.")       \
+  X(NOT_CONNECTED, "Name a participant that uses this ledger.")                                                        \
+  X(ALREADY_CONNECTED, "This participant uses the ledger, so it must sign its own events.")                            \
   X(SOURCES_NOT_EQUAL, "Correct the sources so that their carats add up to the certificate's weight.")                 \
   X(UNKNOWN_CERTIFICATE,                                                                                               \
     "Check the number. If it appears on a printed certificate, report that certificate as an incident.")               \

@@ -88,6 +88,8 @@ class Checker {
 
   void collect_parties() {
     for (const auto& participant : genesis_.participants()) participants_.insert(participant.code());
+    for (const auto& participant : genesis_.participants())
+      if (participant.unconnected()) unconnected_.insert(participant.code());
     for (const auto& observer : genesis_.observers()) observers_.insert(observer.code());
     for (const auto& territory : genesis_.territories()) territories_.insert(territory.territory());
   }
@@ -96,6 +98,11 @@ class Checker {
 
   void require_participant(const std::string& code, const std::string& path) {
     require(is_participant(code), path, "'" + code + "' is not in the list of participants");
+  }
+
+  void require_connected(const std::string& code, const std::string& path) {
+    require_participant(code, path);
+    require(!unconnected_.contains(code), path, "'" + code + "' must be a connected participant");
   }
 
   void require_unique(std::set<std::string>& seen, const std::string& value, const std::string& path) {
@@ -167,6 +174,7 @@ class Checker {
     check_text(participant.name(), path + ".name");
     check_text(participant.role(), path + ".role");
     require(participant.admitted_ms() >= 0, path + ".admitted_ms", "must not be negative");
+    if (participant.unconnected()) return check_unconnected(path, participant);
     check_key(participant.root_key(), path + ".root_key");
     for (int i = 0; i < participant.bodies_size(); ++i) {
       const std::string body = path + "." + at("bodies", i);
@@ -183,6 +191,16 @@ class Checker {
       require(is_host_port(participant.node_address()), path + ".node_address", "must have the form HOST:PORT");
     }
     check_policies(path, participant);
+  }
+
+  void check_unconnected(const std::string& path, const v1::GenesisParticipant& participant) {
+    require(has_feature(genesis_.rules(), RulesFeature::kUnconnectedParticipants), path + ".unconnected",
+            "requires rules version 4 or later");
+    const bool has_no_keys = participant.root_key().empty() && participant.node_key().empty() &&
+                             participant.next_root_digest().empty() && participant.bodies().empty() &&
+                             participant.traders().empty();
+    require(has_no_keys && participant.node_address().empty() && participant.receipt_policies().empty(), path,
+            "a participant that is not connected must have no keys, node, offices, traders or receipt policy");
   }
 
   void check_holder(const std::string& path, const v1::GenesisKey& key) {
@@ -265,19 +283,27 @@ class Checker {
     const bool is_number =
         is_certificate_number(lot.lot()) &&
         (has_feature(genesis_.rules(), RulesFeature::kPrefixDigits) || lot.lot().size() == kUsualNumberBytes);
-    require(is_holder_code(lot.lot()) && !is_number, path + ".lot",
+    const bool is_id =
+        has_feature(genesis_.rules(), RulesFeature::kUnconnectedParticipants) && is_recorded_id(lot.lot());
+    require(is_holder_code(lot.lot()) && !is_number && !is_id, path + ".lot",
             "must be 1 to 32 capital letters, digits and hyphens, and must not look like a certificate number");
     require_unique(lots_seen_, lot.lot(), path + ".lot");
-    require_participant(lot.holder(), path + ".holder");
+    require_connected(lot.holder(), path + ".holder");
     require(lot.origin().empty() || is_participant_code(lot.origin()), path + ".origin",
             "must be two capital letters, or empty for mixed origin");
     require(lot.weight_centicarats() > 0, path + ".weight_centicarats", "must be greater than 0");
+    if (lot.origins().empty() && !lot.unknown_origin()) return;
+    require(has_feature(genesis_.rules(), RulesFeature::kOriginSets), path + ".origins",
+            "requires rules version 4 or later");
+    require(lot.origin().empty(), path + ".origin", "must be omitted for a lot of mixed origin");
+    for (int i = 0; i < lot.origins_size(); ++i)
+      require(is_participant_code(lot.origins(i)), path + "." + at("origins", i), "must be two capital letters");
   }
 
   void check_chair() {
-    require_participant(genesis_.chair().chair(), "chair.chair");
+    require_connected(genesis_.chair().chair(), "chair.chair");
     const std::string& vice_chair = genesis_.chair().vice_chair();
-    if (!vice_chair.empty()) require_participant(vice_chair, "chair.vice_chair");
+    if (!vice_chair.empty()) require_connected(vice_chair, "chair.vice_chair");
   }
 
   void check_validators() {
@@ -293,6 +319,7 @@ class Checker {
   const v1::Genesis& genesis_;
   std::vector<GenesisFault> faults_;
   std::set<std::string> participants_;
+  std::set<std::string> unconnected_;
   std::set<std::string> observers_;
   std::set<std::string> territories_;
   std::map<std::string, std::string> key_paths_;

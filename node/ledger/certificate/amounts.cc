@@ -27,9 +27,8 @@ std::string line_field(int index, std::string_view field) {
 Result<void> require_rough_once(const HsLines& lines) {
   for (int index = 0; index < lines.size(); ++index) {
     const std::string& code = lines[index].code();
-    if (std::ranges::find(kRoughCodes, code) == kRoughCodes.end())
-      return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"),
-                  concat({code, " is not an HS code for rough diamonds"}));
+    if (const Result<void> rough = require_rough_code(code, ""); !rough)
+      return fail(rough.error().reason, line_field(index, "code"), rough.error().message);
     const auto same_code = [&code](const v1::HsLine& line) { return line.code() == code; };
     if (std::any_of(lines.begin(), lines.begin() + index, same_code))
       return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"),
@@ -74,6 +73,21 @@ Result<void> require_received_parcels(std::uint32_t parcels) {
   return fail(Reason::BAD_AMOUNT, "parcels",
               concat({"the number of parcels must be at most ", std::to_string(kParcelsMax), ", but is ",
                       std::to_string(parcels)}));
+}
+
+Result<void> require_rough_code(std::string_view code, std::string_view field) {
+  if (std::ranges::find(kRoughCodes, code) != kRoughCodes.end()) return {};
+  return fail(Reason::HS_NOT_ROUGH, std::string(field), concat({code, " is not an HS code for rough diamonds"}));
+}
+
+Result<void> require_declared_amounts(std::int64_t weight_centicarats, std::int64_t value_cents, std::uint32_t parcels,
+                                      const HsLines& lines) {
+  TRY(require_weight(weight_centicarats));
+  TRY(require_value(value_cents));
+  if (parcels < 1) return fail(Reason::BAD_AMOUNT, "parcels", "a shipment must have at least one parcel");
+  TRY(require_received_parcels(parcels));
+  TRY(require_line_amounts(lines));
+  return require_lines_add_up(lines, weight_centicarats, value_cents);
 }
 
 Result<void> require_line_amounts(const HsLines& lines) {

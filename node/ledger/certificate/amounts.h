@@ -28,6 +28,12 @@ Result<void> require_received_value(std::int64_t value_cents);
 /// Fails with BAD_AMOUNT unless parcels <= kParcelsMax. Zero means that the parcels were not counted on arrival.
 Result<void> require_received_parcels(std::uint32_t parcels);
 
+/// Fails with HS_NOT_ROUGH unless `code` is one of the three HS codes for rough diamonds.
+Result<void> require_rough_code(std::string_view code, std::string_view field);
+/// Checks all amounts of a new certificate. Fails with BAD_AMOUNT, HS_NOT_ROUGH or HS_SUM_MISMATCH.
+Result<void> require_declared_amounts(std::int64_t weight_centicarats, std::int64_t value_cents, std::uint32_t parcels,
+                                      const HsLines& lines);
+
 /// Fails with BAD_AMOUNT unless the weight and the value of every line are positive and within their limits.
 Result<void> require_line_amounts(const HsLines& lines);
 /// Checks that the HS lines add up exactly to the certificate's total weight and value. Fails with HS_NOT_ROUGH (a code

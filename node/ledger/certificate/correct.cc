@@ -28,6 +28,11 @@ std::int64_t correction_base_weight(const Context& context, const v1::Certificat
 Result<void> check_correction(const Context& context, const v1::CertificateRecord& certificate,
                               const v1::CertificateCorrect& event) {
   TRY(require_state(context, certificate));
+  if (!certificate.printed_number().empty())
+    return fail(
+        Reason::CORRECTION_NOT_ALLOWED, "number",
+        "the importer recorded this certificate from paper. Ask the importing office to amend its record (event "
+        "cert.amend_record), or contest it (event cert.contest).");
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
                 "the certificate is a re-export, and only certificates for production (diamonds mined in the "

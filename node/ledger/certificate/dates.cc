@@ -81,6 +81,11 @@ Result<void> require_allowed_on_day(const Context& context, std::int32_t day, st
   if (!context.has(RulesFeature::kLateEntriesCheckedOnTheirDay) ||
       day >= today(context) - context.network.parameters().issue_date_slack_days())
     return {};
+  return require_allowed_during(context, day, field, check);
+}
+
+Result<void> require_allowed_during(const Context& context, std::int32_t day, std::string_view field,
+                                    const std::function<Result<void>(const Context&)>& check) {
   Context then = context;
   then.now = TimeMs{day * kDayMs};
   if (check(then)) return {};

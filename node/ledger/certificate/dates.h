@@ -38,8 +38,11 @@ struct StatedDay {
 /// date is before `earliest_day`, or differs from today by more than an issue date may.
 Result<std::int32_t> local_day(const Context& context, const StatedDay& stated, std::int32_t earliest_day);
 
-/// For an event that is entered late, runs `check` with the clock set to the start and to the end of `day`. Succeeds if
-/// either passes, because the event states no time of day. Otherwise fails with the reason of `check`, in `field`.
+/// Runs `check` with the clock set to the start and to the end of `day`. Succeeds if either passes, because an event
+/// states no time of day. Otherwise fails with the reason of `check`, in `field`.
+Result<void> require_allowed_during(const Context& context, std::int32_t day, std::string_view field,
+                                    const std::function<Result<void>(const Context&)>& check);
+/// Runs require_allowed_during() if the event is entered late, and succeeds otherwise.
 Result<void> require_allowed_on_day(const Context& context, std::int32_t day, std::string_view field,
                                     const std::function<Result<void>(const Context&)>& check);
 

@@ -40,6 +40,11 @@ Result<void> check_withdrawal(const Context& context, const v1::CertificateRecor
     return fail(Reason::WRONG_STATE, "number",
                 "the receipt cannot be withdrawn, because a re-export draws on these goods (its certificate lists them "
                 "as a source). If the re-export has not been shipped, void its certificate and try again.");
+  if (certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY &&
+      !acts_for(context, context.signer.party(), certificate.exporter()))
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
+                "the exporter recorded this receipt from paper, so you cannot withdraw it. If it is wrong, attach a "
+                "note to the certificate (event cert.note).");
   if (certificate.receiving_body() != context.signer.holder())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({"a receipt must be withdrawn by the office that confirmed it (",
@@ -74,10 +79,13 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
   auto& closing = *certificate.mutable_closing();
   const auto agrees = [&](const std::string& side) { return std::ranges::find(closing, side) != closing.end(); };
   bool is_new = false;
+  std::string represented;
   for (const std::string& side : {certificate.exporter(), certificate.importer()}) {
-    if (agrees(side) || !acts_for(context, party, side)) continue;
+    // A side that is not connected cannot sign, so the other side's word closes the certificate.
+    if (agrees(side) || !(acts_for(context, party, side) || is_unconnected(context, side))) continue;
     *closing.Add() = side;
     is_new = true;
+    if (is_unconnected(context, side)) represented = side;
   }
   if (!is_new)
     return fail(Reason::EXISTS_ALREADY, "number",
@@ -86,7 +94,7 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
                         "when both the exporter and the importer have agreed."}));
   if (agrees(certificate.exporter()) && agrees(certificate.importer()))
     certificate.set_state(v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
-  store_certificate(context, certificate, event.cause());
+  store_certificate(context, certificate, event.cause(), represented);
   return {};
 }
 

@@ -82,8 +82,8 @@ void close_reports(const Context& context, const v1::IncidentClose& event, v1::I
   bool all_closed = true;
   for (v1::IncidentEntry& report : *record.mutable_reports()) {
     const std::string exporter = claimed_exporter(context, record, report);
-    const bool exporter_responded =
-        has_responded_since(record, exporter, report.at_ms()) || !is_member(context, exporter);
+    const bool exporter_responded = has_responded_since(record, exporter, report.at_ms()) ||
+                                    !is_member(context, exporter) || is_unconnected(context, exporter);
     if (report.closed_ms() == 0 && has_responded_since(record, report.reporter(), report.at_ms()) && exporter_responded)
       report.set_closed_ms(context.now.value);
     all_closed = all_closed && report.closed_ms() != 0;

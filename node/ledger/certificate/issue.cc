@@ -7,6 +7,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
@@ -14,6 +15,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/lookups/traders.h"
@@ -57,52 +59,67 @@ Result<void> check_importer(const Context& context, const v1::CertificateIssue& 
   return {};
 }
 
-Result<void> check_amounts(const v1::CertificateIssue& event) {
-  TRY(require_weight(event.weight_centicarats()));
-  TRY(require_value(event.value_cents()));
-  if (event.parcels() < 1) return fail(Reason::BAD_AMOUNT, "parcels", "a shipment must have at least one parcel");
-  TRY(require_received_parcels(event.parcels()));
-  TRY(require_line_amounts(event.hs_lines()));
-  return require_lines_add_up(event.hs_lines(), event.weight_centicarats(), event.value_cents());
+/// Returns the origins that the event states, which are none for a mixed parcel without a list.
+Result<OriginSet> stated_origins(const v1::CertificateIssue& event) {
+  const OriginSet listed = listed_origins(event);
+  if (event.origin().empty()) return listed;
+  if (listed.empty() || listed.single() == event.origin()) return OriginSet{{event.origin()}, false};
+  return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
+              concat({"the origin is ", event.origin(), ", but the list of origins is ", listed.to_string(),
+                      ". Give either the only origin or the list."}));
 }
 
-Result<void> prove_production(const Context& context, const v1::CertificateIssue& event) {
+std::string origin_field(const v1::CertificateIssue& event) {
+  return event.origin().empty() && !listed_origins(event).empty() ? "origins" : "origin";
+}
+
+Result<void> prove_production(const Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
   if (event.sources_size() != 0)
     return fail(Reason::ORIGIN_NOT_PROVEN, "sources",
                 "a certificate for production (diamonds mined in your own territory) must not list sources. Remove the "
                 "sources, or set the basis to reexport.");
-  if (event.origin().empty())
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
+  if (stated.empty() || stated.has_unknown)
+    return fail(Reason::ORIGIN_NOT_PROVEN, stated.has_unknown ? "unknown_origin" : "origin",
                 concat({"a certificate for production (diamonds mined in your own territory) needs an origin. Give the "
                         "territory of ",
                         context.signer.party(), " where the diamonds were mined."}));
-  if (territory_holder(context, event.origin()) != context.signer.party())
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"for diamonds that you export as your own production, the origin must be a territory of ",
-                        context.signer.party(), ", but is \"", event.origin(),
-                        "\". Correct the origin, or set the basis to reexport."}));
+  for (const std::string& origin : stated.known)
+    if (territory_holder(context, origin) != context.signer.party())
+      return fail(Reason::ORIGIN_NOT_PROVEN, origin_field(event),
+                  concat({"for diamonds that you export as your own production, the origin must be a territory of ",
+                          context.signer.party(), ", but is \"", origin,
+                          "\". Correct the origin, or set the basis to reexport."}));
   return {};
 }
 
-Result<void> prove_reexport(Context& context, const v1::CertificateIssue& event) {
-  TRY_ASSIGN(const std::string proven, draw_sources(context, event));
-  if (event.origin() != proven)
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-                concat({"the origin \"", event.origin(), "\" does not match the sources, ",
-                        proven.empty() ? "which are of mixed origin. Leave the origin empty"
-                                       : "which all have the same origin. Set the origin to ",
-                        proven, "."}));
-  return {};
+Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& event) {
+  TRY_ASSIGN(OriginSet proven, draw_sources(context, event));
+  if (const OriginSet listed = listed_origins(event); !listed.empty()) {
+    if (listed == proven) return proven;
+    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
+                concat({"the list of origins (", listed.to_string(), ") must equal the origins of the sources (",
+                        proven.to_string(), "). Correct the list or the sources, or omit the list."}));
+  }
+  // Released clients state no list. Their mixed parcels still get all origins of their sources.
+  const std::string single = proven.single();
+  if (event.origin() == single) return proven;
+  return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
+              concat({"the origin \"", event.origin(), "\" does not match the sources, ",
+                      single.empty() ? "which are of mixed origin. Leave the origin empty"
+                                     : "which all have the same origin. Set the origin to ",
+                      single, "."}));
 }
 
-Result<void> check_origin(Context& context, const v1::CertificateIssue& event) {
-  if (!event.origin().empty())
-    if (const auto embargo = origin_embargo(context, event.origin()))
-      return fail(Reason::ORIGIN_EMBARGOED, "origin",
-                  concat({"the measure ", embargo->id(), " bans trade in diamonds from ", event.origin()}));
-  if (event.basis() == v1::BASIS_PRODUCTION) return prove_production(context, event);
+/// Returns the origins of the goods, and draws the carats of a re-export from its sources.
+Result<OriginSet> prove_origins(Context& context, const v1::CertificateIssue& event) {
+  TRY_ASSIGN(OriginSet stated, stated_origins(event));
+  TRY(require_no_embargo(context, stated, origin_field(event)));
   if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event);
-  return fail(Reason::ORIGIN_NOT_PROVEN, "basis", "the basis is missing or invalid. Set it to production or reexport.");
+  if (event.basis() != v1::BASIS_PRODUCTION)
+    return fail(Reason::ORIGIN_NOT_PROVEN, "basis",
+                "the basis is missing or invalid. Set it to production or reexport.");
+  TRY(prove_production(context, event, stated));
+  return stated;
 }
 
 v1::CertificateRecord record_of(const Context& context, const v1::CertificateIssue& event) {
@@ -127,6 +144,7 @@ v1::CertificateRecord record_of(const Context& context, const v1::CertificateIss
   record.set_issued_ms(context.now.value);
   record.set_zone(event.zone());
   record.set_late_cause(event.late_cause());
+  if (context.has(RulesFeature::kUnconnectedParticipants)) record.set_vouched_by(v1::VOUCHER_EXPORTER);
   return record;
 }
 
@@ -140,17 +158,11 @@ void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord
   *record.mutable_approvers() = measure->approvers();
 }
 
-/// Fails with UNKNOWN_TRADER if the certificate names an unregistered trader. An unregistered importing trader has no
-/// key, and so could never acknowledge receipt.
 Result<void> check_traders(const Context& context, const v1::CertificateIssue& event) {
-  const auto check = [&](const std::string& participant, const std::string& trader,
-                         std::string_view field) -> Result<void> {
-    if (trader.empty() || is_registered_trader(context, participant, trader)) return {};
-    return fail(Reason::UNKNOWN_TRADER, std::string(field),
-                concat({participant, " has not registered the trader ", trader}));
-  };
-  TRY(check(context.signer.party(), event.exporter_trader(), "exporter_trader"));
-  return check(event.importer(), event.importer_trader(), "importer_trader");
+  TRY(require_registered_trader(context, context.signer.party(), event.exporter_trader(), "exporter_trader"));
+  Result<void> known = require_registered_trader(context, event.importer(), event.importer_trader(), "importer_trader");
+  // An importer that is not connected has registered no traders.
+  return !known && is_unconnected(context, event.importer()) ? Result<void>() : known;
 }
 
 }  // namespace
@@ -159,7 +171,7 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_exporter(context, event));
   TRY(check_number(context, event));
   TRY(check_importer(context, event));
-  TRY(check_amounts(event));
+  TRY(require_declared_amounts(event.weight_centicarats(), event.value_cents(), event.parcels(), event.hs_lines()));
   const std::int32_t late_days = event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day());
   if (auto dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days); !dates) {
     const bool is_late = dates.error().field == "issue_day" && event.issue_day() < today(context);
@@ -168,16 +180,18 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
           ". Correct the date or, to enter an older printed certificate, give the reason for the delay (late_cause).";
     return dates;
   }
-  TRY(check_origin(context, event));
+  TRY_ASSIGN(const OriginSet origins, prove_origins(context, event));
   if (event.basis() == v1::BASIS_PRODUCTION) TRY(require_open_zone(context, context.signer.party(), event.zone()));
   TRY(check_traders(context, event));
 
   v1::CertificateRecord record = record_of(context, event);
+  if (context.has(RulesFeature::kOriginSets)) set_origins(record, origins);
   TRY(require_allowed_on_day(context, event.issue_day(), "issue_day", [&](const Context& then) -> Result<void> {
     TRY(require_may_trade(then, record));
     return require_own_number(then, event.number());
   }));
   await_coapproval_if_monitored(context, record);
+  flag_if_recorded(context, record);
   store_certificate(context, record);
   return {};
 }

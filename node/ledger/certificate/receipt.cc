@@ -88,6 +88,7 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
   certificate.set_received_value_cents(figures.value_cents);
   certificate.set_received_parcels(figures.parcels);
   certificate.set_receiving_body(std::string(office));
+  if (context.has(RulesFeature::kUnconnectedParticipants)) certificate.set_receipt_vouched_by(v1::VOUCHER_IMPORTER);
 }
 
 void clear_receipt(v1::CertificateRecord& certificate) {
@@ -97,6 +98,8 @@ void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.clear_received_centicarats();
   certificate.clear_received_value_cents();
   certificate.clear_received_parcels();
+  certificate.clear_receipt_vouched_by();
+  certificate.clear_receipt_digest();
 }
 
 bool can_hold_unchecked(const v1::CertificateRecord& certificate) {

@@ -3,6 +3,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 
@@ -38,18 +39,21 @@ Result<void> retract_acknowledgement(const Context& context, v1::CertificateReco
 /// policy:
 /// - authority_only: the state does not change.
 /// - importer_then_authority: the goods go on hold if they differ from the declaration by more than the tolerance.
-/// - importer_suffices: the receipt is confirmed, even if goods are missing. Excess weight puts the goods on hold
-///   instead.
+/// - importer_suffices: the receipt is confirmed, even if goods are missing. Excess weight, a ban or a duplicate number
+///   puts the goods on hold instead.
 /// Held goods stay held under every policy, because only the importing office can end a hold.
 void apply_policy(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures) {
   const v1::ReceiptPolicy policy = receipt_policy(context.transaction, certificate.importer(), context.now);
   if (policy == v1::RECEIPT_POLICY_AUTHORITY_ONLY || certificate.state() == v1::CERTIFICATE_STATE_HELD) return;
   const bool excess = exceeds_declared(context, certificate, figures.weight_centicarats);
   const bool missing = is_incomplete(context, certificate, figures);
-  if (policy == v1::RECEIPT_POLICY_IMPORTER_SUFFICES && !excess) {
+  const bool confirms = policy == v1::RECEIPT_POLICY_IMPORTER_SUFFICES && !excess;
+  const bool needs_office = confirms && context.has(RulesFeature::kOriginSets) &&
+                            (certificate.presented_twice() || !require_no_ban(context, certificate));
+  if (confirms && !needs_office) {
     confirm_with(context, certificate, figures, "");
     certificate.set_unchecked(true);
-  } else if (excess || missing) {
+  } else if (excess || missing || needs_office) {
     certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   }
 }

@@ -67,6 +67,10 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
 
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
+  if (is_unconnected(context, certificate.importer()))
+    return fail(Reason::NOT_CONNECTED, "number",
+                concat({"the importer, ", certificate.importer(),
+                        ", does not use this ledger. Record its import confirmation instead (event receipt.record)."}));
   TRY(require_named_office(context.signer, event.body()));
   TRY(require_unconfirmed(context, certificate));
   // The importer's date can be behind the exporter's.
@@ -76,6 +80,10 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY(require_valid_figures(context, figures));
   TRY(require_no_excess(context, certificate, figures.weight_centicarats));
   TRY(require_acknowledgement(context, certificate, event));
+  if (certificate.presented_twice() && event.cause().empty())
+    return fail(Reason::DUPLICATE_NUMBER, "cause",
+                "another certificate with this number has been presented. Ask the exporter which one is genuine. If it "
+                "is this one, give the reason in the field \"cause\".");
   TRY(require_no_ban(context, certificate));
   note_measures(context, certificate);
 

@@ -11,17 +11,45 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
 #include "proto/digest.h"
 #include "proto/schema.h"
 
 namespace kimberlite::ledger {
+namespace {
+
+/// Returns the side whose event this is, if the other side signs it on its behalf. Otherwise returns "".
+std::string represented_side(const Context& context, const v1::CertificateRecord& certificate) {
+  if (!context.has(RulesFeature::kUnconnectedParticipants)) return {};
+  const v1::EventOption::Signer signer = event_kind_named(context.event_name)->option->signed_by();
+  if (signer != v1::EventOption::IMPORTING_BODY && signer != v1::EventOption::EXPORTING_BODY) return {};
+  const std::string& side = signer == v1::EventOption::IMPORTING_BODY ? certificate.importer() : certificate.exporter();
+  return acts_for(context, context.signer.party(), side) ? std::string() : side;
+}
+
+}  // namespace
+
+std::optional<std::string> own_recording_id(const Context& context, std::string_view number) {
+  if (!context.has(RulesFeature::kUnconnectedParticipants)) return std::nullopt;
+  return own_recording(recordings_of(context.transaction, number), context.signer.party());
+}
 
 Result<v1::CertificateRecord> load_certificate(const Context& context, std::string_view number) {
   std::optional<v1::CertificateRecord> certificate = context.transaction.find<v1::CertificateRecord>(number);
-  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
-  return *std::move(certificate);
+  if (certificate) return *std::move(certificate);
+  if (const auto id = own_recording_id(context, number))
+    return fail(Reason::UNKNOWN_CERTIFICATE, "number",
+                concat({"the certificate ", number, " was recorded from paper. Name it by its id, ", *id, "."}));
+  if (context.has(RulesFeature::kUnconnectedParticipants) && is_certificate_number(number))
+    if (const std::string exporter = prefix_holder(context, number); is_unconnected(context, exporter))
+      return fail(
+          Reason::UNKNOWN_CERTIFICATE, "number",
+          concat({exporter, " does not use this ledger, and ", context.signer.party(), " has not recorded ", number,
+                  ". The importing office must record the printed certificate first ", "(event cert.record)."}));
+  return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
 }
 
 Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::string_view number) {
@@ -38,12 +66,14 @@ Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::stri
 Result<v1::CertificateRecord> load_as_importer(const Context& context, std::string_view number) {
   Result<v1::CertificateRecord> certificate = load_certificate(context, number);
   if (!certificate) return certificate;
-  if (!acts_for(context, context.signer.party(), certificate->importer()))
-    return fail(Reason::NOT_IMPORTING_AUTHORITY, "number",
-                concat({"this event must be signed by an office of the importer, ", certificate->importer(),
-                        ", not by ", context.signer.party()}));
-  TRY(require_importing_office(context.signer));
-  return certificate;
+  if (acts_for(context, context.signer.party(), certificate->importer())) {
+    TRY(require_importing_office(context.signer));
+    return certificate;
+  }
+  if (is_unconnected(context, certificate->importer())) return load_as_exporter(context, number);
+  return fail(Reason::NOT_IMPORTING_AUTHORITY, "number",
+              concat({"this event must be signed by an office of the importer, ", certificate->importer(), ", not by ",
+                      context.signer.party()}));
 }
 
 Result<void> require_either_side(const Context& context, const v1::CertificateRecord& certificate) {
@@ -78,13 +108,15 @@ std::string state_label(v1::CertificateState state) {
   return absl::AsciiStrToLower(std::string(state_name(state)));
 }
 
-void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause) {
+void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause,
+                       std::string_view on_behalf_of) {
   v1::HistoryLine& line = *certificate.add_history();
   line.set_event(std::string(context.event_name));
   line.set_by(context.signer.party());
   line.set_holder(context.signer.holder());
   line.set_at_ms(context.now.value);
   line.set_cause(std::string(cause));
+  line.set_on_behalf_of(on_behalf_of.empty() ? represented_side(context, certificate) : std::string(on_behalf_of));
   line.set_envelope_id(std::string(context.envelope_id.view()));
   context.transaction.store(key_of<v1::CertificateRecord>(certificate.number()), certificate);
 }

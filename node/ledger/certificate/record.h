@@ -1,6 +1,8 @@
 // Loads and stores certificate records, and checks the signer and the certificate's state. Thread-safe: no state.
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
@@ -9,6 +11,9 @@
 
 namespace kimberlite::ledger {
 
+/// Returns the id under which the signer's participant has recorded a printed number, or nullopt if it has not.
+std::optional<std::string> own_recording_id(const Context& context, std::string_view number);
+
 /// Loads a certificate without checking the signer. Fails with UNKNOWN_CERTIFICATE.
 Result<v1::CertificateRecord> load_certificate(const Context& context, std::string_view number);
 /// Loads a certificate, and checks that the signer is an exporting office of the participant that exports the goods.
@@ -16,7 +21,7 @@ Result<v1::CertificateRecord> load_certificate(const Context& context, std::stri
 Result<v1::CertificateRecord> load_as_exporter(const Context& context, std::string_view number);
 /// Loads a certificate, and checks that the signer is an importing office of the participant that imports the goods.
 /// Fails with UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY (another participant) or SIGNER_NOT_AUTHORISED (a key
-/// without that role).
+/// without that role). If the importer is not connected, an exporting office of the exporter signs on its behalf.
 Result<v1::CertificateRecord> load_as_importer(const Context& context, std::string_view number);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the signer is an exporting office of the exporter or an importing office of
@@ -32,7 +37,9 @@ std::string_view state_name(v1::CertificateState state);
 /// Returns the name of a state as users see it, such as "shipped".
 std::string state_label(v1::CertificateState state);
 
-/// Appends the current event to the certificate's history and stores the certificate.
-void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {});
+/// Appends the current event to the certificate's history and stores the certificate. `on_behalf_of` names the
+/// unconnected participant whose act the event reports. Omit it if one side signs an event of the other side.
+void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {},
+                       std::string_view on_behalf_of = {});
 
 }  // namespace kimberlite::ledger

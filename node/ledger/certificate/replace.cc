@@ -5,6 +5,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
@@ -50,6 +51,7 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.set_issued_ms(context.now.value);
   record.set_replaces(event.replaces());
   record.clear_history();
+  flag_if_recorded(context, record);
   store_certificate(context, record);
 
   lost.set_state(v1::CERTIFICATE_STATE_REPLACED);

@@ -32,15 +32,15 @@ Result<void> require_drawable(const Context& context, std::string_view holder, s
   return {};
 }
 
-Result<std::string> draw_lot(Context& context, v1::LotRecord lot, const v1::Source& source) {
+Result<OriginSet> draw_lot(Context& context, v1::LotRecord lot, const v1::Source& source) {
   const std::int64_t balance = lot.weight_centicarats() - lot.drawn_centicarats();
   TRY(require_drawable(context, lot.holder(), balance, source));
   lot.set_drawn_centicarats(lot.drawn_centicarats() + source.weight_centicarats());
   context.transaction.store(key_of<v1::LotRecord>(lot.lot()), lot);
-  return lot.origin();
+  return origins_of(lot);
 }
 
-Result<std::string> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source) {
+Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source) {
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the source ", source.number(), " is ", state_label(import.state()),
@@ -48,51 +48,62 @@ Result<std::string> draw_import(Context& context, v1::CertificateRecord import, 
                         "or, if you have received and accepted these goods, confirm their receipt first."}));
   const std::int64_t balance = import.received_centicarats() - import.drawn_centicarats();
   TRY(require_drawable(context, import.importer(), balance, source));
+  if (import.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
+    return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
+                concat({"the exporter recorded the receipt of ", source.number(), " before ", import.importer(),
+                        " connected, so it cannot be a source. Draw these goods from your opening stock."}));
+  if (import.has_contest())
+    return fail(Reason::SOURCE_FROZEN, "number",
+                concat({"the exporter, ", import.exporter(), ", contests the source ", source.number()}));
   import.set_drawn_centicarats(import.drawn_centicarats() + source.weight_centicarats());
   context.transaction.store(key_of<v1::CertificateRecord>(import.number()), import);
-  return import.origin();
+  return origins_of(import);
 }
 
-Result<std::string> draw_any(Context& context, const v1::Source& source) {
+Result<OriginSet> draw_any(Context& context, const v1::Source& source) {
   if (auto lot = context.transaction.find<v1::LotRecord>(source.number()))
     return draw_lot(context, *std::move(lot), source);
   if (auto import = context.transaction.find<v1::CertificateRecord>(source.number()))
     return draw_import(context, *std::move(import), source);
+  if (const auto id = own_recording_id(context, source.number()))
+    return fail(Reason::SOURCE_UNKNOWN, "number",
+                concat({"the source ", source.number(), " was recorded from paper. Name it by its id, ", *id, "."}));
   return fail(Reason::SOURCE_UNKNOWN, "number",
               concat({"the source ", source.number(),
                       " is not on the ledger, either as a certificate or as a lot of opening stock (diamonds that a "
                       "participant had when it joined). Check the source's number."}));
 }
 
-/// Deducts carats from one source of a re-export, and returns the source's origin. Rejects an embargoed source, because
-/// its stones could otherwise be exported in a parcel of mixed origin.
-Result<std::string> draw(Context& context, const v1::Source& source) {
-  Result<std::string> origin = draw_any(context, source);
-  if (!origin || origin->empty()) return origin;
-  if (const auto embargo = origin_embargo(context, *origin))
-    return fail(Reason::ORIGIN_EMBARGOED, "number",
-                concat({"the source ", source.number(), " originates in ", *origin, ", and the measure ", embargo->id(),
-                        " bans trade in diamonds from there"}));
-  return origin;
+/// Deducts carats from one source of a re-export, and adds its origins to `origins`. Rejects an embargoed source,
+/// because its stones could otherwise be exported in a parcel of mixed origin.
+Result<void> draw(Context& context, const v1::Source& source, OriginSet& origins) {
+  TRY_ASSIGN(const OriginSet drawn, draw_any(context, source));
+  for (const std::string& origin : drawn.known) {
+    // Older rules versions look up the embargo for every source, and lookups count towards the work limit.
+    if (context.has(RulesFeature::kOriginSets) && origins.known.contains(origin)) continue;
+    if (const auto embargo = origin_embargo(context, origin))
+      return fail(Reason::ORIGIN_EMBARGOED, "number",
+                  concat({"the source ", source.number(),
+                          drawn.single().empty() ? " contains diamonds from " : " originates in ", origin,
+                          ", and the measure ", embargo->id(), " bans trade in diamonds from there"}));
+  }
+  origins.add(drawn);
+  return {};
 }
 
 }  // namespace
 
-Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& event) {
+Result<OriginSet> draw_sources(Context& context, const v1::CertificateIssue& event) {
   std::int64_t total = 0;
-  std::optional<std::string> common;
-  bool mixed = false;
+  OriginSet origins;
   for (int index = 0; index < event.sources_size(); ++index) {
     const v1::Source& source = event.sources(index);
     TRY(context.transaction.check_work());
-    Result<std::string> origin = draw(context, source);
-    if (!origin) {
-      Error& error = origin.error();
+    if (Result<void> drawn = draw(context, source, origins); !drawn) {
+      Error& error = drawn.error();
       return fail(error.reason, concat({"sources[", std::to_string(index), "].", error.field}),
                   std::move(error.message));
     }
-    mixed = mixed || (common && *common != *origin);
-    common = *std::move(origin);
     const std::optional<std::int64_t> next = checked_add(total, source.weight_centicarats());
     if (!next) return fail(Reason::BAD_AMOUNT, "sources", "the total weight drawn from the sources is too large");
     total = *next;
@@ -102,7 +113,7 @@ Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& e
         Reason::SOURCES_NOT_EQUAL, "sources",
         concat({"the weights drawn from the sources add up to ", format_hundredths(total),
                 " ct, but the certificate's weight is ", format_hundredths(event.weight_centicarats()), " ct"}));
-  return mixed || !common ? std::string() : *std::move(common);
+  return origins;
 }
 
 void return_draws(Context& context, const v1::CertificateRecord& certificate) {

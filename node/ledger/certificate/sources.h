@@ -3,9 +3,8 @@
 // never exceeds its weight. Thread-safe: no state.
 #pragma once
 
-#include <string>
-
 #include "node/ledger/context.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::v1 {
@@ -16,12 +15,12 @@ class CertificateRecord;
 namespace kimberlite::ledger {
 
 /// Draws carats from each source of a re-export, in list order. A source that is listed twice is drawn twice. Returns
-/// the origin that all sources share, or "" if it is mixed or unknown.
+/// the union of the sources' origins.
 ///
 /// Each source can fail with TOO_COSTLY (the envelope's work limit), SOURCE_UNKNOWN, SOURCE_NOT_CONFIRMED,
-/// SOURCE_NOT_HELD, SOURCE_OVERDRAWN or ORIGIN_EMBARGOED. Fails with SOURCES_NOT_EQUAL if the total differs from the
-/// certificate's weight.
-Result<std::string> draw_sources(Context& context, const v1::CertificateIssue& event);
+/// SOURCE_NOT_HELD, SOURCE_OVERDRAWN, SOURCE_FROZEN or ORIGIN_EMBARGOED. Fails with SOURCES_NOT_EQUAL if the total
+/// differs from the certificate's weight.
+Result<OriginSet> draw_sources(Context& context, const v1::CertificateIssue& event);
 
 /// Credits the carats of a re-export back to the sources that they were drawn from. The envelope's work limit is not
 /// checked here: source records only grow, so TOO_COSTLY could make a certificate impossible to void. REQUIRES: the

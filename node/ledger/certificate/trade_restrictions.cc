@@ -3,16 +3,24 @@
 #include <algorithm>
 #include <string>
 
-#include "kimberlite/v1/measures.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "proto/digest.h"
 
 namespace kimberlite::ledger {
+
+Result<void> require_no_embargo(const Context& context, const OriginSet& origins, std::string_view field) {
+  for (const std::string& origin : origins.known)
+    if (const auto embargo = origin_embargo(context, origin))
+      return fail(Reason::ORIGIN_EMBARGOED, std::string(field),
+                  concat({"the measure ", embargo->id(), " bans trade in diamonds from ", origin}));
+  return {};
+}
 
 Result<void> require_may_trade(const Context& context, const v1::CertificateRecord& certificate) {
   const std::string exporter = acting_participant(context, certificate.exporter());
@@ -27,10 +35,7 @@ Result<void> require_may_trade(const Context& context, const v1::CertificateReco
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "number",
                 concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
-  if (!certificate.origin().empty())
-    if (const auto embargo = origin_embargo(context, certificate.origin()))
-      return fail(Reason::ORIGIN_EMBARGOED, "number",
-                  concat({"the measure ", embargo->id(), " bans trade in diamonds from ", certificate.origin()}));
+  TRY(require_no_embargo(context, origins_of(certificate), "number"));
   const bool production = certificate.basis() == v1::BASIS_PRODUCTION;
   return production ? require_open_zone(context, exporter, certificate.zone()) : Result<void>();
 }
@@ -58,17 +63,14 @@ void note_measures(const Context& context, v1::CertificateRecord& certificate) {
     if (measure && std::ranges::find(noted, measure->id()) == noted.end()) *noted.Add() = measure->id();
   };
   note(trade_bar(context, certificate.exporter()));
-  if (!certificate.origin().empty()) note(origin_embargo(context, certificate.origin()));
+  const OriginSet origins = origins_of(certificate);
+  for (const std::string& origin : origins.known) note(origin_embargo(context, origin));
 }
 
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate) {
-  if (!context.has(RulesFeature::kImportBans) || certificate.origin().empty()) return {};
-  const std::string& importer = context.signer.party();
-  const auto ban = context.transaction.find<v1::BanRecord>(concat({importer, "-", certificate.origin()}));
-  if (!ban || ban->to_ms() != 0 || ban->from_ms() > certificate.shipped_ms()) return {};
-  return fail(Reason::IMPORTER_RULE, "number",
-              concat({importer, " bans imports of diamonds from ", certificate.origin(),
-                      " (legal basis: ", ban->instrument(), ")"}));
+  const auto ban = find_import_ban(context.transaction, context.rules_version, context.signer.party(), certificate);
+  if (!ban) return {};
+  return fail(Reason::IMPORTER_RULE, "number", ban->description);
 }
 
 }  // namespace kimberlite::ledger

@@ -4,9 +4,13 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::ledger {
+
+/// Fails with ORIGIN_EMBARGOED in `field` if an embargo covers one of the origins.
+Result<void> require_no_embargo(const Context& context, const OriginSet& origins, std::string_view field);
 
 /// Checks that the goods may be shipped now. Since issue, either party may have left the scheme, or a measure may have
 /// been imposed on the exporter, the importer or the origin. Goods that are already shipped may still be received.
@@ -22,8 +26,7 @@ Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const 
 /// goods for inspection: a shipment that left before a measure began is not refused.
 void note_measures(const Context& context, v1::CertificateRecord& certificate);
 
-/// Fails with IMPORTER_RULE if the importing participant bans goods of the certificate's origin. Goods that were
-/// shipped before the ban began are exempt.
+/// Fails with IMPORTER_RULE if the signer's participant bans the goods. See find_import_ban().
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -2,6 +2,7 @@
 // sources, and the number stays used.
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
@@ -18,13 +19,21 @@ Result<v1::CertificateRecord> load_unshipped(const Context& context, std::string
   return certificate;
 }
 
+void end_unshipped(Context& context, v1::CertificateRecord& certificate, v1::CertificateState state,
+                   std::string_view cause) {
+  return_draws(context, certificate);
+  certificate.set_state(state);
+  const bool was_flagged = certificate.presented_twice();
+  certificate.set_presented_twice(false);
+  store_certificate(context, certificate, cause);
+  if (was_flagged) unflag_last_duplicate(context, certificate.number());
+}
+
 }  // namespace
 
 Result<void> apply(Context& context, const v1::CertificateVoid& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_unshipped(context, event.number()));
-  return_draws(context, certificate);
-  certificate.set_state(v1::CERTIFICATE_STATE_VOIDED);
-  store_certificate(context, certificate, event.cause());
+  end_unshipped(context, certificate, v1::CERTIFICATE_STATE_VOIDED, event.cause());
   return {};
 }
 
@@ -33,9 +42,7 @@ Result<void> apply(Context& context, const v1::CertificateExpire& event) {
   if (today(context) <= certificate.expiry_day())
     return fail(Reason::NOT_EXPIRED, "number",
                 concat({"the certificate is valid until the end of ", format_date(certificate.expiry_day())}));
-  return_draws(context, certificate);
-  certificate.set_state(v1::CERTIFICATE_STATE_EXPIRED);
-  store_certificate(context, certificate, event.cause());
+  end_unshipped(context, certificate, v1::CERTIFICATE_STATE_EXPIRED, event.cause());
   return {};
 }
 

@@ -22,6 +22,7 @@ v1::ChairRecord load_chair(const Context& context) {
 Result<void> check_eligible(const Context& context, const std::string& code) {
   const auto refuse = [&](std::string_view why) { return fail(Reason::NOT_ELIGIBLE, "code", concat({code, why})); };
   if (!is_member(context, code)) return refuse(" is not currently a participant. Name a current participant.");
+  TRY(require_connected(context, code, "code"));
   if (const auto measure = trade_bar(context, code))
     return refuse(concat({" is barred from trade by the measure ", measure->id(), ". Name another participant."}));
   return {};

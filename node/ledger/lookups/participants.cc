@@ -12,14 +12,33 @@
 
 namespace kimberlite::ledger {
 
-bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs time) {
-  const auto participant = transaction.find<v1::ParticipantRecord>(code);
+namespace {
+
+bool was_member(const std::optional<v1::ParticipantRecord>& participant, TimeMs time) {
   if (!participant) return false;
   if (participant->admitted_ms() <= time.value)
     return participant->withdrawn_ms() == 0 || time.value < participant->withdrawn_ms();
   return std::ranges::any_of(participant->past(), [time](const v1::RollPeriod& period) {
     return period.from_ms() <= time.value && time.value < period.to_ms();
   });
+}
+
+}  // namespace
+
+bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs time) {
+  return was_member(transaction.find<v1::ParticipantRecord>(code), time);
+}
+
+bool is_unconnected(const Context& context, std::string_view code) {
+  if (!context.has(RulesFeature::kUnconnectedParticipants)) return false;
+  const auto participant = context.transaction.find<v1::ParticipantRecord>(code);
+  return participant && participant->unconnected();
+}
+
+Result<void> require_connected(const Context& context, std::string_view code, std::string_view field) {
+  if (!is_unconnected(context, code)) return {};
+  return fail(Reason::NOT_CONNECTED, std::string(field),
+              concat({code, " is not connected to this ledger, so it cannot sign, respond or hold a role"}));
 }
 
 bool is_member(const Context& context, std::string_view code) {
@@ -30,7 +49,10 @@ bool is_member(const Context& context, std::string_view code) {
 int member_count(const Context& context) {
   int count = 0;
   for (char first = 'A'; first <= 'Z'; ++first)
-    for (char second = 'A'; second <= 'Z'; ++second) count += is_member(context, std::string{first, second}) ? 1 : 0;
+    for (char second = 'A'; second <= 'Z'; ++second) {
+      const auto participant = context.transaction.find<v1::ParticipantRecord>(std::string{first, second});
+      if (was_member(participant, context.now) && !participant->unconnected()) ++count;
+    }
   return count;
 }
 
@@ -62,7 +84,8 @@ TimeMs joined_ledger_at(const Context& context, std::string_view participant) {
   const std::int64_t noted_ms = network.clock() == v1::CLOCK_REPLAY ? 0 : network.rules().block_ms();
   const std::int64_t began_ms = network.began_ms() != 0 ? network.began_ms() : noted_ms;
   const auto record = context.transaction.find<v1::ParticipantRecord>(participant);
-  return TimeMs{std::max(began_ms, record ? record->admitted_ms() : 0)};
+  return TimeMs{record ? std::max({began_ms, record->admitted_ms(), record->connected_ms()})
+                       : std::max<std::int64_t>(began_ms, 0)};
 }
 
 bool signed_by_root_or_observer(const Context& context) {

@@ -16,7 +16,12 @@ bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs 
 /// Returns true if the participant is a member at the ledger's time. A pending withdrawal does not change that.
 bool is_member(const Context& context, std::string_view code);
 
-/// Returns the number of participants that are members now.
+/// Returns true if `code` is listed as a participant of the scheme that has no key on the ledger.
+bool is_unconnected(const Context& context, std::string_view code);
+/// Fails with NOT_CONNECTED in `field` if is_unconnected(). Call it before you give a participant a role or a duty.
+Result<void> require_connected(const Context& context, std::string_view code, std::string_view field);
+
+/// Returns the number of connected participants that are members now. Quorums count only those.
 int member_count(const Context& context);
 
 /// Fails with NOT_A_PARTICIPANT unless the signer's party is a member.
@@ -33,7 +38,8 @@ bool signed_by_representative_of(const Context& context, std::string_view partic
 /// Returns true if a participant's root key or an observer's key signs.
 bool signed_by_root_or_observer(const Context& context);
 
-/// Returns when the participant joined the ledger: at its admission or at the start of the network, whichever is later.
+/// Returns when the participant joined the ledger: the latest of its admission, its connection and the start of the
+/// network.
 TimeMs joined_ledger_at(const Context& context, std::string_view participant);
 
 /// Returns the participant that now acts for `code`: itself, or the participant that it merged into.

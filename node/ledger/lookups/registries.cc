@@ -27,11 +27,15 @@ std::string prefix_holder(const Context& context, std::string_view number) {
 }
 
 Result<void> require_own_number(const Context& context, std::string_view number) {
+  return require_number_of(context, context.signer.party(), number);
+}
+
+Result<void> require_number_of(const Context& context, const std::string& participant, std::string_view number) {
   const std::string_view prefix = number.substr(0, number.find('-'));
   const v1::DatedHolder holder = holder_now(context, prefix_key(prefix)).value_or(v1::DatedHolder());
-  if (holder.participant() != context.signer.party())
+  if (holder.participant() != participant)
     return fail(Reason::PREFIX_MISMATCH, "number",
-                concat({"the prefix ", prefix, " is not assigned to ", context.signer.party(),
+                concat({"the prefix ", prefix, " is not assigned to ", participant,
                         holder.participant().empty() ? "" : ", but to ", holder.participant()}));
   if (!context.has(RulesFeature::kPrefixDigits)) return {};
   const std::size_t digits = holder.digits() == 0 ? kNumberDigits : holder.digits();

@@ -15,8 +15,10 @@ namespace kimberlite::ledger {
 /// Returns the participant that now holds the prefix of a certificate number, or "" if there is none.
 std::string prefix_holder(const Context& context, std::string_view number);
 
-/// Checks that the signer's participant may use this certificate number now. Fails with PREFIX_MISMATCH or
+/// Checks that `participant` may use this certificate number now. Fails with PREFIX_MISMATCH or
 /// MALFORMED_NUMBER (the wrong number of digits for the prefix).
+Result<void> require_number_of(const Context& context, const std::string& participant, std::string_view number);
+/// Runs require_number_of() for the signer's participant.
 Result<void> require_own_number(const Context& context, std::string_view number);
 
 /// Returns the participant that now holds the territory. If the registry has no entry, returns the territory's own

@@ -15,6 +15,13 @@ bool is_registered_trader(const Context& context, std::string_view participant, 
   return record && record->keys() > 0;
 }
 
+Result<void> require_registered_trader(const Context& context, std::string_view participant, std::string_view trader,
+                                       std::string_view field) {
+  if (trader.empty() || is_registered_trader(context, participant, trader)) return {};
+  return fail(Reason::UNKNOWN_TRADER, std::string(field),
+              concat({participant, " has not registered the trader ", trader}));
+}
+
 bool signed_by_office_for_traders(const Context& context) {
   return context.has(RulesFeature::kOfficesManageTraders) && context.signer.kind() == v1::KEY_KIND_BODY;
 }

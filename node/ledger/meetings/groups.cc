@@ -15,6 +15,7 @@ Result<void> apply(Context& context, const v1::GroupAppoint& event) {
                 concat({code, " is not currently a participant. Name a current participant."}));
   };
   TRY(check(event.chair(), "chair"));
+  TRY(require_connected(context, event.chair(), "chair"));
   for (const std::string& member : event.members()) TRY(check(member, "members"));
   for (const std::string& observer : event.observers())
     if (!context.transaction.find<v1::ObserverRecord>(observer))

@@ -78,6 +78,7 @@ Result<void> apply(Context& context, const v1::RecommendationMake& event) {
       !context.transaction.contains(key_of<v1::GroupRecord>(event.owner())))
     return fail(Reason::NOT_FOUND, "owner",
                 concat({event.owner(), " is neither a current participant nor a working group. Check the code."}));
+  TRY(require_connected(context, event.owner(), "owner"));
   v1::RecommendationRecord record;
   record.set_id(event.id());
   record.set_review(event.review());

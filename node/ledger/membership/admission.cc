@@ -14,6 +14,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/membership/candidates.h"
@@ -77,17 +78,7 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
   // Include the participant's own code, because a merger may have assigned that territory to another participant.
   std::set<std::string> territories(event.territories().begin(), event.territories().end());
   territories.insert(event.code());
-  for (const std::string& territory : territories) {
-    const std::string holder = territory_holder(context, territory);
-    if (holder == event.code()) continue;
-    if (holder != parent && is_member(context, holder))
-      return fail(
-          Reason::EXISTS_ALREADY, "territories",
-          concat({territory, " is a territory of ", holder,
-                  ". If the new participant is separating from that participant, name that participant in splits_from. "
-                  "Otherwise, do not use this territory's code for the new participant or its territories."}));
-    assign_territory(context, territory, event.code());
-  }
+  for (const std::string& territory : territories) TRY(claim_territory(context, territory, event.code(), parent));
   if (parent.empty()) return {};
   std::string key = key_of<v1::ParticipantRecord>(parent);
   auto record = context.transaction.load<v1::ParticipantRecord>(key);
@@ -96,11 +87,31 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
   return {};
 }
 
+/// Returns the origins that the admission declares for one lot.
+OriginSet declared_origins(const v1::ParticipantAdmit& event, const v1::OpeningStock& stock) {
+  OriginSet origins;
+  if (!stock.origin().empty()) origins.known.insert(stock.origin());
+  for (const v1::LotOrigin& entry : event.stock_origins()) {
+    if (entry.lot() != stock.lot()) continue;
+    if (entry.origin().empty())
+      origins.has_unknown = true;
+    else
+      origins.known.insert(entry.origin());
+  }
+  if (origins.empty()) origins.has_unknown = true;
+  return origins;
+}
+
 /// Records each item of the new participant's existing stock as an opening lot, from which it can re-export. The
 /// genesis document does the same for the founders.
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
+  for (const v1::LotOrigin& entry : event.stock_origins())
+    if (std::ranges::count(event.stock(), entry.lot(), &v1::OpeningStock::lot) == 0)
+      return fail(Reason::NOT_FOUND, "stock_origins",
+                  concat({"the admission has no lot ", entry.lot(), ". Check the name, or add the lot to the stock."}));
   for (const v1::OpeningStock& stock : event.stock()) {
-    if (is_certificate_number(stock.lot()))
+    if (context.has(RulesFeature::kUnconnectedParticipants) ? is_certificate_id(stock.lot())
+                                                            : is_certificate_number(stock.lot()))
       return fail(Reason::FIELD_OUT_OF_RANGE, "stock",
                   concat({"the lot name ", stock.lot(),
                           " has the form of a certificate number. Choose another name for this lot of the new "
@@ -117,6 +128,7 @@ Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
     lot.set_lot(stock.lot());
     lot.set_holder(event.code());
     lot.set_origin(stock.origin());
+    if (context.has(RulesFeature::kOriginSets)) set_origins(lot, declared_origins(event, stock));
     lot.set_weight_centicarats(stock.weight_centicarats());
     context.transaction.store(key, lot);
   }
@@ -129,11 +141,8 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
   if (before) {
     record.set_root_replacements(before->root_replacements());
     record.set_root_replaced_ms(before->root_replaced_ms());
-    *record.mutable_past() = before->past();
-    v1::RollPeriod& period = *record.add_past();
-    period.set_from_ms(before->admitted_ms());
-    period.set_to_ms(before->withdrawn_ms());
-    period.set_left_by(before->left_by());
+    record.set_connected_ms(before->unconnected() ? context.now.value : before->connected_ms());
+    continue_membership(record, *before);
   }
   if (event.receipt_policy() != v1::RECEIPT_POLICY_UNSPECIFIED) {
     v1::DatedReceiptPolicy& policy = *record.add_receipt_policies();
@@ -155,17 +164,18 @@ void clear_recovery_keys(Context& context, v1::KeyRecord& root) {
   context.transaction.store(signing_key_key(root.public_key()), root);
 }
 
-Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event) {
+/// `connects` is true if the event connects a member, which no measure prevents.
+Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event, bool connects) {
   if (context.has(RulesFeature::kAdmissionNeedsMemberStates) && event.member_states() == 0)
     return fail(Reason::MISSING_FIELD, "member_states",
                 "a participant must represent at least one state. Set member_states to the number of countries that it "
                 "represents, which is 1 for a single country.");
-  if (is_member(context, event.code()))
+  if (is_member(context, event.code()) && !connects)
     return fail(
         Reason::ALREADY_ON_ROLL, "code",
         concat({event.code(), " is already a participant. Check the code of the applicant that you want to admit."}));
   TRY(require_chair(context));
-  if (const auto bar = admission_bar(context, event.code()))
+  if (const auto bar = admission_bar(context, event.code()); bar && !connects)
     return fail(Reason::CANDIDATE_EMBARGOED, "code",
                 concat({event.code(), " cannot be admitted because of the measure ", bar->id()}));
   const std::string holder = last_prefix_holder(context, prefix_of(event)).participant();
@@ -188,6 +198,18 @@ v1::ParticipantRecord admitted_participant(const Context& context, const v1::Par
   return record;
 }
 
+void continue_membership(v1::ParticipantRecord& record, const v1::ParticipantRecord& before) {
+  *record.mutable_past() = before.past();
+  if (before.unconnected() && before.withdrawn_ms() == 0) {
+    record.set_admitted_ms(std::min(record.admitted_ms(), before.admitted_ms()));
+    return;
+  }
+  v1::RollPeriod& period = *record.add_past();
+  period.set_from_ms(before.admitted_ms());
+  period.set_to_ms(before.withdrawn_ms());
+  period.set_left_by(before.left_by());
+}
+
 v1::ValidatorEntry node_of(const v1::ParticipantAdmit& event) {
   v1::ValidatorEntry entry;
   entry.set_participant(event.code());
@@ -197,18 +219,20 @@ v1::ValidatorEntry node_of(const v1::ParticipantAdmit& event) {
 }
 
 Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
-  TRY(check_candidate(context, event));
+  const bool connects = is_unconnected(context, event.code()) && is_member(context, event.code());
+  TRY(check_candidate(context, event, connects));
   TRY(use_adopted_motion(context, event));
   if (context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
     return fail(Reason::PARTICIPANT_EXISTS, "code",
                 concat({event.code(), " is already the code of an observer. Choose another code."}));
   auto before = context.transaction.find<v1::ParticipantRecord>(event.code());
-  TRY(check_root_key(context, event, before.has_value()));
+  const bool has_root_key = before && !before->unconnected();
+  TRY(check_root_key(context, event, has_root_key));
   TRY(check_other_keys(context, event));
   TRY(assign_territories(context, event));
   TRY(put_stock(context, event));
 
-  if (!before) {
+  if (!has_root_key) {
     if (context.has(RulesFeature::kApplicantKeys)) end_application_key(context, event.code(), event.root_key());
     register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   }
@@ -218,7 +242,7 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
     Result<void> stored = set_recovery_key(context, *root, event.next_root_digest());
     if (!stored) return fail(stored.error().reason, "next_root_digest", stored.error().message);
   }
-  end_removal(context, event.code(), event.decision());
+  if (!connects) end_removal(context, event.code(), event.decision());
   store_admission(context, event, std::move(before));
   assign_prefix(context, prefix_of(event), event.code());
   for (const v1::NamedKey& office : event.bodies())

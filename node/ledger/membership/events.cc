@@ -12,6 +12,7 @@ const Subject kMembership =
     handlers_of<v1::KeyRegister, v1::KeyRevoke, v1::NodeRegister, v1::NodeRetire, v1::ParticipantAdmit,
                 v1::ParticipantWithdraw, v1::EvidenceReport, v1::RollApply, v1::RollAssess, v1::ParticipantMerge,
                 v1::ParticipantReceipts, v1::RecognitionDeclare, v1::ObserverAdmit, v1::ObserverLeave, v1::NodeReady,
-                v1::KeySeal, v1::KeyReplace, v1::KeyAssign, v1::KeyApprove, v1::NodeSetAddress>;
+                v1::KeySeal, v1::KeyReplace, v1::KeyAssign, v1::KeyApprove, v1::NodeSetAddress,
+                v1::ParticipantAddUnconnected>;
 
 }  // namespace kimberlite::ledger

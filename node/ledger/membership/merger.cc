@@ -21,6 +21,8 @@ Result<void> check_merger(const Context& context, const v1::ParticipantMerge& ev
     if (!is_member(context, *code))
       return fail(Reason::NOT_A_PARTICIPANT, field,
                   concat({*code, " is not currently a participant. Name a current participant."}));
+  TRY(require_connected(context, event.code(), "code"));
+  TRY(require_connected(context, event.into(), "into"));
   if (event.code() == event.into())
     return fail(Reason::FIELD_OUT_OF_RANGE, "into",
                 concat({event.code(), " cannot merge into itself. Name another participant."}));

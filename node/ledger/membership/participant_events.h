@@ -25,6 +25,10 @@ void end_application_key(Context& context, const std::string& code, const std::s
 /// Handles `roll.assess`, the Participation Committee's assessment of an application. Fails with an error of
 /// require_group_chair(), or with NOT_FOUND (no pending application).
 Result<void> apply(Context& context, const v1::RollAssess& event);
+/// Handles `participant.add_unconnected`. Fails with NOT_CHAIR, NO_ADOPTED_MOTION, ALREADY_CONNECTED,
+/// PARTICIPANT_EXISTS (an observer has the code), FIELD_OUT_OF_RANGE, BAD_DATES, PREFIX_TAKEN, NOT_FOUND or
+/// EXISTS_ALREADY (another member holds a territory).
+Result<void> apply(Context& context, const v1::ParticipantAddUnconnected& event);
 /// Handles `participant.merge`. The merger takes effect once both participants and the Chair have sent this event.
 /// Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (none of the three), WRONG_STATE (under old rules versions,
 /// another merger is pending), EXISTS_ALREADY (the signer has already agreed) or an error of end_membership().

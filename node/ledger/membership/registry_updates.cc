@@ -4,6 +4,9 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 
 namespace kimberlite::ledger {
@@ -34,6 +37,20 @@ void assign_prefix(Context& context, std::string_view prefix, const std::string&
 
 void assign_territory(Context& context, std::string_view territory, const std::string& participant) {
   assign_holder(context, territory_key(territory), participant);
+}
+
+Result<void> claim_territory(Context& context, const std::string& territory, const std::string& participant,
+                             std::string_view parent) {
+  const std::string holder = territory_holder(context, territory);
+  if (holder == participant) return {};
+  if (holder != parent && is_member(context, holder))
+    return fail(
+        Reason::EXISTS_ALREADY, "territories",
+        concat({territory, " is a territory of ", holder,
+                ". If the new participant is separating from that participant, name that participant in splits_from. "
+                "Otherwise, do not use this territory's code for the new participant or its territories."}));
+  assign_territory(context, territory, participant);
+  return {};
 }
 
 }  // namespace kimberlite::ledger

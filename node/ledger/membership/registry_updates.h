@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "node/ledger/context.h"
+#include "proto/base/error.h"
 
 namespace kimberlite::ledger {
 
@@ -18,5 +19,9 @@ void assign_prefix(Context& context, std::string_view prefix, const std::string&
                    std::optional<std::uint32_t> digits = {});
 /// Assigns the territory to `participant` from now on, and ends any other assignment.
 void assign_territory(Context& context, std::string_view territory, const std::string& participant);
+/// Assigns a territory to a participant that joins. Fails with EXISTS_ALREADY if a member other than `parent`, from
+/// which the participant separates, holds it.
+Result<void> claim_territory(Context& context, const std::string& territory, const std::string& participant,
+                             std::string_view parent = {});
 
 }  // namespace kimberlite::ledger

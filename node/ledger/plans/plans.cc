@@ -38,6 +38,7 @@ Result<void> check_monitors(const Context& context, const v1::PlanPropose& event
     if (party == context.signer.party())
       return fail(Reason::NOT_ELIGIBLE, "monitors",
                   "a participant cannot monitor its own plan. Name other participants or observers as monitors.");
+    TRY(require_connected(context, party, "monitors"));
     if (!is_member(context, party) && !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
       return fail(
           Reason::NOT_FOUND, "monitors",

@@ -248,6 +248,7 @@ Result<void> apply(Context& context, const v1::ReportComment& event) {
 
 Result<void> apply(Context& context, const v1::NoticeNonreporting& event) {
   TRY(require_chair(context));
+  TRY(require_connected(context, event.target(), "target"));
   if (!is_member(context, event.target()))
     return fail(Reason::NOT_A_PARTICIPANT, "target",
                 concat({event.target(), " is not currently a participant. Name a current participant."}));

@@ -30,6 +30,7 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
     return fail(
         Reason::EXISTS_ALREADY, "id",
         concat({"the statistics query ", event.id(), " is already on the ledger. For a new query, use another id."}));
+  TRY(require_connected(context, event.addressee(), "addressee"));
   if (!is_member(context, event.addressee()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
     return fail(Reason::NOT_FOUND, "addressee",

@@ -53,6 +53,7 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
   if (!is_member(context, event.about()))
     return fail(Reason::NOT_A_PARTICIPANT, "about",
                 concat({event.about(), " is not currently a participant. Name a current participant."}));
+  TRY(require_connected(context, event.about(), "about"));
   if (event.about() == context.signer.party())
     return fail(Reason::NOT_ELIGIBLE, "about",
                 "a participant cannot raise an indication (a concern that controls are failing) about itself. Name "

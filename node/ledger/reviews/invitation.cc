@@ -36,6 +36,7 @@ Result<void> check_destination(const Context& context, const v1::ReviewCall& eve
   if (id_is_taken)
     return fail(Reason::EXISTS_ALREADY, "id",
                 concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
+  TRY(require_connected(context, event.participant(), "participant"));
   if (is_member(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
   return fail(Reason::NOT_A_PARTICIPANT, "participant",
               concat({event.participant(),

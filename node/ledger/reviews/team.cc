@@ -39,6 +39,7 @@ Result<void> check_impartial(const v1::ReviewRecord& record, std::set<std::strin
 Result<void> check_governments(const Context& context, const v1::ReviewRecord& record, const v1::ReviewTeam& event,
                                std::set<std::string>& team) {
   const auto check = [&](const std::string& code, std::string_view field) -> Result<void> {
+    TRY(require_connected(context, code, field));
     if (is_member(context, code)) return check_impartial(record, team, code, field);
     return fail(Reason::NOT_A_PARTICIPANT, std::string(field),
                 concat({code, " is not currently a participant. Name a current participant."}));

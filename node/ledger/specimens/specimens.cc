@@ -85,6 +85,7 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   if (!is_member(context, event.participant()))
     return fail(Reason::NOT_A_PARTICIPANT, "participant",
                 concat({event.participant(), " is not currently a participant. Name a current participant."}));
+  TRY(require_connected(context, event.participant(), "participant"));
   const bool own = signed_by_root_of(context, event.participant());
   if (!own && !require_impartial_chair(context, event.participant()))
     return refuse_signer(context.signer, concat({"the root key of ", event.participant(), " or of the Chair"}));

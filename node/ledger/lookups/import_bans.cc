@@ -1,0 +1,51 @@
+#include "node/ledger/lookups/import_bans.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "node/ledger/concat.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "proto/rules_features.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+/// Returns the importer's ban on `territory`, if it is in force for the certificate's shipment date and HS codes.
+std::optional<v1::BanRecord> ban_in_force(const Transaction& transaction, std::string_view importer,
+                                          std::string_view territory, const v1::CertificateRecord& certificate) {
+  auto ban = transaction.find<v1::BanRecord>(concat({importer, "-", territory}));
+  if (!ban || ban->to_ms() != 0) return std::nullopt;
+  if (certificate.shipped_ms() != 0 && ban->from_ms() > certificate.shipped_ms()) return std::nullopt;
+  const auto is_covered = [&](const v1::HsLine& line) { return std::ranges::count(ban->hs_codes(), line.code()) > 0; };
+  if (!ban->hs_codes().empty() && std::ranges::none_of(certificate.hs_lines(), is_covered)) return std::nullopt;
+  return ban;
+}
+
+ApplicableBan describe_ban(v1::BanRecord ban, std::string_view goods) {
+  std::string description =
+      concat({ban.importer(), " bans imports of diamonds ", goods, " (legal basis: ", ban.instrument(), ")"});
+  return {std::move(ban), std::move(description)};
+}
+
+}  // namespace
+
+std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
+                                             std::string_view importer, const v1::CertificateRecord& certificate) {
+  if (!has_feature(rules_version, RulesFeature::kImportBans)) return std::nullopt;
+  const OriginSet origins = origins_of(certificate);
+  for (const std::string& origin : origins.known)
+    if (auto ban = ban_in_force(transaction, importer, origin, certificate))
+      return describe_ban(*std::move(ban), concat({"from ", origin}));
+  if (!has_feature(rules_version, RulesFeature::kOriginSets)) return std::nullopt;
+
+  if (auto ban = ban_in_force(transaction, importer, certificate.exporter(), certificate); ban && ban->covers_exports())
+    return describe_ban(*std::move(ban), concat({"that are exported from ", certificate.exporter()}));
+  if (!origins.has_unknown) return std::nullopt;
+  const auto covering = transaction.find<v1::UnknownOriginBans>(importer).value_or(v1::UnknownOriginBans());
+  for (const std::string& origin : covering.origins())
+    if (auto ban = ban_in_force(transaction, importer, origin, certificate))
+      return describe_ban(*std::move(ban), "of unknown origin");
+  return std::nullopt;
+}
+
+}  // namespace kimberlite::ledger

@@ -1,0 +1,26 @@
+// Looks up the national import bans that cover a certificate's goods. Thread-safe: no state.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/measures.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/transaction.h"
+
+namespace kimberlite::ledger {
+
+/// A ban that covers a certificate.
+struct ApplicableBan {
+  v1::BanRecord ban;
+  /// A clause for messages, such as "EC bans imports of diamonds from RU (legal basis: Regulation 833/2014)".
+  std::string description;
+};
+
+/// Returns a ban of `importer` that is in force and covers the certificate's origins, its exporter or its unknown part.
+/// Goods that were shipped before the ban began are exempt. Goods that have not been shipped yet are not.
+std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
+                                             std::string_view importer, const v1::CertificateRecord& certificate);
+
+}  // namespace kimberlite::ledger

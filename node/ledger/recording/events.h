@@ -1,0 +1,39 @@
+// Event handlers for trade with participants that are not connected. Each handler lists its errors in the order in
+// which it checks them. Thread-safe: no state.
+#pragma once
+
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/context.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::ledger {
+
+/// Handles `cert.record`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, INTRA_PARTICIPANT, ALREADY_CONNECTED,
+/// BAD_AMOUNT, HS_NOT_ROUGH, HS_SUM_MISMATCH, BAD_DATES, VALIDITY_TOO_LONG, PREFIX_MISMATCH, an error of
+/// require_may_trade() on the issue date, UNKNOWN_TRADER, DUPLICATE_NUMBER or RECORD_FULL.
+Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event);
+/// Handles `cert.amend_record`. Fails with an error of load_as_importer(), WRONG_STATE (not recorded, or drawn from),
+/// RECORD_FULL, ORIGIN_NOT_PROVEN (an origin is removed) or an error that `cert.record` has for the same fields.
+Result<void> apply(Context& context, const v1::CertificateAmendRecord& event);
+/// Handles `cert.void_record`. Fails with an error of load_as_importer(), or WRONG_STATE (not recorded, or drawn from).
+Result<void> apply(Context& context, const v1::CertificateVoidRecord& event);
+
+/// Handles `cert.attest`. Fails with an error of load_as_exporter(), WRONG_STATE (not recorded, voided, or amended
+/// since), EXISTS_ALREADY or BAD_AMOUNT (the weights differ).
+Result<void> apply(Context& context, const v1::CertificateAttest& event);
+/// Handles `cert.contest`. Fails with an error of load_as_exporter(), WRONG_STATE (not recorded, or voided),
+/// EXISTS_ALREADY or RECORD_FULL.
+Result<void> apply(Context& context, const v1::CertificateContest& event);
+/// Handles `cert.answer_contest`. Fails with an error of load_as_importer(), or WRONG_STATE (no contest awaits a
+/// response).
+Result<void> apply(Context& context, const v1::CertificateAnswerContest& event);
+
+/// Handles `receipt.record`. Fails with an error of load_as_exporter(), ALREADY_CONNECTED, WRONG_STATE, BAD_DATES,
+/// BAD_AMOUNT or EXCESS_OVER_TOLERANCE.
+Result<void> apply(Context& context, const v1::ReceiptRecordPrinted& event);
+
+/// Fails with WRONG_STATE unless an importer recorded the certificate from paper and has not voided it.
+Result<void> require_recorded(const v1::CertificateRecord& certificate);
+
+}  // namespace kimberlite::ledger

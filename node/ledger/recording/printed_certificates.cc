@@ -1,0 +1,270 @@
+// Event handlers by which an importing office records a printed certificate, and amends or voids its record.
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/ledger/certificate/amounts.h"
+#include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/lookups/registries.h"
+#include "node/ledger/lookups/traders.h"
+#include "node/ledger/recording/events.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+/// The most revisions of one record. The limit leaves space in its history for other parties.
+constexpr std::uint32_t kRevisionsMax = 8;
+
+/// Copies what the printed certificate states from `cert.record` or `cert.amend_record`.
+template <typename Event>
+void copy_printed_fields(const Event& event, v1::CertificateRecord& record) {
+  record.set_weight_centicarats(event.weight_centicarats());
+  record.set_value_cents(event.value_cents());
+  record.set_parcels(event.parcels());
+  *record.mutable_hs_lines() = event.hs_lines();
+  OriginSet origins = listed_origins(event);
+  if (origins.empty()) origins.has_unknown = true;
+  set_origins(record, origins);
+  record.set_issue_day(event.issue_day());
+  record.set_expiry_day(event.expiry_day());
+  *record.mutable_seals() = event.seals();
+  record.set_importer_trader(event.importer_trader());
+  record.set_scan_digest(event.scan_digest());
+  // A printed certificate has no shipment date. The end of its issue date is the earliest time that is certain.
+  record.set_ship_day(event.issue_day());
+  record.set_shipped_ms(std::min(record.issued_ms(), (std::int64_t{event.issue_day()} + 1) * kDayMs - 1));
+  record.set_vouched_by(v1::VOUCHER_IMPORTER_ONLY);
+}
+
+/// Checks that the exporter's certificates can be recorded now. Those that it issued before it connected stay valid for
+/// `validity_days`.
+Result<void> check_recordable_exporter(const Context& context, const std::string& code) {
+  if (code == context.signer.party())
+    return fail(Reason::INTRA_PARTICIPANT, "exporter",
+                concat({"the exporter and the importer are both ", code, ". Check the exporter's code."}));
+  const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
+  if (!exporter)
+    return fail(Reason::NOT_A_PARTICIPANT, "exporter",
+                concat({code, " is not listed as a participant. Check the code. If it takes part in the scheme, a ",
+                        "motion must list it first (event participant.add_unconnected)."}));
+  const std::int32_t days = context.network.parameters().validity_days();
+  const bool connected_recently =
+      exporter->connected_ms() != 0 && today(context) <= day_of(TimeMs{exporter->connected_ms()}) + days;
+  if (exporter->unconnected() || connected_recently) return {};
+  return fail(Reason::ALREADY_CONNECTED, "exporter",
+              concat({code, " uses this ledger, and a printed certificate can be recorded only until ",
+                      std::to_string(days), " days after its exporter connects. Ask ", code,
+                      " to enter the certificate. If it did not issue it, report an incident."}));
+}
+
+/// Checks the typed dates against the day on which the certificate was recorded.
+Result<void> check_printed_dates(const Context& context, const v1::CertificateRecord& record) {
+  Context then = context;
+  then.now = TimeMs{record.issued_ms()};
+  TRY(require_dates(then, record.issue_day(), record.expiry_day(), std::numeric_limits<std::int32_t>::max()));
+  if (const std::int32_t days_expired = today(then) - record.expiry_day(); days_expired > 0) {
+    const std::string expired = concat({"the certificate expired on ", format_date(record.expiry_day())});
+    if (record.late_cause().empty())
+      return fail(Reason::BAD_DATES, "expiry_day",
+                  concat({expired, ". Check the dates. If the goods left in time, give the reason for recording the ",
+                          "certificate now (late_cause)."}));
+    if (const std::int32_t days = late_entry_days(then, record.expiry_day()); days_expired > days)
+      return fail(Reason::BAD_DATES, "expiry_day",
+                  concat({expired, ", but can be recorded only until ", std::to_string(days),
+                          " days after that. Check the dates."}));
+  }
+  const TimeMs connected{context.transaction.find<v1::ParticipantRecord>(record.exporter()).value().connected_ms()};
+  if (connected.value == 0 || record.issue_day() <= day_of(connected)) return {};
+  return fail(Reason::ALREADY_CONNECTED, "issue_day",
+              concat({record.exporter(), " connected to this ledger on ", format_date(day_of(connected)),
+                      ", so its later certificates must be on the ledger. Check the issue date, or ask ",
+                      record.exporter(), " to enter the certificate."}));
+}
+
+/// Applies those checks of `cert.issue` that the printed certificate allows, for its issue date.
+Result<void> check_printed_fields(const Context& context, const v1::CertificateRecord& record) {
+  TRY(require_declared_amounts(record.weight_centicarats(), record.value_cents(), record.parcels(), record.hs_lines()));
+  TRY(check_printed_dates(context, record));
+  const auto on_issue_day = [&](const std::function<Result<void>(const Context&)>& check) {
+    return require_allowed_during(context, record.issue_day(), "issue_day", check);
+  };
+  // The registry knows a listed participant's prefix only from the day of its listing, so today's holder counts too.
+  const auto has_prefix = [&](const Context& at) {
+    return require_number_of(at, record.exporter(), record.printed_number());
+  };
+  if (const Result<void> own = has_prefix(context); !own && !on_issue_day(has_prefix)) return own;
+  TRY(on_issue_day([&](const Context& then) { return require_may_trade(then, record); }));
+  return require_registered_trader(context, record.importer(), record.importer_trader(), "importer_trader");
+}
+
+/// Returns why the goods must wait for an officer's decision, or "" if nothing requires that. The recorder typed the
+/// issue date, so today's measures count too.
+std::string cause_of_hold(const Context& context, const v1::CertificateRecord& record) {
+  if (record.presented_twice()) return "another certificate with this number has been presented";
+  if (const Result<void> allowed = require_may_trade(context, record); !allowed) return allowed.error().message;
+  if (const Result<void> allowed = require_no_ban(context, record); !allowed) return allowed.error().message;
+  Context then = context;
+  for (const std::int64_t at_ms : {context.now.value, record.shipped_ms(), record.issue_day() * kDayMs}) {
+    then.now = TimeMs{at_ms};
+    auto measure = export_monitoring(then, record.exporter());
+    if (!measure) measure = partial_export(then, record.exporter());
+    if (measure) return concat({"the measure ", measure->id(), " restricts the exports of ", record.exporter()});
+  }
+  return {};
+}
+
+/// Sets the state to ARRIVED or HELD, and stores the record with `cause` and the cause of a hold in its history.
+void store_as_arrived(Context& context, v1::CertificateRecord& record, std::string_view cause,
+                      std::string_view on_behalf_of) {
+  const std::string hold = cause_of_hold(context, record);
+  const bool is_held = !hold.empty() || record.state() == v1::CERTIFICATE_STATE_HELD;
+  record.set_state(is_held ? v1::CERTIFICATE_STATE_HELD : v1::CERTIFICATE_STATE_ARRIVED);
+  note_measures(context, record);
+  store_certificate(context, record, concat({cause, cause.empty() || hold.empty() ? "" : "; ", hold}), on_behalf_of);
+}
+
+/// Returns the id for a new record. A number that the importer already has needs a stated cause, so that a repeated
+/// entry creates no carats.
+Result<std::string> new_record_id(const Context& context, const v1::CertificateRecordPrinted& event,
+                                  const v1::RecordingsRecord& recordings, const std::vector<std::string>& in_use) {
+  const std::string& importer = context.signer.party();
+  std::optional<std::string> own = own_recording(recordings, importer);
+  if (std::ranges::count(in_use, event.number()) > 0 &&
+      context.transaction.find<v1::CertificateRecord>(event.number()).value().importer() == importer)
+    own = event.number();
+  if (own && event.duplicate_cause().empty())
+    return fail(
+        Reason::DUPLICATE_NUMBER, "number",
+        concat({importer, " already has the certificate ", *own, " on the ledger. Check the number. If this is ",
+                "a second document with the same number, give the reason (duplicate_cause)."}));
+  const std::optional<std::string> id = next_recording_id(recordings, event.number(), importer);
+  if (!id)
+    return fail(Reason::RECORD_FULL, "number",
+                concat({importer, " has already recorded this number ", std::to_string(kRecordingsPerImporterMax),
+                        " times, which is the maximum. Amend one of those records."}));
+  // Older rules versions allow a lot of opening stock to have such a name.
+  if (context.transaction.contains(key_of<v1::LotRecord>(*id)))
+    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"a lot of opening stock is already named ", *id}));
+  return *id;
+}
+
+/// Copies a contest from the importer's previous record of the number, so that recording it again unfreezes nothing.
+void inherit_contest(const Context& context, const v1::RecordingsRecord& recordings, v1::CertificateRecord& record) {
+  for (const v1::Recording& entry : recordings.entries()) {
+    if (entry.importer() != record.importer()) continue;
+    const auto earlier = context.transaction.find<v1::CertificateRecord>(entry.id()).value();
+    if (earlier.has_contest()) *record.mutable_contest() = earlier.contest();
+  }
+}
+
+/// Loads a record that its importer may still amend or void.
+Result<v1::CertificateRecord> load_undrawn_record(const Context& context, const std::string& id) {
+  TRY_ASSIGN(v1::CertificateRecord record, load_as_importer(context, id));
+  TRY(require_recorded(record));
+  TRY(require_state(context, record));
+  if (record.drawn_centicarats() == 0) return record;
+  return fail(Reason::WRONG_STATE, "number",
+              "the record cannot be changed, because a re-export draws on these goods. If the re-export has not been "
+              "shipped, void its certificate and try again. Otherwise attach a note (event cert.note).");
+}
+
+void undo_receipt(v1::CertificateRecord& record) {
+  clear_receipt(record);
+  record.clear_receiving_body();
+  record.clear_supplements();
+}
+
+}  // namespace
+
+Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) {
+  TRY(require_member(context));
+  TRY(require_importing_office(context.signer));
+  TRY(require_named_office(context.signer, event.body()));
+  TRY(check_recordable_exporter(context, event.exporter()));
+
+  v1::CertificateRecord record;
+  record.set_printed_number(event.number());
+  record.set_exporter(event.exporter());
+  record.set_importer(context.signer.party());
+  record.set_recording_body(event.body());
+  record.set_issued_ms(context.now.value);
+  record.set_arrived_ms(context.now.value);
+  record.set_late_cause(event.late_cause());
+  record.set_revision(1);
+  copy_printed_fields(event, record);
+  TRY(check_printed_fields(context, record));
+
+  v1::RecordingsRecord recordings = recordings_of(context.transaction, event.number());
+  const std::vector<std::string> in_use = certificates_in_use(context, event.number());
+  TRY_ASSIGN(const std::string id, new_record_id(context, event, recordings, in_use));
+  record.set_number(id);
+  inherit_contest(context, recordings, record);
+  flag_duplicates(context, record, in_use);
+  v1::Recording& entry = *recordings.add_entries();
+  entry.set_id(id);
+  entry.set_importer(record.importer());
+  context.transaction.store(key_of<v1::RecordingsRecord>(event.number()), recordings);
+  store_as_arrived(context, record, event.duplicate_cause(), record.exporter());
+  return {};
+}
+
+Result<void> apply(Context& context, const v1::CertificateAmendRecord& event) {
+  TRY_ASSIGN(const v1::CertificateRecord before, load_undrawn_record(context, event.number()));
+  if (before.revision() >= kRevisionsMax)
+    return fail(Reason::RECORD_FULL, "number",
+                concat({"a record can have at most ", std::to_string(kRevisionsMax),
+                        " revisions. Void the record, and record the certificate again."}));
+  v1::CertificateRecord record = before;
+  copy_printed_fields(event, record);
+  OriginSet united = origins_of(record);
+  united.add(origins_of(before));
+  if (united != origins_of(record))
+    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
+                concat({"an amendment must keep all recorded origins (", origins_of(before).to_string(),
+                        "). To remove one, void the record, and record the certificate again."}));
+  if (record.late_cause().empty() && record.expiry_day() < day_of(TimeMs{record.issued_ms()}))
+    record.set_late_cause(event.cause());
+  TRY(check_printed_fields(context, record));
+
+  record.set_revision(before.revision() + 1);
+  undo_receipt(record);
+  // An acknowledgement is the word of the trader that the record named.
+  if (record.importer_trader() != before.importer_trader()) record.clear_acknowledgement();
+  store_as_arrived(context, record, event.cause(), "");
+  return {};
+}
+
+Result<void> apply(Context& context, const v1::CertificateVoidRecord& event) {
+  TRY_ASSIGN(v1::CertificateRecord record, load_undrawn_record(context, event.number()));
+  v1::RecordingsRecord recordings = recordings_of(context.transaction, record.printed_number());
+  std::ranges::find(*recordings.mutable_entries(), record.number(), &v1::Recording::id)->set_voided(true);
+  context.transaction.store(key_of<v1::RecordingsRecord>(record.printed_number()), recordings);
+  undo_receipt(record);
+  // No goods travelled under a record that was made by mistake.
+  record.clear_shipped_ms();
+  record.clear_ship_day();
+  record.clear_arrived_ms();
+  record.set_presented_twice(false);
+  record.set_state(v1::CERTIFICATE_STATE_VOIDED);
+  store_certificate(context, record, event.cause());
+  unflag_last_duplicate(context, record.printed_number());
+  return {};
+}
+
+}  // namespace kimberlite::ledger
