@@ -11,12 +11,17 @@ namespace kimberlite::tables::audiences {
 
 /// Temporary views for the conditions below:
 /// - The view `own` lists the certificates that name the reader as a trader.
+/// - The view `own_events` lists the events about those certificates. The printed number in a `cert.record` does not
+///   identify a certificate, because other importers can record the same number.
 /// - The view `discussed` lists the reviews whose report is hidden from the reader. A report is hidden while it awaits
 ///   publication, unless the reader is an observer on the review team.
 inline constexpr std::string_view kHelperViews = R"(
 CREATE TEMP VIEW own AS
   SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND exporter = participant
   UNION SELECT key FROM main.certificates JOIN reader ON importer_trader = trader AND importer = participant;
+CREATE TEMP VIEW own_events AS
+  SELECT log_index, position FROM main.events WHERE number IN (SELECT number FROM own) AND action <> 'cert.record'
+  UNION ALL SELECT log_index, position FROM main.recording_events WHERE number IN (SELECT number FROM own);
 CREATE TEMP VIEW discussed AS SELECT key FROM main.reviews WHERE state = 'reported'
   AND key NOT IN (SELECT key FROM main.reviews_observers JOIN reader ON value = participant);
 )";
@@ -34,8 +39,8 @@ constexpr RowRule rows_of(std::string_view view) {
 }
 
 /// Selects the events about a trader's own certificates.
-inline constexpr RowRule kOwnEvents = rows_where(
-    "(log_index, position) IN (SELECT log_index, position FROM main.events WHERE number IN (SELECT number FROM own))");
+inline constexpr RowRule kOwnEvents =
+    rows_where("(log_index, position) IN (SELECT log_index, position FROM own_events)");
 /// Selects the reviews of an applicant.
 inline constexpr RowRule kOwnReviews =
     rows_where("key IN (SELECT key FROM main.reviews JOIN reader USING (participant))");
@@ -76,11 +81,7 @@ inline constexpr Audience kReviews{.applicant = kOwnReviews, .observer = kEveryR
 inline constexpr Audience kReviewReports{
     .applicant = kOwnReviews, .observer = rows_where("key NOT IN discussed"), .member = kEveryRow};
 
-/// The list of all events. A trader sees the events about its own certificates.
-inline constexpr Audience kEventList{
-    .trader = rows_where("number IN (SELECT number FROM own)"), .observer = kEveryRow, .member = kEveryRow};
-
-/// The fields of one kind of event. A trader sees the events about its own certificates.
+/// The list of all events, or the fields of one kind of event. A trader sees the events about its own certificates.
 inline constexpr Audience kEventFields{.trader = kOwnEvents, .observer = kEveryRow, .member = kEveryRow};
 
 /// Events that contain a review's report, or respond to it. Observers are restricted as in `kReviewReports`.
@@ -133,6 +134,12 @@ inline constexpr Audience kInternalTable{
 /// A view that cannot be queried, and exists only as input to other views or to triggers. It needs no declared columns.
 inline constexpr Audience kInternalView{
     .trader = kDerived, .observer = kDerived, .member = kEveryRow, .listed = Audience::Listed::kNever};
+
+/// An internal view about certificates that is correct only if it is computed from the unfiltered tables.
+inline constexpr Audience kUnfilteredInternalView{.trader = rows_where("number IN (SELECT number FROM own)"),
+                                                  .observer = kEveryRow,
+                                                  .member = kEveryRow,
+                                                  .listed = Audience::Listed::kNever};
 
 /// An internal view about offices that a query can reach through one of its conditions. It is empty for the readers
 /// that may not read the table `keys`.

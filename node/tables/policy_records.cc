@@ -16,7 +16,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "key code name authorities laws_digest specimen_digest received recommendation admitted root_key"},
     {"applications_assessments", kPublic, "key entry by recommendation text digest at"},
     {"balance", kMembersAndObservers, "key bytes at reserve_bytes reserve_at"},
-    {"bans", kPublic, "key importer origin instrument from to"},
+    {"bans", kPublic, "key importer origin instrument from to covers_exports covers_unknown"},
+    {"bans_hs_codes", kPublic, "key entry value"},
     {"candidates", kPublic, "key"},
     {"candidates_nodes", kPublic, "key entry participant node_key node_address"},
     {"certificates", kCertificates,
@@ -25,15 +26,18 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "received_centicarats received_parcels drawn_centicarats receiving_body acknowledgement_trader "
      "acknowledgement_weight_centicarats acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at "
      "unchecked tech replaces replaced_by zone late_cause first_weight_centicarats second_papers ship_date "
-     "receipt_date dispute_cause dispute_at dispute_closed_by dispute_decision dispute_closed",
+     "receipt_date dispute_cause dispute_at dispute_closed_by dispute_decision dispute_closed unknown_origin "
+     "vouched_by receipt_vouched_by receipt_digest presented_twice printed_number recording_body scan_digest revision "
+     "contest_cause contest_at contest_response contest_responded",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_closing", kCertificates, "key entry value"},
     {"certificates_earlier_acknowledgements", kCertificates,
      "key entry trader weight_centicarats parcels seals_intact at", "value_cents"},
-    {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id"},
+    {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id on_behalf_of"},
     {"certificates_hs", kCertificates, "key entry hs weight_centicarats", "value_cents"},
     {"certificates_measures", kCertificates, "key entry value"},
+    {"certificates_origins", kCertificates, "key entry value"},
     {"certificates_seals", kCertificates, "key entry value"},
     {"certificates_sources", kCertificates, "key entry number weight_centicarats"},
     {"certificates_supplements", kCertificates, "key entry value"},
@@ -70,7 +74,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "successor proven later_digest later_from registered_by registered awaits_approval approved_by root_replacements"},
     {"licences", kLicences, "key id participant kind holder area until_date revoked cause"},
     {"licences_inspections", kLicences, "key entry by finding at"},
-    {"lots", kMembersAndObservers, "key lot holder origin weight_centicarats drawn_centicarats"},
+    {"lots", kMembersAndObservers, "key lot holder origin weight_centicarats drawn_centicarats unknown_origin"},
+    {"lots_origins", kMembersAndObservers, "key entry value"},
     {"measures", kPublic, "key id target kind imposed_by from to decision until"},
     {"measures_approvers", kPublic, "key entry value"},
     {"measures_on", kPublic, "key"},
@@ -110,7 +115,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"observers", kPublic, "key code name kind admitted left decision"},
     {"participants", kPublic,
      "key code name member_states role admitted decision withdrawn left_by successor previous_decision "
-     "root_replacements root_replaced"},
+     "root_replacements root_replaced unconnected connected"},
     {"participants_past", kPublic, "key entry from to left_by"},
     {"participants_receipt_policies", kPublic, "key entry policy from"},
     {"plans", kMembersAndObservers, "key id participant state cause measure chair_agrees group_agrees"},
@@ -124,6 +129,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"recognitions", kPublic, "key importer participant from cause"},
     {"recommendations", kMembersAndObservers, "key id review text owner state due_date made_by"},
     {"recommendations_progress", kMembersAndObservers, "key entry state by text evidence_digest at"},
+    {"recordings", kMembersAndObservers, "key"},
+    {"recordings_entries", kMembersAndObservers, "key entry id importer voided"},
     {"review_round", kPublic, "key round opened"},
     {"reviews", kReviews,
      "key id participant kind round state from_date to_date indication cause leader digest reported commented "
@@ -151,6 +158,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "signed"},
     {"trade_notes_sources", kTradeNotes, "key entry note weight_centicarats"},
     {"traders", kMembersAndObservers, "key participant trader keys"},
+    {"unknown_origin_bans", kPublic, "key"},
+    {"unknown_origin_bans_origins", kPublic, "key entry value"},
     {"validators", kPublic, "key epoch changes_left"},
     {"validators_validators", kPublic, "key entry participant node_key node_address"},
 };

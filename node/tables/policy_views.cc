@@ -214,6 +214,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"office_today", kOfficeView},
     {"open_incident_reports", kInternalView},
     {"presidency", kInternalView},
+    {"recording_events", kUnfilteredInternalView},
     {"review_team_members", kInternalView},
     {"rule_constants", kInternalView},
     {"rules_features", kInternalView},
