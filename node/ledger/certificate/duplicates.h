@@ -11,17 +11,12 @@
 
 namespace kimberlite::ledger {
 
-/// Returns the ids of all certificates with the printed number that were not voided and did not expire unshipped.
-std::vector<std::string> certificates_in_use(const Context& context, const std::string& number);
+/// Returns all certificates with the printed number that were not voided and did not expire unshipped.
+std::vector<v1::CertificateRecord> certificates_in_use(const Context& context, const std::string& number);
 
-/// Sets `presented_twice` on a new certificate if `others`, the result of certificates_in_use(), is not empty. Flags
-/// the other certificate too. The caller stores the new one.
-void flag_duplicates(Context& context, v1::CertificateRecord& certificate, const std::vector<std::string>& others);
-/// Runs flag_duplicates() for a certificate that its exporter issues.
-void flag_if_recorded(Context& context, v1::CertificateRecord& certificate);
-
-/// Clears the flag if only one certificate with the printed number is still in use. Call it after storing one that has
-/// ended.
-void unflag_last_duplicate(Context& context, const std::string& number);
+/// Updates `presented_twice` on the certificates in use with the printed number. The flag is set while there are
+/// several, except on one for which the exporter vouches and whose rivals it has all contested. Call it after storing a
+/// certificate that is new, has ended, or was attested, contested or amended.
+void update_duplicate_flags(Context& context, const std::string& number);
 
 }  // namespace kimberlite::ledger

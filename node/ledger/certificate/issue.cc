@@ -191,8 +191,8 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
     return require_own_number(then, event.number());
   }));
   await_coapproval_if_monitored(context, record);
-  flag_if_recorded(context, record);
   store_certificate(context, record);
+  update_duplicate_flags(context, event.number());
   return {};
 }
 

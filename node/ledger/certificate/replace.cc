@@ -51,8 +51,9 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.set_issued_ms(context.now.value);
   record.set_replaces(event.replaces());
   record.clear_history();
-  flag_if_recorded(context, record);
+  record.clear_presented_twice();
   store_certificate(context, record);
+  update_duplicate_flags(context, event.number());
 
   lost.set_state(v1::CERTIFICATE_STATE_REPLACED);
   lost.clear_sources();

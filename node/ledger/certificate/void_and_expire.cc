@@ -23,10 +23,9 @@ void end_unshipped(Context& context, v1::CertificateRecord& certificate, v1::Cer
                    std::string_view cause) {
   return_draws(context, certificate);
   certificate.set_state(state);
-  const bool was_flagged = certificate.presented_twice();
   certificate.set_presented_twice(false);
   store_certificate(context, certificate, cause);
-  if (was_flagged) unflag_last_duplicate(context, certificate.number());
+  update_duplicate_flags(context, certificate.number());
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/recording/events.h"
@@ -38,6 +39,7 @@ Result<void> apply(Context& context, const v1::CertificateAttest& event) {
   record.set_vouched_by(v1::VOUCHER_EXPORTER);
   record.clear_contest();
   store_certificate(context, record);
+  update_duplicate_flags(context, record.printed_number());
   return {};
 }
 
@@ -53,6 +55,7 @@ Result<void> apply(Context& context, const v1::CertificateContest& event) {
   record.mutable_contest()->set_cause(event.cause());
   record.mutable_contest()->set_at_ms(context.now.value);
   store_certificate(context, record, event.cause());
+  update_duplicate_flags(context, record.printed_number());
   return {};
 }
 

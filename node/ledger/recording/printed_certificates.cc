@@ -137,17 +137,18 @@ void store_as_arrived(Context& context, v1::CertificateRecord& record, std::stri
   record.set_state(is_held ? v1::CERTIFICATE_STATE_HELD : v1::CERTIFICATE_STATE_ARRIVED);
   note_measures(context, record);
   store_certificate(context, record, concat({cause, cause.empty() || hold.empty() ? "" : "; ", hold}), on_behalf_of);
+  update_duplicate_flags(context, record.printed_number());
 }
 
 /// Returns the id for a new record. A number that the importer already has needs a stated cause, so that a repeated
 /// entry creates no carats.
 Result<std::string> new_record_id(const Context& context, const v1::CertificateRecordPrinted& event,
-                                  const v1::RecordingsRecord& recordings, const std::vector<std::string>& in_use) {
+                                  const v1::RecordingsRecord& recordings,
+                                  const std::vector<v1::CertificateRecord>& in_use) {
   const std::string& importer = context.signer.party();
   std::optional<std::string> own = own_recording(recordings, importer);
-  if (std::ranges::count(in_use, event.number()) > 0 &&
-      context.transaction.find<v1::CertificateRecord>(event.number()).value().importer() == importer)
-    own = event.number();
+  for (const v1::CertificateRecord& other : in_use)
+    if (other.number() == event.number() && other.importer() == importer) own = event.number();
   if (own && event.duplicate_cause().empty())
     return fail(
         Reason::DUPLICATE_NUMBER, "number",
@@ -211,11 +212,11 @@ Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) 
   TRY(check_printed_fields(context, record));
 
   v1::RecordingsRecord recordings = recordings_of(context.transaction, event.number());
-  const std::vector<std::string> in_use = certificates_in_use(context, event.number());
+  const std::vector<v1::CertificateRecord> in_use = certificates_in_use(context, event.number());
   TRY_ASSIGN(const std::string id, new_record_id(context, event, recordings, in_use));
   record.set_number(id);
   inherit_contest(context, recordings, record);
-  flag_duplicates(context, record, in_use);
+  record.set_presented_twice(!in_use.empty());
   v1::Recording& entry = *recordings.add_entries();
   entry.set_id(id);
   entry.set_importer(record.importer());
@@ -263,7 +264,7 @@ Result<void> apply(Context& context, const v1::CertificateVoidRecord& event) {
   record.set_presented_twice(false);
   record.set_state(v1::CERTIFICATE_STATE_VOIDED);
   store_certificate(context, record, event.cause());
-  unflag_last_duplicate(context, record.printed_number());
+  update_duplicate_flags(context, record.printed_number());
   return {};
 }
 
