@@ -1,0 +1,32 @@
+// A test world in which some participants are not connected, and builders for the events that record their trade.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "tests/unit/rules_4/rules_4_world.h"
+
+namespace kimberlite::ledger {
+
+/// Returns world_under(4) with the further participants AO, NA and RU, which are not connected.
+test::World partial_world(const GenesisChange& change = {});
+
+/// Returns a `cert.record` by `importer`'s office of a certificate that was issued three days ago. Its exporter and its
+/// origin are the number's prefix.
+v1::Event record_printed(const test::World& world, const std::string& number, const std::string& importer,
+                         std::int64_t weight = test::kWeight);
+/// Returns a `cert.amend_record` that changes only the weight of the record.
+v1::Event amend_record(const test::World& world, const std::string& id, std::int64_t weight = test::kWeight);
+v1::Event void_record(const std::string& id);
+v1::Event attest(const std::string& id, std::int64_t weight = test::kWeight, int revision = 1);
+v1::Event contest(const std::string& id);
+/// Returns a `receipt.record` for goods that were received today.
+v1::Event record_receipt(const test::World& world, const std::string& number, std::int64_t weight = test::kWeight);
+/// Returns a `receipt.confirm` with a cause, so that it needs no acknowledgement.
+v1::Event confirm_alone(const std::string& id, const std::string& importer, std::int64_t weight = test::kWeight);
+
+/// Connects a listed participant by motion, which takes ten days. `more` adds fields to its admission.
+void connect(test::World& world, const std::string& code, const boost::json::object& more = {});
+
+}  // namespace kimberlite::ledger
