@@ -4,6 +4,7 @@ import {showCertificate} from './pages/certificate';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
 import {showLayoutEditor} from './pages/form';
+import {showImport} from './pages/import';
 import {showParcels} from './pages/my';
 import {showNew} from './pages/new';
 import {showNode} from './pages/node';
@@ -34,6 +35,7 @@ const pages: Record<string, {show: Page, title?: TextKey, live?: boolean, needsK
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_today', live: true},
   new: {show: showNew, title: 'nav_new', needsKey: true},
+  import: {show: showImport, title: 'import_title', needsKey: true},
   my: {show: showParcels, title: 'nav_my', live: true, needsKey: true},
   events: {show: showEvents, title: 'nav_events', needsKey: true},
   scheme: {show: showScheme, title: 'nav_scheme', live: true},

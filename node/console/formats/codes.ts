@@ -34,6 +34,9 @@ export function capitals(text: string): string {
 const numberDigits = 7;
 const numberDigitsMost = 8;
 
+/// Normalises typed text, and reduces the URL from a QR code to the number in it.
+const scannedText = (text: string) => capitals(plainSigns(text)).replace(/^.*#([^.]*).*$/, '$1');
+
 /// Parses a typed or scanned certificate number. Returns an empty object if the text is not a number.
 /// - `number` is the normalised number, such as BW-0000004, if the text is unambiguous. Accepted forms include "bw
 ///   0000004", "BW0000004", the letters O and l for 0 and 1, and the URL from a QR code.
@@ -42,7 +45,7 @@ const numberDigitsMost = 8;
 ///
 /// If both are set, `number` has 8 digits; offer `meant` only if no certificate has that number.
 export function certificateNumber(text: string): {number?: string, meant?: string} {
-  const typed = capitals(plainSigns(text)).replace(/^.*#([^.]*).*$/, '$1');
+  const typed = scannedText(text);
   const [, letters = '', rest = ''] =
       /^([A-Z][A-Z0]|0[A-Z])[ ._/:-]*([\dOIL ._/:-]*[\dOIL])[ ._/:-]*$/.exec(typed) ?? [];
   if (!/\d/.test(rest)) return {};
@@ -53,6 +56,30 @@ export function certificateNumber(text: string): {number?: string, meant?: strin
   const counted = digits.replace(/^0+/, '');
   if ((isWhole && digits.length === numberDigits) || counted === '' || counted.length > numberDigits) return whole;
   return {...whole, meant: number(counted.padStart(numberDigits, '0'))};
+}
+
+/// Like certificateNumber(), but also accepts the id of a recorded certificate, such as "ao-0000123-in" or "AO 0000123
+/// IN2". A separator must precede the importer's code.
+export function certificateId(text: string): {number?: string, meant?: string} {
+  const [, printed = '', importer] = /^(.*)[ ._/:-]([A-Z]{2}[2-9]?)[ ._/:-]*$/.exec(scannedText(text)) ?? [];
+  const {number, meant} = certificateNumber(printed);
+  if (!number && !meant) return certificateNumber(text);
+  return {...number ? {number: `${number}-${importer}`} : {}, ...meant ? {meant: `${meant}-${importer}`} : {}};
+}
+
+/// Returns true for a normalised certificate number, and for the id of a recorded certificate.
+export const isCertificateId = (text: string) => /^[A-Z]{2}-\d+$/.test(printedNumberOf(text));
+
+/// Returns the number within the id of a recorded certificate. Returns any other text unchanged.
+export const printedNumberOf = (id: string) => id.replace(/^([A-Z]{2}-\d{7,8})-[A-Z]{2}[2-9]?$/, '$1');
+
+const holderCodeLengthMax = 32;
+
+/// Converts a name such as "Côte & Fils" to the format of a trader's code: "COTE-FILS". Returns the name unchanged if
+/// it has no Latin letter and no digit.
+export function traderCode(name: string): string {
+  const words = capitals(name.normalize('NFKD').replace(/\p{M}/gu, '')).match(/[A-Z\d]+/g);
+  return words?.join('-').slice(0, holderCodeLengthMax).replace(/-$/, '') ?? name;
 }
 
 /// Normalises an HS code: "7102.31", "7102 31 00" and the national code "7102.31.00.10" become "710231". Restores the
@@ -73,9 +100,9 @@ export function plainCode(form: string|undefined, text: string): string {
   if (form === 'hs_code') return plainGoods(text);
   // A re-export's source is a certificate or a lot (an opening stock of diamonds). A lot can have any name, even
   // "BW0000004", so text that is a valid lot name is not treated as a certificate number.
-  if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateNumber(text).number ?? code;
+  if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateId(text).number ?? code;
   if (form !== 'certificate_number') return code;
-  const {number, meant} = certificateNumber(text);
+  const {number, meant} = certificateId(text);
   if (meant && !number) throw new Error(translate('number_meant', {number: meant}));
   return number ?? code;
 }

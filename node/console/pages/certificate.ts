@@ -1,12 +1,20 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
+import {printedNumberOf} from '../formats/codes';
 import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
-import {badge, certificateLink} from '../parts/certificate_link';
-import {localizedNames, showChecked} from '../parts/check';
+import {badge} from '../parts/certificate_link';
+import {namesByCode, showChecked} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Refusal, Row} from '../parts/ledger';
 import {namesOf, notesSection} from '../parts/notes';
+import {redraw} from '../parts/router';
 import {saveFile} from '../parts/save_file';
 import {showVerification} from '../parts/verification';
+import {custodySections, loadCustody} from '../provenance/custody';
+import {loadCertificate, originsIn, originsText, territoryName} from '../provenance/origins';
+import {vouchingNotes} from '../provenance/vouching';
+import {idsOf} from '../recording/border_check';
+import {recordWarnings, withRecording} from '../recording/certificate_parts';
+import {isUnconnected} from '../recording/connection';
 import {amount, count, day, historyLabel, moment, TextKey, translate, translateName} from '../words/words';
 
 function figures(certificate: Row): HTMLElement {
@@ -131,7 +139,7 @@ function withCorrection({next, actions}: Actions, certificate: Row): Actions {
 
 /// Renders the seals, traders, origin and kinds of goods, for comparison with the printed certificate. `kinds` has one
 /// row per kind of goods, and `seals` has one row per seal.
-function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: Row[string]) => string): HTMLElement {
+function particulars(certificate: Row, kinds: Row[], seals: Row[], known: Map<string, string>): HTMLElement {
   const entry = (name: string, value: Child) =>
       value ? h('div', {}, h('dt', {}, translateName(name)), h('dd', {}, value)) : null;
   const text = (name: string) => entry(name, certificate[name] ? translateName(String(certificate[name])) : '');
@@ -139,14 +147,18 @@ function particulars(certificate: Row, kinds: Row[], seals: Row[], who: (code: R
       h('li', {}, translateName(String(row['hs'])), ` · ${amount(row['weight_centicarats'])} ${translate('carats')}`);
   return h(
       'dl', {class: 'sums'}, entry('seals', seals.map(({value}) => String(value)).join(' · ')), text('exporter_trader'),
-      text('importer_trader'), entry('origin', certificate['origin'] ? who(certificate['origin']) : ''), text('basis'),
-      entry('ship_date', day(certificate['ship_date'])), entry('receipt_date', day(certificate['receipt_date'])),
+      text('importer_trader'),
+      entry('origin', originsText(originsIn(certificate), (code) => territoryName(code, known))), text('basis'),
+      text('recording_body'),
+      // The ledger assumes the date of shipment of a recorded certificate.
+      entry('ship_date', certificate['printed_number'] ? '' : day(certificate['ship_date'])),
+      entry('receipt_date', day(certificate['receipt_date'])),
       entry('hs', kinds.length > 0 ? h('ul', {class: 'plain'}, kinds.map(goods)) : ''));
 }
 
 /// Renders the certificate's events. The map `who` gives the officer's name for each public key of the user's own
-/// participant.
-function history(steps: Row[], who: Map<string, string>): HTMLElement {
+/// participant, and `known` maps participant codes to names.
+function history(steps: Row[], who: Map<string, string>, known: Map<string, string>): HTMLElement {
   return h(
       'section', {}, h('h2', {}, translate('history')),
       h('ol', {class: 'steps'},
@@ -158,27 +170,12 @@ function history(steps: Row[], who: Map<string, string>): HTMLElement {
                       [' · ', link(`/record/key/${step['public_key']}`, who.get(String(step['public_key'])))] :
                       '',
                   step['centicarats'] ? ` · ${amount(step['centicarats'])} ${translate('carats')}` : '',
-                  step['cause'] ? ` · ${step['cause']}` : ''))));
-}
-
-/// Renders the chain of custody in columns: the sources, this certificate, and then its re-exports.
-function custody(parcels: Row[]): HTMLElement|null {
-  const others = parcels.filter((parcel) => parcel['depth'] !== 0);
-  if (others.length === 0) return null;
-  const depths = [...new Set(parcels.map((parcel) => Number(parcel['depth'])))].sort((one, other) => one - other);
-  const box = (parcel: Row) =>
-      h('li', {class: parcel['depth'] === 0 ? 'this' : ''},
-        parcel['state'] ? certificateLink(parcel['number']) : `${parcel['number']} (${translate('lot')})`,
-        parcel['exporter'] ? h('small', {}, ` ${parcel['exporter']} → ${parcel['importer']}`) : '',
-        parcel['drawn_centicarats'] ? h('small', {}, ` ${amount(parcel['drawn_centicarats'])} ${translate('carats')}`) :
-                                      '');
-  return h(
-      'section', {}, h('h2', {}, translate('custody')),
-      h('div', {class: 'custody'},
-        depths.map(
-            (depth) =>
-                h('div', {}, depth === 0 ? null : h('h3', {}, translate(depth < 0 ? 'came_from' : 'went_to')),
-                  h('ul', {}, parcels.filter((parcel) => Number(parcel['depth']) === depth).map(box))))));
+                  step['cause'] ? ` · ${step['cause']}` : '',
+                  step['on_behalf_of'] ? h('small', {}, translate('history_on_behalf', {
+                                             who: territoryName(String(step['on_behalf_of']), known),
+                                             office: step['holder'] ?? ''
+                                           })) :
+                                         null))));
 }
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
@@ -187,7 +184,47 @@ async function saveProof(ledger: Ledger, number: string): Promise<void> {
   saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
 }
 
+/// Renders the link to the printable document. Of a recorded certificate, only the receipt can be printed.
+function paperLink({number, printed_number: printed, received}: Row): HTMLElement|null {
+  if (!printed) return link(`/paper/${number}`, translate('paper'));
+  return received ? link(`/paper/${number}?receipt`, translate('paper_part')) : null;
+}
+
+/// Renders the page's heading and the summary of the certificate.
+function summary(certificate: Row, known: Map<string, string>): Child {
+  const who = (code: Row[string]) => known.get(String(code)) ?? String(code);
+  const {number, printed_number: printed, vouched_by: voucher = 'exporter', received} = certificate;
+  return [
+    h('h1', {}, number, ' ', badge(certificate['state'])),
+    h('p', {class: 'lead'}, translate(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
+        carats: amount(certificate['weight_centicarats']),
+        exporter: who(certificate['exporter']),
+        importer: who(certificate['importer']),
+        usd: amount(certificate['value_cents'])
+      })),
+    h('p', {}, printed ? `${translate('printed_as', {number: printed})} ` : '',
+      translate('valid', {issued: day(certificate['issue_date']), expiry: day(certificate['expiry_date'])})),
+    vouchingNotes(voucher, received && (certificate['receipt_vouched_by'] ?? 'importer'))
+  ];
+}
+
+/// Opens the form that confirms receipt if the URL asks for it, as it does after a certificate has been recorded. Goods
+/// on hold need a decision first.
+function openConfirmation(page: HTMLElement, certificate: Row): void {
+  if (location.search !== '?confirm') return;
+  window.history.replaceState(null, '', location.pathname);
+  if (certificate['state'] === 'arrived') page.querySelector<HTMLElement>('[data-event="receipt.confirm"]')?.click();
+}
+
+/// Shows the public check of a number that has no readable certificate of its own. If it is the printed number of
+/// exactly one recorded certificate, opens that certificate instead.
 async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
+  const [checked = {}] = await ledger.query('check', {number});
+  const [id, ...others] = idsOf(checked);
+  if (id && id !== number && printedNumberOf(id) === number && others.length === 0) {
+    window.history.replaceState(null, '', `/certificate/${id}${location.search}`);
+    return redraw();
+  }
   const place = h('div', {'aria-live': 'polite'});
   await showChecked(ledger, place, number);
   replace(page, h('h1', {}, number), place);
@@ -198,43 +235,39 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
   const draw = async(): Promise<void> => {
     const openForm = () => page.querySelector('form,.preview');
     const formBefore = openForm();
-    const [[certificate], kinds, seals, steps, parcels, known, possible] = await Promise.all([
-      ledger.query('certificates', {number}),
+    const [certificate, kinds, seals, steps, participants, possible] = await Promise.all([
+      loadCertificate(ledger, number),
       ledger.query('certificates_hs', {key: number}),
       ledger.query('certificates_seals', {key: number}),
       ledger.query('history', {number, order: 'step'}),
-      ledger.query('trace', {number}),
-      localizedNames(ledger),
+      ledger.query('participants'),
       actionsOn(ledger, `certificate/${number}`),
     ]);
-    if (!certificate) return showPublicCheck(ledger, page, number);
+    if (!certificate) throw new Refusal('NOT_FOUND', 'number', translate('nothing'));
+    const [custody, [checked]] = await Promise.all(
+        [loadCustody(ledger, number), certificate['presented_twice'] ? ledger.query('check', {number}) : []]);
+    const known = namesByCode(participants);
+    const actions = withRecording(
+        withCorrection(possible, certificate), certificate, namesByCode(participants.filter(isUnconnected)));
     const own = steps.filter((step) => step['by'] === ledger.key?.party).map((step) => String(step['public_key']));
     const signers = await namesOf(ledger, own).catch(() => new Map<string, string>());
     const earlier = await earlierAcknowledgements(ledger, number, steps);
     const place = h('div', {class: 'work'});
     const trust = h('div', {'aria-live': 'polite'});
-    const buttons = await actionButtons(ledger, withCorrection(possible, certificate), place, () => void draw());
-    const who = (code: string|number|undefined) => known.get(String(code)) ?? String(code);
+    const buttons = await actionButtons(ledger, actions, place, () => void draw());
     // Keep the page as it is if the user opened a form while the data was loading.
     if (openForm() && openForm() !== formBefore) return;
     replace(
-        page, h('h1', {}, number, ' ', badge(certificate['state'])),
-        h('p', {class: 'lead'}, translate(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
-            carats: amount(certificate['weight_centicarats']),
-            exporter: who(certificate['exporter']),
-            importer: who(certificate['importer']),
-            usd: amount(certificate['value_cents'])
-          })),
-        h('p', {},
-          translate('valid', {issued: day(certificate['issue_date']), expiry: day(certificate['expiry_date'])})),
-        dispute(certificate), importerReport(certificate, earlier), nextSteps(possible, known), buttons,
-        h('p', {class: 'buttons'}, link(`/paper/${number}`, translate('paper')), ' ',
+        page, summary(certificate, known), recordWarnings(certificate, checked), dispute(certificate),
+        importerReport(certificate, earlier), nextSteps(possible, known), buttons,
+        h('p', {class: 'buttons'}, paperLink(certificate), ' ',
           h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
             translate('proof'))),
-        place, trust, figures(certificate), particulars(certificate, kinds, seals, who), history(steps, signers),
-        custody(parcels), notesSection(ledger, number));
+        place, trust, figures(certificate), particulars(certificate, kinds, seals, known),
+        history(steps, signers, known), custodySections(custody, known), notesSection(ledger, number));
+    openConfirmation(page, certificate);
     const again = async () => {
-      const [next] = await ledger.query('certificates', {number});
+      const next = await loadCertificate(ledger, number);
       if (JSON.stringify(next) !== JSON.stringify(certificate) && !openForm()) void draw();
       return next;
     };

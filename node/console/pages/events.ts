@@ -30,8 +30,8 @@ function grouped(kinds: EventKind[], line: (kind: EventKind) => HTMLElement): HT
 }
 
 function isOffered(kind: EventKind, ledger: Ledger, chair: boolean): boolean {
-  // These events are started from a certificate's page, or from /new.
-  if (kind.on?.startsWith('certificate/') || kind.name === 'cert.issue') return false;
+  // These events are started from a certificate's page, from /new or from /import.
+  if (kind.on?.startsWith('certificate/') || ['cert.issue', 'cert.record'].includes(kind.name)) return false;
   // A delegate signs the Chair's events only for the participant that is in the Chair.
   if (kind.signed_by === 'chair' && ledger.key?.kind === 'delegate' && !chair) return false;
   const later = (kind.later_signed_by ?? []).filter((one) => ledger.supports(one)).map(({signer}) => signer);

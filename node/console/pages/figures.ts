@@ -7,9 +7,12 @@ import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {Flow, flowMap, mapLines} from '../parts/map';
 import {redraw} from '../parts/router';
 import {csvButton} from '../parts/table_view';
+import {hasPartialTotals} from '../recording/connection';
 import {count, language, moment, participantName, periodName, translate, translateName} from '../words/words';
 
 type NameOf = (code: string) => string;
+/// Returns true if the ledger has only a part of this participant's trade in the selected year.
+type IsPartial = (code: Row[string]) => boolean;
 type Options = [value: string, text: string][];
 
 /// Number of participants that get their own bar in a chart. All participants with less trade share one bar.
@@ -51,7 +54,8 @@ function largest(rows: Row[], name: (row: Row) => Child): Figure[] {
 
 /// Renders the bar charts of exports or imports: by period, and by participant or trading partner.
 async function flowPart(
-    ledger: Ledger, choice: Query, flow: 'export'|'import', span: string, nameOf: NameOf): Promise<Child> {
+    ledger: Ledger, choice: Query, flow: 'export'|'import', span: string, nameOf: NameOf,
+    isPartial: IsPartial): Promise<Child> {
   const conditions = {...choice, flow};
   const party = choice['participant'] ? 'partner' : 'participant';
   const [times, parties] = await Promise.all([
@@ -61,10 +65,15 @@ async function flowPart(
   const other = flow === 'export' ? 'importer' : 'exporter';
   const partyLink = (row: Row) => {
     const participant = String(row[party]);
-    return link(figuresPage({...choice, participant}), nameOf(participant));
+    const mark =
+        party === 'participant' && isPartial(participant) ? h('small', {}, ` (${translate('name_partial')})`) : null;
+    return [link(figuresPage({...choice, participant}), nameOf(participant)), mark];
   };
+  const total = translate(`figures_${flow}`, {carats: count(Math.round(sumOf(times)))});
+  const isPart = isPartial(choice['participant']);
+  if (isPart && times.length === 0) return h('section', {}, h('h2', {}, translate(`figures_${flow}_unknown`)));
   return h(
-      'section', {}, h('h2', {}, translate(`figures_${flow}`, {carats: count(Math.round(sumOf(times)))})),
+      'section', {}, h('h2', {}, total, isPart ? ` (${translate('name_partial')})` : ''),
       times.length === 0 ? h('p', {}, translate('nothing')) : [
         bars(
             translateName(span), translate('carats'),
@@ -104,16 +113,20 @@ function otherTables(choice: Query): HTMLElement {
 
 /// Draws the charts for the participant and year in the URL. `span` is the period of each bar when no year is selected:
 /// "year", or "quarter" if the ledger covers only one year.
-async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, nameOf: NameOf): Promise<void> {
+async function drawChoice(
+    ledger: Ledger, place: HTMLElement, span: string, nameOf: NameOf, participants: Row[]): Promise<void> {
   const address = location.search;
   const choice = choiceOf(address);
   const {participant, year} = choice;
   const whose = [
     participant ? nameOf(String(participant)) : translate('all_participants'), year ?? translate('all_years')
   ].join(' · ');
+  const partial = participants.filter((row) => hasPartialTotals(row, year)).map(({code}) => code);
+  const isPartial: IsPartial = (code) => partial.includes(code);
   const bySpan = year ? 'quarter' : span;
   const [exported, imported, map] = await Promise.all([
-    flowPart(ledger, choice, 'export', bySpan, nameOf), flowPart(ledger, choice, 'import', bySpan, nameOf),
+    flowPart(ledger, choice, 'export', bySpan, nameOf, isPartial),
+    flowPart(ledger, choice, 'import', bySpan, nameOf, isPartial),
     mapPart(ledger, choice, whose, place.clientWidth, nameOf)
   ]);
   if (location.search !== address) return;  // the selection changed during the requests
@@ -121,6 +134,9 @@ async function drawChoice(ledger: Ledger, place: HTMLElement, span: string, name
   replace(
       place,
       h('p', {class: 'help'}, `${whose} · ${moment(ledger.status.ledger_time)}`, h('br'), translate('figures_text')),
+      (participant ? isPartial(participant) : partial.length > 0) ?
+          h('p', {class: 'doubt'}, translate('partial_totals')) :
+          null,
       h('div', {class: 'columns'}, exported, imported), map, otherTables(choice), h('h2', {}, translate('odd_title')),
       h('p', {}, translate('odd_text')), anomalies,
       h('p', {}, link(tablePage('anomalies', {limit: 1000}), translate('odd_all')), ' · ',
@@ -160,7 +176,7 @@ export async function showFigures(ledger: Ledger, page: HTMLElement): Promise<vo
   }));
   const place = h('div', {}, h('p', {class: 'help'}, translate('loading')));
   const span = years.length > 1 ? 'year' : 'quarter';
-  const draw = () => drawChoice(ledger, place, span, (code) => names.get(code) ?? code);
+  const draw = () => drawChoice(ledger, place, span, (code) => names.get(code) ?? code, participants);
   replace(page, h('h1', {}, translate('nav_figures')), choiceForm(names, years, draw), place);
   await draw();
 }

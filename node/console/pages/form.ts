@@ -34,7 +34,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     mark: translate('draft_mark'),
     qrFragment: certificate.number,
     officer: officerName(ledger) || translate('form_officer'),
-    who: namesOnPaper(participants)
+    ...namesOnPaper(participants)
   };
 }
 

@@ -51,7 +51,7 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
   const begin = async (values: Fields) => {
     const [begun] = await complete(ledger, [{action: 'cert.issue', number, ...values}]);
     await startEvent(
-        ledger, place, 'cert.issue', {values: begun?.event ?? {}, hidden: ['body', 'private_digest']},
+        ledger, place, 'cert.issue', {values: begun?.event ?? {}, hidden: ['body', 'private_digest', 'unknown_origin']},
         (event) => navigate(`/certificate/${event['number']}`));
   };
   /// Opens the form with the values of the earlier certificate `row`. The user still enters the carats, value and

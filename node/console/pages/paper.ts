@@ -1,5 +1,6 @@
 // Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
+import {printedNumberOf} from '../formats/codes';
 import {forEachConcurrently} from '../parts/batches';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
@@ -7,7 +8,8 @@ import {officerField, officerName, signsFor} from '../parts/officer';
 import {QrEventName, qrFragmentOf} from '../parts/qr_payload';
 import {FormLayout, loadLayout} from '../printing/form_layout';
 import {drawForm} from '../printing/preprinted_sheet';
-import {bilingual, dayOnly, figure, namesOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
+import {bilingual, dayOnly, figure, namesOnPaper, originsOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
+import {loadCertificate, originsIn} from '../provenance/origins';
 import {count, TextKey, translate, translateName, translateSchemaText} from '../words/words';
 
 function field(name: TextKey, ...value: Child[]): HTMLElement {
@@ -18,7 +20,7 @@ function headOf(sheet: Sheet, title: TextKey): HTMLElement {
   return h(
       'header', {},
       h('div', {}, h('h1', {}, translateBilingual(title)),
-        h('p', {class: 'number-large'}, String(sheet.certificate['number']))),
+        h('p', {class: 'number-large'}, printedNumberOf(String(sheet.certificate['number'])))),
       qrCodeImage(sheet) ?? h('p', {class: 'code doubt'}, translateBilingual('paper_no_address')));
 }
 
@@ -45,11 +47,12 @@ function certificateSheet(sheet: Sheet): HTMLElement {
   const goods = (row: Row) =>
       h('tr', {}, h('td', {}, bilingual(() => `HS ${translateName(String(row['hs']))}`)),
         weightAndValue(row['weight_centicarats'], row['value_cents']));
+  const origins = field('paper_origin', originsOnPaper(sheet));
+  origins.classList.toggle('origins', originsIn(certificate).codes.length > 2);
   return h(
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'paper_title'),
       h('dl', {}, field('paper_exporter', who(certificate['exporter']), ` · ${certificate['exporter_trader'] ?? ''}`),
-        field('paper_importer', who(certificate['importer']), ` · ${certificate['importer_trader'] ?? ''}`),
-        field('paper_origin', certificate['origin'] ? who(certificate['origin']) : translateBilingual('paper_mixed')),
+        field('paper_importer', who(certificate['importer']), ` · ${certificate['importer_trader'] ?? ''}`), origins,
         field('paper_issued', dayOnly(certificate['issue_date'])),
         field('paper_expiry', dayOnly(certificate['expiry_date'])),
         field('paper_authority', String(certificate['issuing_body'])), field('parcels', count(certificate['parcels']))),
@@ -63,6 +66,7 @@ function certificateSheet(sheet: Sheet): HTMLElement {
 /// the received goods above the declared goods.
 function receiptSheet(sheet: Sheet): HTMLElement {
   const {certificate, who} = sheet;
+  const id = String(certificate['number']);
   return h(
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'receipt_title'),
       h('table', {class: 'wide'},
@@ -74,8 +78,11 @@ function receiptSheet(sheet: Sheet): HTMLElement {
         field('paper_confirmed_by', who(certificate['importer']), ` · ${certificate['receiving_body'] ?? ''}`),
         field('parcels', `${count(certificate['received_parcels'])} / ${count(certificate['parcels'])}`),
         field('paper_importer', String(certificate['importer_trader'] ?? '')),
-        field('paper_exporter', who(certificate['exporter']), ` · ${certificate['exporter_trader'] ?? ''}`)),
-      h('p', {}, translateBilingual('receipt_text', {number: String(certificate['number'])})),
+        field(
+            'paper_exporter', who(certificate['exporter']),
+            certificate['exporter_trader'] ? ` · ${certificate['exporter_trader']}` : '')),
+      h('p', {}, translateBilingual('receipt_text', {number: printedNumberOf(id)})),
+      certificate['printed_number'] ? h('p', {}, translateBilingual('receipt_recorded', {id})) : null,
       footOf(sheet, translateBilingual('paper_stamp')));
 }
 
@@ -94,12 +101,21 @@ function isIssuer({key}: Ledger, {exporter}: Row): boolean {
   return key?.exporting === true && key.party === exporter;
 }
 
+/// Returns why the certificate or its receipt cannot be printed, or undefined if it can. A document that another
+/// authority issued on paper must never be printed, because the print would look like a second original.
+function whyUnprintable(certificate: Row, receipt: boolean): TextKey|undefined {
+  if (receipt) return certificate['receipt_vouched_by'] === 'exporter_only' ? 'paper_recorded_receipt' : undefined;
+  return certificate['printed_number'] ? 'paper_recorded' : undefined;
+}
+
 /// Renders links to the certificate's other printable documents.
 function otherPapers({ledger, certificate}: Sheet): Child {
   const {number, exporter, received} = certificate;
-  const issuer = isIssuer(ledger, certificate);
+  const isIssued = !whyUnprintable(certificate, false);
+  const issuer = isIssued && isIssuer(ledger, certificate);
   const papers: [string, TextKey, boolean][] = [
-    [`/paper/${number}`, 'paper', true], [`/paper/${number}?receipt`, 'paper_part', received !== undefined],
+    [`/paper/${number}`, 'paper', isIssued],
+    [`/paper/${number}?receipt`, 'paper_part', received !== undefined && !whyUnprintable(certificate, true)],
     [`/paper/${number}?form`, 'form_paper', issuer && loadLayout(String(exporter)) !== undefined],
     ['/form', 'form_title', issuer]
   ];
@@ -116,15 +132,17 @@ interface Paper {
 
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
-  const [[certificate], kinds, participants, [checked], schema] = await Promise.all([
-    ledger.query('certificates', {number}), ledger.query('certificates_hs', {key: number}),
-    ledger.query('participants'), ledger.query('check', {number}), ledger.schema()
+  const [certificate, kinds, participants, [checked], schema] = await Promise.all([
+    loadCertificate(ledger, number), ledger.query('certificates_hs', {key: number}), ledger.query('participants'),
+    ledger.query('check', {number}), ledger.schema()
   ]);
   const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
   if (!certificate) return none(h('p', {}, translate('nothing')));
   // A certificate cannot be printed without its value, which this user may not read.
   if (certificate['value_cents'] === undefined) return none(h('p', {class: 'doubt'}, translate('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
+  const unprintable = whyUnprintable(certificate, receipt);
+  if (unprintable) return none(h('p', {class: 'doubt'}, translate(unprintable)));
   const action: QrEventName = receipt ? 'receipt.confirm' : 'cert.issue';
   const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
@@ -135,7 +153,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
     mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',
     qrFragment: ledger.status.public_address ? await qrFragmentOf(ledger, number, action) : '',
     officer: signs ? officerName(ledger) : '',
-    who: namesOnPaper(participants)
+    ...namesOnPaper(participants)
   };
   const onForm = location.search === '?form';
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
@@ -154,6 +172,8 @@ export async function showPaper(ledger: Ledger, page: HTMLElement, numbers: stri
   const signed = papers.filter(({signs}) => signs).map(({element}) => element);
   replace(
       page, papers.map(({element}) => element), signed.length > 0 ? officerField(ledger, ...signed) : null,
-      h('p', {class: 'buttons noprint'}, h('button', {type: 'button', click: () => print()}, translate('print')),
+      h('p', {class: 'buttons noprint'},
+        papers.some(({sheet}) => sheet) ? h('button', {type: 'button', click: () => print()}, translate('print')) :
+                                          null,
         papers.length === 1 && first?.sheet ? otherPapers(first.sheet) : null));
 }

@@ -1,17 +1,22 @@
 // The page of a participant: its membership dates, the measures against it, and its printable annual reports.
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
+import {hasPartialTotals, isUnconnected} from '../recording/connection';
 import {amount, count, day, participantName, translate, translateName} from '../words/words';
 
 /// Renders a year's weight from the column `weight`, and the number of certificates from the column `certificates`. A
-/// missing weight is unknown and not zero. The figure is marked if the year's statistics of this `kind` are incomplete.
+/// missing weight is unknown and not zero. The figure is marked if the year's statistics of this `kind` are incomplete,
+/// or if the ledger has only a part of the participant's trade.
 function figure(year: Row, kind: 'production'|'trade', weight: string, certificates = ''): HTMLElement {
-  if (year[weight] === undefined) return h('td', {class: 'number'}, translate('name_not_known'));
+  const isPartial = kind === 'trade' && year['coverage'] === 'partial';
+  if (year[weight] === undefined || (isPartial && year[weight] === 0))
+    return h('td', {class: 'number'}, translate('name_not_known'));
   const isIncomplete = String(year['incomplete'] ?? '').includes(kind);
   return h(
       'td', {class: 'number'}, amount(year[weight]),
       year[certificates] === undefined ? '' : ` (${count(year[certificates])})`,
-      isIncomplete ? h('small', {}, ` ${translate('name_incomplete')}`) : null);
+      isPartial || isIncomplete ? h('small', {}, ` ${translate(isPartial ? 'name_partial' : 'name_incomplete')}`) :
+                                  null);
 }
 
 export async function showParticipant(ledger: Ledger, page: HTMLElement, code: string): Promise<void> {
@@ -25,7 +30,9 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
   replace(
       page, h('h1', {}, participantName(code, String(row['name']))),
       h('p', {class: 'lead'}, row['admitted'] ? translate('participant_since', {day: day(row['admitted'])}) : '',
-        row['withdrawn'] ? ` ${translate(leaving, {day: day(row['withdrawn'])})}` : ''),
+        row['withdrawn'] ? ` ${translate(leaving, {day: day(row['withdrawn'])})}` : '',
+        row['connected'] ? ` ${translate('participant_connected', {day: day(row['connected'])})}` : ''),
+      isUnconnected(row) ? h('p', {class: 'doubt'}, translate('participant_unconnected')) : null,
       measures.length === 0 ?
           null :
           [
@@ -37,6 +44,7 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
                         `${translateName(String(measure['kind']))}, ${day(measure['from'])} – ${day(measure['to'])}`)))
           ],
       h('h2', {}, translate('nav_figures')),
+      hasPartialTotals(row) ? h('p', {class: 'help'}, translate('partial_totals')) : null,
       h('table', {class: 'wide'},
         h('tr', {},
           [translate('year'), translate('mined'), translate('exported'), translate('imported')].map(

@@ -3,10 +3,11 @@
 import {figureColumns} from '../parts/anomalies';
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
-import {Ledger, Query, tablePage} from '../parts/ledger';
+import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
 import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
+import {isOneSided} from '../provenance/vouching';
 import {amount, count, day, moment, TextKey, translate, translateName} from '../words/words';
 
 const titles: Partial<Record<string, TextKey>> = {
@@ -34,6 +35,16 @@ function conditions(query: Query): string[] {
   });
 }
 
+/// Returns the columns of a list of certificates that add nothing to the other columns. Lists are wide, so they name
+/// vouchers only if some are one-sided.
+function redundantColumns(rows: Row[]): string[] {
+  const usual = ['vouched_by', 'receipt_vouched_by'].filter((column) => !rows.some((row) => isOneSided(row[column])));
+  return ['printed_number', ...usual, ...rows.some(({origins}) => origins) ? ['origin'] : []];
+}
+
+const isPartial = (row: Row) => ['coverage', 'export_coverage', 'import_coverage', 'note'].some(
+    (column) => row[column] === 'partial');
+
 export async function showTable(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
   const {order, limit = '100', offset = '0', ...filters} = Object.fromEntries(new URLSearchParams(location.search));
   const sorted: Query = {...filters, ...order ? {order} : {}};
@@ -45,8 +56,8 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const title = titles[name];
   // Hide the columns that the query filters by equality, because they are the same in all rows. Also hide
   // `figureColumns`, whose values already appear in an anomaly's `detail` text.
-  const columns =
-      shownColumns(table, table.rows).filter((column) => !(column in filters) && !figureColumns.includes(column));
+  const hidden = [...figureColumns, ...title === 'table_certificates' ? redundantColumns(table.rows) : []];
+  const columns = shownColumns(table, table.rows).filter((column) => !(column in filters) && !hidden.includes(column));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, filters['participant']);
   if (!isBook) page.classList.add('broad');
@@ -76,6 +87,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
                   translate('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
           ] :
           null,
+      table.rows.some(isPartial) ? h('p', {class: 'doubt'}, translate('partial_rows')) : null,
       table.rows.length === 0 ? h('p', {}, translate('nothing')) :
           isBook              ? yearbook(table, signs ? officerName(ledger) : '') :
                                 tableOf(table.rows, columns),

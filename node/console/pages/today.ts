@@ -7,6 +7,7 @@ import {openDraft} from '../parts/event_workflow';
 import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
 import {registerUpload} from '../parts/register';
 import {csvButton} from '../parts/table_view';
+import {wasUnconnected} from '../recording/connection';
 import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate} from '../words/words';
 
 /// Renders a link to the subject of a duty (a pending task): a record, a certificate, or the form for filing a report.
@@ -20,14 +21,19 @@ function aboutLink(duty: Row): HTMLElement {
 
 /// The explanation below the heading of a duty whose name does not tell the user what to do.
 const advice: Partial<Record<string, TextKey>> = {
+  'confirmation to request': 'advice_confirmation_to_request',
+  'contest to answer': 'advice_contest_to_answer',
   'discrepancy': 'advice_discrepancy',
   'key assigned': 'advice_key_assigned',
+  'presented twice': 'advice_presented_twice',
   'recovery key change': 'advice_recovery_key_change',
+  'to attest': 'advice_to_attest',
   'withdrawal': 'advice_withdrawal',
   'write quota': 'advice_write_quota',
 };
 /// The duties whose remarks quote a party. The node writes all other remarks in English, so they are not shown.
-const quotingDuties = ['dispute', 'key to approve', 'motion about you', 'decision about you', 'withdrawal'];
+const quotingDuties =
+    ['contest to answer', 'dispute', 'key to approve', 'motion about you', 'decision about you', 'withdrawal'];
 
 function adviceOn(duty: string): HTMLElement|null {
   const text = advice[duty];
@@ -95,6 +101,13 @@ function batchLinks(sums: Row[]): HTMLElement {
       'p', {class: 'buttons'}, begin('receipt.confirm', ['to arrive', 'to confirm']), begin('cert.ship', ['to ship']));
 }
 
+/// For an importing office, renders the link to the page that records a printed certificate. Returns null if all
+/// participants have always used the ledger.
+async function importLink(ledger: Ledger): Promise<HTMLElement|null> {
+  if (!ledger.key?.importing || !(await ledger.query('participants')).some(wasUnconnected)) return null;
+  return h('p', {}, h('a', {href: '/import', class: 'button'}, translate('do_cert_record')));
+}
+
 /// Renders the totals that the participant has issued and received since yesterday, linked to printable lists.
 async function done(ledger: Ledger, party: string): Promise<HTMLElement> {
   const yesterday = new Date(Date.parse(ledger.status.ledger_time) - 86_400_000).toISOString().slice(0, 10);
@@ -151,10 +164,11 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
   const party = ledger.key?.party;
   const {conditions, sums} = await dutyCounts(ledger);
   const query = {...conditions, order: 'due'};
-  const [rows, known, before, uses, prepared] = await Promise.all([
+  const [rows, known, before, uses, prepared, recording] = await Promise.all([
     ledger.query('today', {...query, limit: listedMax}), localizedNames(ledger),
     party ? done(ledger, party).catch(omitIfForbidden) : null,
-    party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null, drafts(ledger, () => void showToday(ledger, page))
+    party ? rootKeyUses(ledger, party).catch(omitIfForbidden) : null,
+    drafts(ledger, () => void showToday(ledger, page)), importLink(ledger)
   ]);
   replace(
       page, h('h1', {}, translate('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})),
@@ -162,7 +176,7 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
           h('p', {class: 'help'}, translate('today_office', {office: conditions['office'] ?? ''}), ' ',
             link(tablePage('today', {participant: party ?? '', order: 'due'}), translate('today_all'))) :
           null,
-      prepared, ledger.key?.kind === 'body' ? batchLinks(sums) : null,
+      prepared, recording, ledger.key?.kind === 'body' ? batchLinks(sums) : null,
       rows.length === 0 ? h('p', {}, translate('today_done')) :
                           duties(rows, sums, query, party ? 'partner' : 'participant'),
       h('p', {}, csvButton(ledger, 'today', query)), before, uses,

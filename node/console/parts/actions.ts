@@ -7,11 +7,11 @@ import {carryOut, startEvent} from './event_workflow';
 import {Presets} from './form';
 import {Ledger} from './ledger';
 
-interface Action {
+/// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
+export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'>> {
   event: string;
   values: Fields;    ///< the form's initial values
   decided: boolean;  ///< true if an adopted motion authorises this exact event, so the user must sign it unchanged
-  label?: string;    ///< set by a page to replace the button's usual text
 }
 
 export interface Actions {
@@ -26,9 +26,9 @@ export async function actionsOn(ledger: Ledger, record: string): Promise<Actions
 
 /// Returns the initial values of an event's form, and hides the fields that identify the record. The key pattern `on`
 /// names those fields in braces, as in "motion/{id}".
-function presets(on: string, values: Fields): Presets {
+function presets(on: string, action: Action): Presets {
   const named = [...on.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name);
-  return {values, hidden: [...named, 'body', 'exporter']};
+  return {...action, hidden: [...named, 'body', 'exporter', ...action.hidden ?? []]};
 }
 
 /// Renders a button per action, and highlights the next step. Forms open in the element `place`. Calls the callback
@@ -37,14 +37,15 @@ export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, place: HTMLElement, done: () => void): Promise<Child> {
   if (actions.length === 0) return null;
   const {events} = await ledger.schema();
-  const button = ({event, values, decided, label}: Action): Child => {
+  const button = (action: Action): Child => {
+    const {event, values, decided, label} = action;
     const kind = events.find(({name}) => name === event);
     const click = () => void (
         decided ? carryOut(ledger, place, event, values, done) :
-                  startEvent(ledger, place, event, presets(kind?.on ?? '', values), done));
+                  startEvent(ledger, place, event, presets(kind?.on ?? '', action), done));
     const isNext = decided || next.some((step) => step.event === event);
     return h(
-        'button', {type: 'button', class: isNext ? '' : 'quiet', click},
+        'button', {type: 'button', class: isNext ? '' : 'quiet', 'data-event': event, click},
         label ?? actionLabel(event, kind?.help ?? event));
   };
   return h('p', {class: 'buttons'}, actions.map(button));

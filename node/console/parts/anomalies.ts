@@ -1,4 +1,5 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
+import {isCertificateId} from '../formats/codes';
 import {count, periodName, translate, translateMessage, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
@@ -32,7 +33,7 @@ const subjectTables: Partial<Record<string, [table: string, column: string]>> = 
 
 function subjectLink(row: Row, nameOf: (code: string) => string): Child {
   const subject = String(row['subject']);
-  if (/^[A-Z]{2}-\d+$/.test(subject)) return certificateLink(subject);
+  if (isCertificateId(subject)) return certificateLink(subject);
   if (/^[A-Z]{2}$/.test(subject)) return link(`/participant/${subject}`, nameOf(subject));
   const [participant = '', partner] = subject.split('/');
   if (partner) {
@@ -70,6 +71,8 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
   A27: ['observed', 'sample_size'],
   A28: ['baseline', 'observed'],
   A33: ['observed', 'baseline'],
+  A34: ['observed', 'baseline'],
+  A35: ['first_number', 'last_number'],
 };
 
 /// The indicators that measure several quantities, each of which has its own sentence.

@@ -1,4 +1,5 @@
 // Links to certificates and their printable documents, and the badge for a certificate's state.
+import {printedNumberOf} from '../formats/codes';
 import {count, translate, translateName} from '../words/words';
 
 import {h, link} from './dom';
@@ -15,8 +16,10 @@ export function certificateLink(number: string|number|undefined): HTMLElement {
 /// Maximum number of printable documents on one page.
 const papersMax = 100;
 
-/// Returns a link that prints these certificates or their receipts, or null if there are none or too many.
-export function papersLink(numbers: string[], receipts = false): HTMLAnchorElement|null {
+/// Returns a link that prints these certificates or their receipts, or null if there are none or too many. Of a
+/// recorded certificate, only the receipt can be printed.
+export function papersLink(ids: string[], receipts = false): HTMLAnchorElement|null {
+  const numbers = ids.filter((id) => receipts || printedNumberOf(id) === id);
   if (numbers.length === 0 || numbers.length > papersMax) return null;
   return link(
       `/paper/${numbers.join(',')}${receipts ? '?receipt' : ''}`,

@@ -1,5 +1,7 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
+import {vouchingNotes} from '../provenance/vouching';
+import {foundId, recordButton, recordList} from '../recording/border_check';
 import {participantName, TextKey, translate} from '../words/words';
 
 import {Child, h, replace} from './dom';
@@ -9,7 +11,11 @@ import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
 
 /// Returns the participants' localised names, by code.
 export async function localizedNames(ledger: Ledger): Promise<Map<string, string>> {
-  const rows = await ledger.query('participants');
+  return namesByCode(await ledger.query('participants'));
+}
+
+/// Like localizedNames(), for rows of the table `participants`.
+export function namesByCode(rows: Row[]): Map<string, string> {
   return new Map(rows.map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]));
 }
 
@@ -57,10 +63,12 @@ export async function showChecked(ledger: Ledger, place: Element, number: string
       const [again] = await ledger.query('check', {number, carats});
       if (again) await draw(again, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
     };
-    const found = result['genuine'] === 'yes';
+    const id = foundId(result);
+    const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
     replace(
-        place, showVerdict(verdict, ...more), found && code.asksWeight ? weightForm(compare) : null, code.below,
-        found ? h('p', {}, h('a', {href: `/certificate/${number}`}, translate('history'))) : null);
+        place, showVerdict(verdict, ...more), vouchingNotes(result['vouched_by'], result['receipt_vouched_by']),
+        recordButton(ledger, result), id && code.asksWeight ? weightForm(compare) : null, code.below,
+        recordList(result) ?? history);
   };
   await draw(row);
 }

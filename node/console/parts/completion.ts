@@ -7,7 +7,7 @@ import {Ledger, RefusalJson} from './ledger';
 
 interface Warning {
   doubt: string;
-  values: Record<string, string>;  ///< amounts for the text's placeholders, in carats or dollars
+  values: Record<string, string>;  ///< the text's placeholders: amounts in carats or dollars, or text
   text: string;
 }
 
@@ -29,7 +29,11 @@ interface CompletedJson {
   on_ledger?: boolean;
 }
 
+/// The warnings whose values are text, and not amounts.
+const textWarnings = ['ambiguous', 'banned', 'held', 'presented'];
+
 function localizeWarning({doubt: code, values, text}: Warning, who: string): string {
+  if (textWarnings.includes(code)) return translateMessage('doubt', code, text, values);
   const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
   const placeholders = Object.fromEntries(amounts);
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.

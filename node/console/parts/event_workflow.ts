@@ -1,6 +1,6 @@
 // The workflow from a form to a signed event: the user fills in the form, reviews a preview with any warnings, and
 // signs.
-import {EventKind, Fields} from '../proof/wire';
+import {EventKind, Fields, Json} from '../proof/wire';
 import {actionLabel, moment, translate, translateName} from '../words/words';
 
 import {localizedNames} from './check';
@@ -20,7 +20,8 @@ export async function startEvent(
   const schema = await ledger.schema();
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
-  const about = given.hidden?.includes('number') ? String(given.values['number']) : '';
+  const about = given.about ?? (given.hidden?.includes('number') ? String(given.values['number']) : '');
+  const title = () => heading(kind, given.label);
   const typed = await SavedInput.open(ledger, name, about);
   const signed = (event: Fields) => {
     typed.forget();
@@ -34,15 +35,15 @@ export async function startEvent(
       const {event, warnings} = completed ?? {event: typed, warnings: []};
       const dryRun = await ledger.dryRun([event]);
       const table = eventTable(schema, kind, event, known);
-      showPreview(ledger, kind, event, table, dryRun.records, warnings, place, heading(kind), form.element, signed);
+      showPreview(ledger, kind, event, table, dryRun.records, warnings, place, title(), form.element, signed);
     });
     if (!given.draft) form.element.addEventListener('input', () => typed.save({...before, ...form.typed()}));
-    replace(place, heading(kind), form.element);
+    replace(place, title(), form.element);
     place.querySelector<HTMLElement>('input,select,button')?.focus();
   };
   const found = given.draft ? undefined : await typed.load();
   if (found)
-    offerSavedInput(place, kind, found.time, () => open(found.fields), () => {
+    offerSavedInput(place, title(), found.time, () => open(found.fields), () => {
       typed.forget();
       open({});
     });
@@ -91,9 +92,10 @@ export async function carryOut(
 }
 
 /// Asks whether to restore saved input, so that the user does not unknowingly sign values from an earlier session.
-function offerSavedInput(place: HTMLElement, kind: EventKind, time: string, goOn: () => void, drop: () => void): void {
+function offerSavedInput(
+    place: HTMLElement, title: HTMLElement, time: string, goOn: () => void, drop: () => void): void {
   replace(
-      place, heading(kind), h('p', {}, translate('typed_found', {time: moment(time)})),
+      place, title, h('p', {}, translate('typed_found', {time: moment(time)})),
       h('p', {class: 'buttons'}, h('button', {type: 'button', click: goOn}, translate('typed_go_on')),
         h('button', {type: 'button', class: 'quiet', click: drop}, translate('typed_drop'))));
 }
@@ -108,14 +110,14 @@ export async function openDraft(
   await startEvent(ledger, place, action, {values, hidden: ['body'], draft: true}, signed);
 }
 
-function heading(kind: EventKind): HTMLElement {
-  return h('h2', {}, actionLabel(kind.name, kind.help));
+function heading(kind: EventKind, label = actionLabel(kind.name, kind.help)): HTMLElement {
+  return h('h2', {}, label);
 }
 
 /// Events that no later event can undo.
 const irreversibleEvents = new Set([
-  'cert.void', 'cert.lost', 'receipt.refuse', 'seizure.forfeit', 'key.revoke', 'node.retire', 'participant.withdraw',
-  'participant.merge', 'observer.leave'
+  'cert.void', 'cert.void_record', 'cert.lost', 'receipt.refuse', 'seizure.forfeit', 'key.revoke', 'node.retire',
+  'participant.withdraw', 'participant.merge', 'observer.leave'
 ]);
 
 /// For an irreversible event, returns a checkbox that must be ticked to enable `button`. Otherwise returns null.
@@ -126,13 +128,20 @@ function irreversibleCheckbox(name: string, button: HTMLButtonElement): HTMLElem
   return h('label', {class: 'doubt final'}, box, ' ', translate('preview_final'));
 }
 
+/// Returns the state of the event's certificate in the `records` of a dry run. The id of a newly recorded certificate
+/// is the last entry in the list of its number's records.
+function stateAfter({action, number}: Fields, records: Record<string, Fields>): Json|undefined {
+  const entries = (action === 'cert.record' && records[`recordings/${number}`]?.['entries'] || []) as Fields[];
+  return records[`certificate/${entries[entries.length - 1]?.['id'] ?? number}`]?.['state'];
+}
+
 function showPreview(
     ledger: Ledger, kind: EventKind, event: Fields, table: HTMLElement, records: Record<string, Fields>,
     warnings: string[], place: HTMLElement, title: HTMLElement, form: HTMLElement,
     done: (event: Fields) => void): void {
   const problem = h('p', {class: 'fault', role: 'alert'});
-  const after = records[`certificate/${event['number']}`]?.['state'];
-  const step = actionLabel(kind.name, kind.help);
+  const after = stateAfter(event, records);
+  const step = title.textContent || actionLabel(kind.name, kind.help);
   const share = () =>
       void shareDraft(ledger, event)
           .then((shared) => shared && replace(place, h('p', {class: 'verdict good'}, translate('draft_shared'))))

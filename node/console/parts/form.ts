@@ -1,19 +1,25 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
-import {plainCode, typedList} from '../formats/codes';
+import {plainCode, traderCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCount} from '../formats/values';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
+import {sourceOrigins} from '../provenance/source_origins';
+import {fitsField, isUnconnected} from '../recording/connection';
 import {amount, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';
 
 import {append, h, replace} from './dom';
 import {Ledger, Refusal} from './ledger';
-import {stockOf, stockTable} from './stock';
+import {drawableStock, stockTable} from './stock';
 
 /// A form's initial values and options.
 export interface Presets {
   values: Fields;
-  hidden?: string[];                   ///< JSON names of fields that are preset and not shown
-  draft?: boolean;                     ///< true if the values come from a colleague's draft
+  hidden?: string[];    ///< JSON names of fields that are preset and not shown
+  required?: string[];  ///< JSON names of optional fields that the user must fill in this time
+  label?: string;       ///< replaces the event's usual title
+  notice?: string;      ///< an explanation to show above the fields
+  about?: string;       ///< the subject under which unfinished input is saved; the default is a hidden number
+  draft?: boolean;      ///< true if the values come from a colleague's draft
   finish?: (typed: Fields) => Fields;  ///< derives further fields from the visible ones
 }
 
@@ -25,10 +31,13 @@ interface Input {
 
 /// Participant names by code, cached for each client once they are loaded.
 const participantNames = new WeakMap<Ledger, Map<string, string>>();
+/// The codes of the participants that are not connected, cached in the same way.
+const unconnectedCodes = new WeakMap<Ledger, Set<unknown>>();
 
 async function loadParticipantNames(ledger: Ledger): Promise<void> {
   const rows = await ledger.query('participants');
   participantNames.set(ledger, new Map(rows.map((row) => [String(row['code']), String(row['name'])])));
+  unconnectedCodes.set(ledger, new Set(rows.filter(isUnconnected).map(({code}) => code)));
 }
 
 /// Returns a field's autocomplete suggestions as [value, label]: participants, traders, or source certificates and
@@ -36,16 +45,24 @@ async function loadParticipantNames(ledger: Ledger): Promise<void> {
 async function options(ledger: Ledger, field: Field, fields: () => Fields): Promise<[string, string][]> {
   if (field.form === 'code') {
     const known = await ledger.query('participants');
-    return known.filter((row) => !ledger.hasPassed(row['withdrawn']))
-        .map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]);
+    const event = String(fields()['action']);
+    return known.filter((row) => !ledger.hasPassed(row['withdrawn']) && fitsField(row, event, field.name))
+        .map((row) => {
+          const who = participantName(String(row['code']), String(row['name']));
+          // The origin of diamonds is a place, so its connection does not matter.
+          const isMarked = isUnconnected(row) && !field.name.startsWith('origin');
+          return [String(row['code']), isMarked ? translate('country_unconnected', {who}) : who];
+        });
   }
   if (field.form === 'holder' && field.name.endsWith('_trader')) {
-    const party = field.name === 'exporter_trader' ? ledger.key?.party : fields()['importer'];
+    // An event without the field `importer` is signed by the importer.
+    const {importer = ledger.key?.party} = fields();
+    const party = field.name === 'exporter_trader' ? ledger.key?.party : importer;
     const known = party ? await ledger.query('traders', {participant: String(party)}) : [];
     return known.map((row) => [String(row['trader']), '']);
   }
   if (field.form === 'source_number') {
-    return (await stockOf(ledger))
+    return (await drawableStock(ledger))
         .map((row) => [String(row['source']), `${amount(row['left_centicarats'])} ${translate('carats')}`]);
   }
   return [];
@@ -67,13 +84,15 @@ function localTime(time: string): string {
 }
 
 /// If the text `typed` names a member state of the European Community, returns a notice that the Community signs for
-/// that state. Otherwise returns "".
-function signatureNotice(ledger: Ledger, field: Field, typed: string): string {
+/// that state. If it names an importer that is not connected, returns a notice of what follows. Otherwise returns "".
+function countryNotice(ledger: Ledger, field: Field, typed: string): string {
   const participants = participantNames.get(ledger);
   if (!participants || typed.trim() === '') return '';
   try {
     const {code, signsFor} = countryField(field.name, typed, participants);
     const who = participantName(code, participants.get(code) ?? code);
+    if (field.name === 'importer' && unconnectedCodes.get(ledger)?.has(code))
+      return translate('importer_unconnected', {who});
     return signsFor ? translate('country_signs', {who, country: participantName(signsFor, countryName(signsFor))}) : '';
   } catch {
     return '';  // the error is shown when the form is submitted
@@ -125,7 +144,7 @@ function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: 
   const read = () => input.value.trim() === '' ? undefined : valueOf(ledger, field, input.value.trim());
   const notice = h('small', {class: 'help', 'aria-live': 'polite'});
   if (field.form === 'code')
-    input.addEventListener('change', () => replace(notice, signatureNotice(ledger, field, input.value)));
+    input.addEventListener('change', () => replace(notice, countryNotice(ledger, field, input.value)));
   if (field.kind === 'time') {
     const showUtc = () => replace(notice, input.value ? `= ${moment(String(read()))}` : '');
     input.addEventListener('input', showUtc);
@@ -183,7 +202,10 @@ function listInput(
         field.bytes_max ? typed().split(';').map((one) => one.trim()).filter(Boolean) : typedList(typed());
     return {
       element: input.element,
-      read: () => texts().map((one) => valueOf(ledger, field, one)),
+      // An empty list would keep the node from filling in the default.
+      read: () => texts().length === 0 && entries.length === 0 && field.default ?
+          undefined :
+          texts().map((one) => valueOf(ledger, field, one)),
       typed: () => [input.typed()]
     };
   }
@@ -221,6 +243,7 @@ function listInput(
   const together = h('p', {class: 'help', 'aria-live': 'polite'});
   const sum = (name: string) => filled().reduce((all, entry) => all + hundredths(String(entry[name] ?? '0')), 0n);
   const addUp = () => {
+    if (!parts.some(({json}) => json === 'carats')) return;
     try {
       replace(together, translate('sum', {carats: amount(Number(sum('carats'))), usd: amount(Number(sum('usd')))}));
     } catch {
@@ -320,13 +343,53 @@ export interface EventForm {
   showErrors(refusals: Refusal[]): void;
 }
 
+/// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.
+function followBasis(ledger: Ledger, form: HTMLElement, all: () => Fields): void {
+  const basis = form.querySelector<HTMLSelectElement>('select[name=basis]');
+  const sources = form.querySelector<HTMLElement>('fieldset[data-field=sources]');
+  if (!basis || !sources) return;
+  const look = () => sources.hidden = basis.value !== 'reexport';
+  basis.addEventListener('change', look);
+  look();
+  sources.append(sourceOrigins(ledger, form, all));
+}
+
+/// Returns the event that the inputs and the hidden presets describe. Throws ValidationErrors.
+function readEvent(
+    ledger: Ledger, schema: Schema, kind: EventKind, presets: Presets, inputs: [Field, Input][]): Fields {
+  const event: Fields = {action: kind.name};
+  for (const name of presets.hidden ?? []) {
+    const value = presets.values[name];
+    if (value !== undefined) event[name] = value;
+  }
+  const faults: Refusal[] = [];
+  for (const [field, input] of inputs) {
+    try {
+      const value = input.read();
+      if (value !== undefined)
+        event[field.json] = value;
+      else if (presets.required?.includes(field.json))
+        throw new Error(translate('left_empty', {field: translateName(field.json)}));
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      faults.push(error instanceof Refusal ? error : new Refusal('BAD_REQUEST', field.name, why));
+    }
+  }
+  if (faults.length > 0) throw new ValidationErrors(faults);
+  completeGoods(schema, inputs.map(([field]) => field), event);
+  // An importer that is not connected has no registered traders, so the user types the consignee's name.
+  if (event['importer_trader'] && unconnectedCodes.get(ledger)?.has(event['importer']))
+    event['importer_trader'] = traderCode(String(event['importer_trader']));
+  return event;
+}
+
 /// Creates the form for an event. On submit, it calls the callback `done` and shows any error that the callback throws.
 export function eventForm(
     ledger: Ledger, schema: Schema, kind: EventKind, presets: Presets,
     done: (form: EventForm) => Promise<void>): EventForm {
   const inputs: [Field, Input][] = [];
   const all = (): Fields => {
-    const fields: Fields = {};
+    const fields: Fields = {action: kind.name};
     for (const [field, input] of inputs) {
       try {
         fields[field.json] = input.read() ?? null;
@@ -338,7 +401,8 @@ export function eventForm(
   };
   void loadParticipantNames(ledger).catch(() => undefined);  // country codes can be parsed without the list
   const summary = h('p', {class: 'fault', role: 'alert'});
-  const element = h('form', {novalidate: true, class: 'event'});
+  const element =
+      h('form', {novalidate: true, class: 'event'}, presets.notice ? h('p', {class: 'doubt'}, presets.notice) : null);
   for (const field of formFields(ledger, schema, kind)) {
     const preset = presets.values[field.json];
     if (presets.hidden?.includes(field.json)) continue;
@@ -348,14 +412,7 @@ export function eventForm(
     append(element, field.list && field.kind === 'message' ? input.element : label(field, input));
     if (isKeyProof(field)) append(element, keyProofHelp(ledger, kind));
   }
-  // Only re-exports have source certificates, so show the field "sources" only while the basis "reexport" is selected.
-  const basis = element.querySelector<HTMLSelectElement>('select[name=basis]');
-  const sources = element.querySelector<HTMLElement>('fieldset[data-field=sources]');
-  if (basis && sources) {
-    const look = () => sources.hidden = basis.value !== 'reexport';
-    basis.addEventListener('change', look);
-    look();
-  }
+  followBasis(ledger, element, all);
   const button = h('button', {type: 'submit'}, translate('go_on'));
   append(element, [summary, button]);
   const typed = () => inputs.map(([field, input]): [string, Json] => [field.json, input.typed()]);
@@ -363,26 +420,7 @@ export function eventForm(
   const form: EventForm = {
     element,
     typed: () => Object.fromEntries(typed().filter(([name, value]) => JSON.stringify(value) !== first.get(name))),
-    read: () => {
-      const event: Fields = {action: kind.name};
-      for (const name of presets.hidden ?? []) {
-        const value = presets.values[name];
-        if (value !== undefined) event[name] = value;
-      }
-      const faults: Refusal[] = [];
-      for (const [field, input] of inputs) {
-        try {
-          const value = input.read();
-          if (value !== undefined) event[field.json] = value;
-        } catch (error) {
-          const why = error instanceof Error ? error.message : String(error);
-          faults.push(error instanceof Refusal ? error : new Refusal('BAD_REQUEST', field.name, why));
-        }
-      }
-      if (faults.length > 0) throw new ValidationErrors(faults);
-      completeGoods(schema, inputs.map(([field]) => field), event);
-      return event;
-    },
+    read: () => readEvent(ledger, schema, kind, presets, inputs),
     showErrors: (refusals) => {
       element.querySelectorAll('.fault').forEach((fault) => replace(fault));
       const places = [...element.querySelectorAll<HTMLElement>('.fault[data-field]')];

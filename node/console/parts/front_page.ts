@@ -1,6 +1,8 @@
 // The public front page: the certificate check, and an overview of participants, decisions and measures.
-import {certificateNumber} from '../formats/codes';
-import {day, participantName, translate, translateName} from '../words/words';
+import {certificateId} from '../formats/codes';
+import {foundId} from '../recording/border_check';
+import {isUnconnected} from '../recording/connection';
+import {count, day, participantName, translate, translateName} from '../words/words';
 
 import {showChecked} from './check';
 import {Child, h, link, replace} from './dom';
@@ -13,7 +15,7 @@ function scannedCode(): {number: string, encodedEnvelope: string} {
   const text = decodeURIComponent(location.hash || location.pathname.slice(1)).replace(/^#/, '');
   const [number = '', encodedEnvelope = ''] = text.split('.');
   return {
-    number: certificateNumber(number).number ?? number.trim(),
+    number: certificateId(number).number ?? number.trim(),
     encodedEnvelope: /^[\w-]*/.exec(encodedEnvelope)?.[0] ?? ''
   };
 }
@@ -46,7 +48,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
                   meant) :
                 null);
   const check = async(): Promise<void> => {
-    const {number, meant} = certificateNumber(input.value);
+    const {number, meant} = certificateId(input.value);
     if (!number) return replace(verdict, notANumber(meant));
     const its = number === scanned ? encodedEnvelope : '';
     const cache = loadOfflineCache();
@@ -55,8 +57,11 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
         cache && its ? checkQrCodeOffline(cache, number, its) : null);
     try {
       const ledger = await opening;
-      const isIssued = async () => (await ledger.query('check', {number}))[0]?.['genuine'] === 'yes';
-      if (meant && !await isIssued()) return replace(verdict, notANumber(meant));
+      const mayExist = async () => {
+        const [checked = {}] = await ledger.query('check', {number});
+        return foundId(checked) !== undefined || checked['verdict'] === 'not_connected';
+      };
+      if (meant && !await mayExist()) return replace(verdict, notANumber(meant));
       await showChecked(ledger, verdict, number, its);
     } catch (error) {
       const offline = error instanceof Refusal && error.reason === 'UNAVAILABLE';
@@ -94,15 +99,22 @@ async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
     ledger.query('participants'), ledger.query('decisions', {order: '-decided', limit: 5}), ledger.query('measures')
   ]);
   const here = participants.filter((row) => !ledger.hasPassed(row['withdrawn']));
+  const names = (rows: Row[]) =>
+      h('p', {},
+        rows.map(
+            (row, index) =>
+                [index > 0 ? ' · ' : '',
+                 link(`/participant/${row['code']}`, participantName(String(row['code']), String(row['name'])))]));
+  const unconnected = here.filter(isUnconnected);
   replace(
       place,
       section(
-          link(tablePage('participants'), translate('roll')),
-          h('p', {},
-            here.map(
-                (row, index) =>
-                    [index > 0 ? ' · ' : '',
-                     link(`/participant/${row['code']}`, participantName(String(row['code']), String(row['name'])))]))),
+          link(tablePage('participants'), translate('roll')), names(here.filter((row) => !isUnconnected(row))),
+          unconnected.length === 0 ? null :
+                                     h('details', {id: 'unconnected'},
+                                       h('summary', {}, translate('roll_unconnected'), ' ',
+                                         h('span', {class: 'count'}, count(unconnected.length))),
+                                       names(unconnected))),
       section(
           link(tablePage('decisions'), translate('decisions')),
           lines(

@@ -75,9 +75,10 @@ export async function checkQrCode(
   const payload = verifyPayload(schema, number, encodedEnvelope, {network, chainId});
   if (!payload) return unreadable();
   if (!('event' in payload)) return {verdict: payload, below: []};
-  // The result "unknown" means that the node is behind the network. Skip the envelope lookup then, because such a node
-  // may lack a genuine envelope.
-  if (checked['genuine'] !== 'unknown' && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
+  // Skip the envelope lookup if the node lacks the certificate because it is behind the network. Such a node may lack a
+  // genuine envelope too.
+  const isBehind = checked['verdict'] === 'cannot_tell' && checked['genuine'] === 'unknown';
+  if (!isBehind && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const receipt = payload.kind.name === 'receipt.confirm';
   if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, payload.event, known)]};

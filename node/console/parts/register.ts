@@ -74,7 +74,10 @@ class RegisterImport {
       const {events, messages} = await this.ledger.schema();
       if (!isLast()) return;
       const kind = events.find(({name}) => name === reading.table?.event);
-      const fields: FieldsByName = new Map((messages[kind?.message ?? ''] ?? []).map((field) => [field.json, field]));
+      // A register of imports also has the columns of the printed certificates that it may have to record.
+      const printed = kind?.name === 'receipt.confirm' ? events.find(({name}) => name === 'cert.record') : undefined;
+      const fields: FieldsByName = new Map(
+          [printed, kind].flatMap((one) => messages[one?.message ?? ''] ?? []).map((field) => [field.json, field]));
       this.showFile(reading, kind);
       if (reading.table && this.showColumns(reading.table, fields, columnsShown)) return replace(this.rows);
       const {lines} = reading;

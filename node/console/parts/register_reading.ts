@@ -1,7 +1,7 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
 import {Fields} from '../proof/wire';
 
-import {Ledger} from './ledger';
+import {Ledger, RefusalJson} from './ledger';
 import {localConsoleHeaders} from './local_console';
 
 /// Timeout for parsing a file.
@@ -31,6 +31,10 @@ export interface Line {
   event: Fields;
   actor?: string;  ///< the party or office that must sign; absent if the current user signs
   fault?: {reason: string, field: string, text?: string, message: string};
+  /// In a register of imports, the event that records the row's printed certificate, or else why the row cannot give
+  /// one. Both apply only if the ledger lacks the certificate.
+  record?: Fields;
+  record_fault?: RefusalJson;
 }
 
 export interface Reading {

@@ -1,6 +1,7 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
 // review.
 import {Fields, hundredths} from '../proof/wire';
+import {excludeHeldRows, unrecordedRows} from '../recording/register_records';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
 import {batches, forEachConcurrently} from './batches';
@@ -21,16 +22,16 @@ export interface Row {
   event: Fields;
   fault: string;       ///< why the row cannot be signed; empty if it is valid
   field: string;       ///< the field that caused the error
+  reason: string;      ///< the reason code of the ledger's refusal; empty if there is none
   warnings: string[];  ///< localised warnings
   onLedger: boolean;
   signed?: Uint8Array;  ///< the signed envelope, which may already have been sent
+  record?: Row;         ///< the event that must record the row's printed certificate first
 }
 
 export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
 
-/// Has the node fill in defaults for the parsed lines and dry-run them. Calls `onProgress` with the number of rows
-/// checked so far.
-export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
+async function dryRunEvents(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
   const {party = '', holder = ''} = ledger.key ?? {};
   const rows = lines.map(({line, event, fault, actor}): Row => {
     const isOthers = actor !== undefined && actor !== party && actor !== holder;
@@ -39,6 +40,7 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
       event,
       fault: refusalMessage(fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
       field: fault?.field ?? '',
+      reason: '',
       warnings: [],
       onLedger: false
     };
@@ -48,14 +50,41 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
   await forEachConcurrently(
       batches(open, ({event}) => bytesOf(event), requestBytesMax, requestRowsMax), async (some) => {
         const completed = await complete(ledger, some.map(({event}) => event), 'try');
-        completed.forEach(
-            ({event, warnings, refusal, onLedger}, at) => Object.assign(
-                some[at] as Row,
-                {event, warnings, fault: refusalMessage(refusal), field: refusal?.field ?? '', onLedger}));
+        completed.forEach(({event, warnings, refusal, onLedger}, at) => Object.assign(some[at] as Row, {
+          event,
+          warnings,
+          fault: refusalMessage(refusal),
+          field: refusal?.field ?? '',
+          reason: refusal?.reason ?? '',
+          onLedger
+        }));
         onProgress(done += some.length);
       });
   return rows;
 }
+
+/// Has the node fill in defaults for the parsed lines and dry-run them. Calls `onProgress` with the number of rows
+/// checked so far. A row that must first record its certificate gets the result of that event.
+export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
+  const rows = await dryRunEvents(ledger, lines, onProgress);
+  const recordLines = new Map<Row, Line>();
+  lines.forEach(({line, record, record_fault: fault}, at) => {
+    if (record || fault) recordLines.set(rows[at] as Row, {line, event: record ?? {}, ...fault ? {fault} : {}});
+  });
+  const imports = [...recordLines.keys()];
+  const unrecorded = await unrecordedRows(ledger, imports);
+  const records = await dryRunEvents(ledger, unrecorded.map((row) => recordLines.get(row) as Line), () => undefined);
+  records.forEach((record, at) => {
+    const {fault, field, reason, warnings} = record;
+    // An exporter that has been connected for long must have issued the certificate on the ledger.
+    if (reason !== 'ALREADY_CONNECTED') Object.assign(unrecorded[at] as Row, {record, fault, field, reason, warnings});
+  });
+  await excludeHeldRows(ledger, imports);
+  return rows;
+}
+
+/// Returns the values to show for a row, which include those of the certificate that it records.
+const valuesOf = ({event, record}: Row): Fields => ({...record?.event, ...event});
 
 const isOpen = (row: Row) => !row.fault && !row.onLedger;
 export function openRows(rows: Row[]): Row[] {
@@ -63,13 +92,13 @@ export function openRows(rows: Row[]): Row[] {
 }
 
 function sum(rows: Row[], field: string): bigint {
-  return rows.reduce((all, {event}) => all + hundredths(String(event[field] ?? '0')), 0n);
+  return rows.reduce((all, row) => all + hundredths(String(valuesOf(row)[field] ?? '0')), 0n);
 }
 
 /// Renders the totals of the rows to be signed: certificates, carats, dollars, parcels and the range of issue dates.
 export function sumOf(rows: Row[]): HTMLElement {
-  const days = rows.map(({event}) => String(event['issue_date'] ?? '')).filter(Boolean).sort();
-  const parcels = rows.reduce((all, {event}) => all + Number(event['parcels'] ?? 0), 0);
+  const days = rows.map((row) => String(valuesOf(row)['issue_date'] ?? '')).filter(Boolean).sort();
+  const parcels = rows.reduce((all, row) => all + Number(valuesOf(row)['parcels'] ?? 0), 0);
   const parts: [string, string][] = [
     [translate('register_certificates'), count(rows.length)],
     [translate('carats'), amount(Number(sum(rows, 'carats')))],
@@ -85,14 +114,21 @@ function rankOf({fault, warnings, onLedger}: Row): number {
   return fault ? 0 : onLedger ? 3 : warnings.length > 0 ? 1 : 2;
 }
 
+const isReceipt = (row: Row|undefined) => row?.event['action'] === 'receipt.confirm';
+const isRecord = (row: Row|undefined) => row?.event['action'] === 'cert.record';
+/// Returns the field that names the other side of the row's shipment.
+const partnerField = (row: Row|undefined) => isReceipt(row) || isRecord(row) ? 'exporter' : 'importer';
+
 /// Renders a row's cells. Values that are not valid amounts or dates are shown as they are in the file.
-function cellsOf({event}: Row): HTMLElement[] {
-  const [number = '', importer = '', carats = '', usd = '', ...days] =
-      ['number', 'importer', 'carats', 'usd', 'issue_date', 'expiry_date'].map((name) => String(event[name] ?? ''));
+function cellsOf(row: Row): HTMLElement[] {
+  const event = valuesOf(row);
+  const [number = '', partner = '', carats = '', usd = '', ...days] = [
+    'number', partnerField(row), 'carats', 'usd', 'issue_date', 'expiry_date'
+  ].map((name) => String(event[name] ?? ''));
   const isAmount = (text: string) => /^\d+(\.\d+)?$/.test(text);
   const price = isAmount(carats) && isAmount(usd) && Number(carats) > 0 ? String(Number(usd) / Number(carats)) : '';
   return [
-    h('td', {class: 'whole'}, number), h('td', {}, importer),
+    h('td', {class: 'whole'}, number), h('td', {}, partner),
     ...[carats, usd, price].map(
         (text) => h('td', {class: 'number'}, isAmount(text) ? amount(Number(text) * 100) : text)),
     ...days.map((text) => h('td', {class: 'whole'}, /^\d{4}-\d\d-\d\d$/.test(text) ? day(text) : text))
@@ -114,12 +150,12 @@ function reportCells({event}: Row): HTMLElement[] {
 }
 
 /// Returns the headings of the table, each with whether its column holds numbers.
-function headingsOf(isReport: boolean): [string, boolean][] {
+function headingsOf(first: Row|undefined): [string, boolean][] {
   const text = (name: string): [string, boolean] => [translateName(name), false];
   const figures = [translate('carats'), translate('usd')];
-  if (!isReport) {
+  if (!isStatistics(first?.event['action'])) {
     return [
-      text('number'), text('importer'),
+      text('number'), text(partnerField(first)),
       ...[...figures, translate('a_carat')].map((name): [string, boolean] => [name, true]), text('issue_date'),
       text('expiry_date')
     ];
@@ -133,7 +169,10 @@ function rowOf(row: Row): HTMLElement[] {
   const {fault, warnings, onLedger, line} = row;
   const notes = fault ? [h('p', {class: 'fault'}, translate('register_line', {line}), ' ', h('bdi', {}, fault))] :
       onLedger        ? [h('p', {class: 'help'}, translate('register_on_ledger'))] :
-                        warnings.map((warning) => h('p', {class: 'doubt'}, warning));
+                        [
+                   ...row.record ? [h('p', {class: 'help'}, translate('register_records'))] : [],
+                   ...warnings.map((warning) => h('p', {class: 'doubt'}, warning))
+                 ];
   const cells = isStatistics(row.event['action']) ? reportCells(row) : cellsOf(row);
   const note = notes.length > 0 ? [h('tr', {class: 'note'}, h('td', {colspan: cells.length}, notes))] : [];
   return [h('tr', {class: notes.length > 0 ? 'noted' : ''}, cells), ...note];
@@ -143,7 +182,7 @@ function rowOf(row: Row): HTMLElement[] {
 export function rowTable(rows: Row[]): HTMLElement {
   const sorted = [...rows].sort((one, other) => rankOf(one) - rankOf(other));
   const body = h('tbody', {}, sorted.slice(0, shownMax).map(rowOf));
-  const names = headingsOf(isStatistics(rows[0]?.event['action']));
+  const names = headingsOf(rows[0]);
   const all =
       h('button', {
         type: 'button',
@@ -169,7 +208,9 @@ export function linksOf(rows: Row[]): HTMLElement {
       some.map(({event}) => [h('span', {class: 'whole'}, certificateLink(String(event['number']))), ' ']);
   const more = rows.slice(shownMax);
   return h(
-      'div', {}, h('p', {}, papersLink(rows.map(({event}) => String(event['number'])))),
+      'div', {},
+      h('p', {},
+        isRecord(rows[0]) ? null : papersLink(rows.map(({event}) => String(event['number'])), isReceipt(rows[0]))),
       h('p', {}, links(rows.slice(0, shownMax))),
       more.length > 0 ?
           h('details', {}, h('summary', {}, translate('register_all', {count: count(rows.length)})), links(more)) :

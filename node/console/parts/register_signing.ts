@@ -2,7 +2,7 @@
 // envelope. A refused row therefore does not affect the others.
 import {batches, forEachConcurrently} from './batches';
 import {Ledger, refusalMessage} from './ledger';
-import {bytesOf, Row} from './register_rows';
+import {bytesOf, dryRunRows, openRows, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
@@ -11,11 +11,27 @@ const sentRowsMax = 150;
 const envelopeBytes = 250;
 const sentBytesOf = ({event}: Row) => (bytesOf(event) + envelopeBytes) * 4 / 3;
 
+/// Records the printed certificates of the rows that need it, and dry-runs their receipts, which can then name the ids.
+async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
+  const waiting = rows.flatMap((row) => row.record ? [{row, record: row.record}] : []);
+  if (waiting.length === 0) return;
+  await signRows(ledger, waiting.map(({record}) => record), () => undefined);
+  for (const {row, record} of waiting) row.fault = record.fault;
+  const recorded = waiting.filter(({record}) => record.onLedger);
+  const lines = recorded.map(({row: {line, event}, record}) => ({line, event, record: record.event}));
+  const receipts = await dryRunRows(ledger, lines, () => undefined);
+  recorded.forEach(({row}, at) => {
+    delete row.record;
+    Object.assign(row, receipts[at]);
+  });
+}
+
 /// Signs and submits the rows, and marks each as on the ledger or refused. Calls `onProgress` with the number of
 /// finished rows. Throws if the connection fails; a second call resends the same envelopes, so nothing is recorded
 /// twice.
 export async function signRows(ledger: Ledger, rows: Row[], onProgress: (done: number) => void): Promise<void> {
-  const open = rows.filter(({fault, onLedger}) => !fault && !onLedger);
+  await recordFirst(ledger, openRows(rows));
+  const open = openRows(rows);
   let done = rows.length - open.length;
   let last = 0;
   await forEachConcurrently(batches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {

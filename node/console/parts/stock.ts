@@ -1,4 +1,5 @@
 // Lists an office's stock that is available for re-export, oldest first, so that the user can pick sources.
+import {originNames, originsIn} from '../provenance/origins';
 import {amount, count, day, translate, translateName} from '../words/words';
 
 import {h, replace} from './dom';
@@ -6,8 +7,13 @@ import {Ledger, Row, tablePage} from './ledger';
 
 const shownMax = 300;
 
-export async function stockOf(ledger: Ledger): Promise<Row[]> {
+async function stockOf(ledger: Ledger): Promise<Row[]> {
   return ledger.query('stock', {participant: ledger.key?.party ?? '', order: 'since', limit: shownMax});
+}
+
+/// Returns the stock that can be drawn, which excludes the balances that an exporter's contest has frozen.
+export async function drawableStock(ledger: Ledger): Promise<Row[]> {
+  return (await stockOf(ledger)).filter(({frozen}) => !frozen);
 }
 
 /// Renders the stock table. When the user picks a row, calls the callback `take` with that certificate or lot and its
@@ -28,9 +34,12 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
           translate('stock_take'));
     return h(
         'tr', {}, h('td', {class: 'whole'}, source), h('td', {}, String(row['partner'] ?? '')),
-        h('td', {class: 'whole'}, day(row['since'])), h('td', {class: 'number'}, amount(left)), h('td', {}, button));
+        h('td', {}, originNames(originsIn(row)).join(', ')),
+        h('td', {}, translateName(String(row['vouched_by'] ?? ''))), h('td', {class: 'whole'}, day(row['since'])),
+        h('td', {class: 'number'}, amount(left)),
+        h('td', {}, row['frozen'] ? h('span', {class: 'badge urgent'}, translateName('frozen')) : button));
   };
-  const names = ['source', 'partner', 'since', 'left_centicarats'];
+  const names = ['source', 'partner', 'origin', 'vouched_by', 'since', 'left_centicarats'];
   const summary = h('summary', {}, translate('stock_title'));
   void stockOf(ledger)
       .then((stock) => {

@@ -1,5 +1,7 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
+import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
+import {originNames, originsIn} from '../provenance/origins';
 import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
@@ -27,13 +29,19 @@ export function shownColumns({columns}: Table, rows: Row[]): string[] {
       (column) => column !== 'key' || !nonEmpty.some((other) => ['number', 'code', 'id'].includes(other)));
 }
 
+/// The columns in which 1 is shown as "yes", and 0 as an empty cell.
+const flagColumns =
+    ['unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports', 'covers_unknown'];
+
 function cell(row: Row, column: string): HTMLElement {
   const value = row[column];
   if (value === undefined) return h('td');
   const text = String(value);
   const whole = (shown: Child) => h('td', {class: 'whole'}, shown);
+  if (flagColumns.includes(column)) return whole(value ? translate('yes') : '');
+  if (column === 'origins') return h('td', {}, originNames(originsIn(row)).join(', '));
   if (typeof value === 'number') return h('td', {class: 'number'}, unitOf(column) ? amount(value) : text);
-  if (['number', 'about', 'source', 'subject'].includes(column) && /^[A-Z]{2}-\d+$/.test(text))
+  if (['number', 'about', 'source', 'subject'].includes(column) && isCertificateId(text))
     return whole(certificateLink(text));
   if (['participant', 'code'].includes(column) && /^[A-Z]{2}$/.test(text))
     return whole(link(`/participant/${text}`, text));
@@ -44,7 +52,8 @@ function cell(row: Row, column: string): HTMLElement {
 }
 
 export function tableOf(rows: Row[], columns: string[]): HTMLElement {
-  const isNumber = (column: string) => rows.some((row) => typeof row[column] === 'number');
+  const isNumber = (column: string) =>
+      !flagColumns.includes(column) && rows.some((row) => typeof row[column] === 'number');
   return h(
       'table', {class: 'wide'},
       h('thead', {},

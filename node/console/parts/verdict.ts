@@ -42,11 +42,12 @@ export function verdictByName(schema: Schema, name: string, more: Partial<Verdic
   return {...words, who: '', day: '', asOf: '', ...more};
 }
 
-/// Returns the verdict that comes last in the schema's list. The warning "duplicate_answered" is last in that list, but
-/// replaces only the first verdict, "valid".
+/// Returns the verdict that comes last in the schema's list. The mild verdicts "duplicate_answered" and "not_connected"
+/// are near the end of that list, but replace only the first verdict, "valid".
 export function worst(schema: Schema, ...verdicts: Verdict[]): Verdict {
-  const rank = ({name}: Verdict) =>
-      name === 'duplicate_answered' ? 0.5 : schema.verdicts.findIndex((one) => one.name === name);
+  const rank = ({name}: Verdict) => ['duplicate_answered', 'not_connected'].includes(name) ?
+      0.5 :
+      schema.verdicts.findIndex((one) => one.name === name);
   return verdicts.reduce((one, other) => rank(other) > rank(one) ? other : one);
 }
 

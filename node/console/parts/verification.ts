@@ -10,22 +10,37 @@ import {Ledger, Row} from './ledger';
 /// The certificate fields that are verified against the proof. Each entry has the table column, the field of the proven
 /// record, and the label.
 const shownFields: [string, string, TextKey][] = [
+  ['number', 'number', 'name_number'],
   ['exporter', 'exporter', 'paper_exporter'],
   ['importer', 'importer', 'paper_importer'],
   ['weight_centicarats', 'carats', 'carats'],
   ['value_cents', 'usd', 'usd'],
   ['received_centicarats', 'received_carats', 'received'],
   ['state', 'state', 'state'],
+  ['printed_number', 'printed_number', 'name_printed_number'],
+  ['origin', 'origin', 'name_origin'],
+  ['origins', 'origins', 'name_origins'],
+  ['unknown_origin', 'unknown_origin', 'name_unknown_origin'],
+  ['vouched_by', 'vouched_by', 'name_vouched_by'],
+  ['receipt_vouched_by', 'receipt_vouched_by', 'name_receipt_vouched_by'],
+  ['presented_twice', 'presented_twice', 'name_presented_twice'],
+  ['contest_cause', 'contest', 'name_contested'],
 ];
 const networkStorageKey = 'kimberlite-network';
 
 /// Returns the labels of the fields in which the displayed row differs from the proven record.
 function differences(shown: Row|undefined, record: Fields|undefined): string[] {
   if (!shown || !record) return shown || record ? [translate('state')] : [];
-  // The row has amounts in hundredths, and the record has them with a decimal point.
+  // The row lists origins only if there is no single one.
+  const proven: Fields = {
+    ...record,
+    origins: record['origin'] ? '' : ((record['origins'] ?? []) as string[]).join(' '),
+    contest: (record['contest'] as Fields | undefined)?.['cause'] ?? ''
+  };
+  // The row has flags as numbers and amounts in hundredths. The record has amounts with a decimal point.
   const plain = (value: Json|undefined) =>
-      String(value ?? 0).replace(/^(\d+)\.(\d\d)$/, '$1$2').replace(/^0+(?=.)/, '');
-  return shownFields.filter(([column, field]) => plain(shown[column]) !== plain(record[field]))
+      String(value === true ? 1 : value || 0).replace(/^(\d+)\.(\d\d)$/, '$1$2').replace(/^0+(?=.)/, '');
+  return shownFields.filter(([column, field]) => plain(shown[column]) !== plain(proven[field]))
       .map(([, , name]) => translate(name));
 }
 

@@ -2,7 +2,7 @@
 import {Child, h} from '../parts/dom';
 import {count, inEnglish, translate, translateName} from '../words/words';
 
-import {dayOnly, figure, qrCodeImage, Sheet, translateBilingual} from './sheet';
+import {dayOnly, figure, originsOnPaper, qrCodeImage, Sheet} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -39,6 +39,9 @@ function goods(hs: string, top: number): FormField[] {
   ];
 }
 
+/// A form's box for the origin is small, so a longer list is printed as two-letter codes.
+const namedOriginsMax = 2;
+
 export const formFields: FormField[] = [
   field('number', () => translateName('number'), [140, 25, 50], ({certificate}) => certificate['number']),
   field('exporter', () => translate('paper_exporter'), [20, 60, 80], ({certificate,
@@ -51,9 +54,7 @@ export const formFields: FormField[] = [
   field(
       'importer_trader', () => translateName('importer_trader'), [110, 72, 80],
       ({certificate}) => certificate['importer_trader']),
-  field(
-      'origin', () => translate('paper_origin'), [20, 90, 80],
-      ({certificate, who}) => certificate['origin'] ? who(certificate['origin']) : translateBilingual('paper_mixed')),
+  field('origin', () => translate('paper_origin'), [20, 90, 80], (sheet) => originsOnPaper(sheet, namedOriginsMax)),
   field('authority', () => translate('paper_authority'), [110, 90, 80], ({certificate}) => certificate['issuing_body']),
   field(
       'issued', () => translate('paper_issued'), [20, 105, 35], ({certificate}) => dayOnly(certificate['issue_date'])),

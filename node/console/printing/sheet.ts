@@ -1,15 +1,17 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Child, h} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
-import {amount, inEnglish, participantName, TextKey, translate} from '../words/words';
+import {originsIn, originsText, territoryName} from '../provenance/origins';
+import {amount, inEnglish, TextKey, translate} from '../words/words';
 
 export interface Sheet {
   ledger: Ledger;
   certificate: Row;
-  kinds: Row[];        ///< one row per kind of goods
-  mark: string;        ///< the watermark text; empty for none
-  qrFragment: string;  ///< the fragment (after "#") of the URL in the QR code
-  officer: string;     ///< the name printed below the signature line; may be empty
+  kinds: Row[];                ///< one row per kind of goods
+  mark: string;                ///< the watermark text; empty for none
+  qrFragment: string;          ///< the fragment (after "#") of the URL in the QR code
+  officer: string;             ///< the name printed below the signature line; may be empty
+  names: Map<string, string>;  ///< the participants' English names, by code
   who: (code: Row[string]) => Child;
 }
 
@@ -25,10 +27,17 @@ export const translateBilingual = (text: TextKey, values: Record<string, string>
 export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundredths));
 export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 
-/// Returns a function that renders a participant's bilingual name from its code.
-export function namesOnPaper(participants: Row[]): Sheet['who'] {
+/// Returns the participants' names, and a function that renders a participant's bilingual name from its code.
+export function namesOnPaper(participants: Row[]): Pick<Sheet, 'names'|'who'> {
   const names = new Map(participants.map((row) => [String(row['code']), String(row['name'])]));
-  return (code) => bilingual(() => participantName(String(code), names.get(String(code)) ?? String(code)));
+  return {names, who: (code) => bilingual(() => territoryName(String(code), names))};
+}
+
+/// Renders all origins of the goods. If there are more than `namedMax`, it prints their codes instead of their names.
+export function originsOnPaper({certificate, names}: Sheet, namedMax = Infinity): Child {
+  const origins = originsIn(certificate);
+  return bilingual(
+      () => originsText(origins, (code) => origins.codes.length > namedMax ? code : territoryName(code, names)));
 }
 
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on

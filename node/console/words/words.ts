@@ -165,6 +165,11 @@ export function amount(hundredths: string|number|undefined): string {
 export function count(value: string|number|undefined): string {
   return numbers.counts.format(Number(value ?? 0));
 }
+/// Formats hundredths of a percent as a percentage with two decimals.
+export function percent(basisPoints: string|number|undefined): string {
+  return (Number(basisPoints ?? 0) / 10_000)
+      .toLocaleString(regionalTag(), {style: 'percent', minimumFractionDigits: 2});
+}
 /// Formats "2007-01-05T12:00:00Z" or "2007-01-05" as a localised date.
 export function day(time: string|number|undefined): string {
   if (!time) return '';

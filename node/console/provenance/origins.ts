@@ -1,0 +1,46 @@
+// Loads and formats the set of territories where the goods of a certificate or lot were mined.
+import {countryName} from '../formats/countries';
+import {Ledger, Row} from '../parts/ledger';
+import {participantName, translate} from '../words/words';
+
+export interface Origins {
+  codes: string[];
+  hasUnknown: boolean;  ///< true if some of the diamonds have none of these origins
+}
+
+/// Reads the origins of a table row. Tables separate the codes with spaces or semicolons, and mark an unknown part with
+/// the entry "unknown" or the column `unknown_origin`. A row without a list has its only origin in `origin`.
+export function originsIn(row: Row): Origins {
+  const entries = String(row['origins'] ?? row['origin'] ?? '').split(/[; ]+/).filter(Boolean);
+  return {
+    codes: entries.filter((entry) => entry !== 'unknown'),
+    hasUnknown: entries.includes('unknown') || Boolean(row['unknown_origin'])
+  };
+}
+
+/// Returns a territory's localised name. `known` maps participant codes to names.
+export function territoryName(code: string, known: Map<string, string>): string {
+  return participantName(code, known.get(code) ?? countryName(code));
+}
+
+/// Returns the entries of a list of origins, with the unknown part last. Each code is passed through `nameOf`.
+export function originNames({codes, hasUnknown}: Origins, nameOf = (code: string) => code): string[] {
+  return [...codes.map(nameOf), ...hasUnknown ? [translate('origin_unknown')] : []];
+}
+
+/// Returns the origins as a certificate states them, such as "Botswana" or "mixed: Angola, Botswana". A mixed
+/// certificate of an older rules version has no list, and is only called mixed.
+export function originsText(origins: Origins, nameOf?: (code: string) => string): string {
+  const names = originNames(origins, nameOf);
+  return names.length > 1 ? translate('origin_mixed', {list: names.join(', ')}) : names[0] ?? translate('paper_mixed');
+}
+
+/// Returns the row of `certificates` with this id, or undefined if there is none. Adds the column `origins` for a
+/// certificate that has several.
+export async function loadCertificate(ledger: Ledger, number: string): Promise<Row|undefined> {
+  const [[row], {messages}] = await Promise.all([ledger.query('certificates', {number}), ledger.schema()]);
+  const hasLists = messages['CertificateRecord']?.some((field) => field.json === 'origins' && ledger.supports(field));
+  if (!row || row['origin'] || !hasLists) return row;
+  const entries = await ledger.query('certificates_origins', {key: number, order: 'entry'});
+  return {...row, origins: entries.map(({value}) => value).join(' ')};
+}

@@ -1,0 +1,24 @@
+// States who vouches for a certificate and for its receipt. The public page uses this module too.
+import {h} from '../parts/dom';
+import {Row} from '../parts/ledger';
+import {TextKey, translate} from '../words/words';
+
+const sentences: Partial<Record<string, TextKey>> = {
+  exporter: 'vouch_exporter',
+  importer: 'vouch_importer',
+  importer_only: 'vouch_importer_only',
+  exporter_only: 'vouch_exporter_only',
+};
+
+/// Returns true if only one side vouches for what the other side did on paper.
+export const isOneSided = (voucher: Row[string]) => voucher === 'importer_only' || voucher === 'exporter_only';
+
+/// Renders a sentence for each voucher, such as "importer_only". A one-sided voucher is highlighted.
+export function vouchingNotes(...vouchers: Row[string][]): HTMLElement {
+  const texts = (oneSided: boolean) => vouchers.filter((voucher) => isOneSided(voucher) === oneSided)
+                                           .flatMap((voucher) => sentences[String(voucher)] ?? [])
+                                           .map((text) => translate(text))
+                                           .join(' ');
+  const paragraph = (style: string, text: string) => text ? h('p', {class: style}, text) : null;
+  return h('div', {id: 'vouching'}, paragraph('doubt', texts(true)), paragraph('help', texts(false)));
+}

@@ -1,0 +1,38 @@
+// The parts of the certificate check that concern certificates which importers record from paper.
+import {printedNumberOf} from '../formats/codes';
+import {certificateLink} from '../parts/certificate_link';
+import {h} from '../parts/dom';
+import {Ledger, Row} from '../parts/ledger';
+import {translate} from '../words/words';
+
+/// Returns the ids of all certificates that have the number of a /v1/check row.
+export function idsOf(checked: Row): string[] {
+  return String(checked['ids'] ?? '').split(', ').filter(Boolean);
+}
+
+/// Returns the id of the certificate that a /v1/check row describes, or undefined if the ledger has none. A node of an
+/// older release has no column `id`.
+export function foundId(checked: Row): Row[string] {
+  return checked['id'] ?? (checked['genuine'] === 'yes' ? checked['number'] : undefined);
+}
+
+/// Renders links to all certificates that share the checked number, or returns null unless there are several.
+export function recordList(checked: Row): HTMLElement|null {
+  const ids = idsOf(checked);
+  if (ids.length < 2) return null;
+  return h(
+      'div', {id: 'records'}, h('p', {}, translate('records_several')),
+      h('ul', {}, ids.map((id) => h('li', {}, certificateLink(id)))));
+}
+
+/// For an importing office, renders the link to the form that records the checked certificate. Returns null if the
+/// exporter issued it on the ledger.
+export function recordButton({key}: Ledger, checked: Row): HTMLElement|null {
+  const number = printedNumberOf(String(checked['number']));
+  const records = idsOf(checked).filter((id) => id !== number);
+  if (!key?.importing || (checked['verdict'] !== 'not_connected' && records.length === 0)) return null;
+  const isOwn = records.some((id) => id.startsWith(`${number}-${key.party}`));
+  return h(
+      'p', {},
+      h('a', {href: `/import/${number}`, class: isOwn ? 'button quiet' : 'button'}, translate('do_cert_record')));
+}

@@ -1,0 +1,76 @@
+// The parts of a certificate's page that concern trade with a participant that does not use this ledger.
+import {Action, Actions} from '../parts/actions';
+import {Child, h} from '../parts/dom';
+import {Row} from '../parts/ledger';
+import {Fields} from '../proof/wire';
+import {moment, TextKey, translate} from '../words/words';
+
+import {recordList} from './border_check';
+
+/// Renders the exporter's contest and the importer's response. Returns null if the certificate is not contested.
+function contest(certificate: Row): HTMLElement|null {
+  const {contest_at: raised, contest_responded: responded} = certificate;
+  if (!raised) return null;
+  const quoted = (text: TextKey, time: Row[string], column: string) =>
+      h('p', {}, translate(text, {time: moment(time)}), ' ', h('bdi', {}, certificate[column]));
+  return h(
+      'section', {id: 'contest', class: 'verdict red'}, h('strong', {}, translate('contest_title')),
+      quoted('contest_raised', raised, 'contest_cause'),
+      responded ? quoted('contest_responded', responded, 'contest_response') : null,
+      h('p', {}, translate('contest_frozen')));
+}
+
+/// Renders the warnings on a contested certificate and on one that was presented twice. `checked` is the certificate's
+/// /v1/check row, which only the second warning needs.
+export function recordWarnings(certificate: Row, checked: Row = {}): Child {
+  return [
+    contest(certificate),
+    certificate['presented_twice'] ?
+        h('section', {id: 'presented-twice', class: 'verdict red'}, h('strong', {}, translate('twice_title')),
+          h('p', {}, translate('advice_presented_twice')), recordList(checked)) :
+        null
+  ];
+}
+
+/// For each side of a shipment, the labels of its events when the other side signs them on its behalf.
+const labelsOnBehalf: Record<'exporter'|'importer', Partial<Record<string, TextKey>>> = {
+  exporter: {'tech.close': 'do_for_tech_close'},
+  importer: {
+    'cert.arrive': 'do_for_cert_arrive',
+    'cert.seize': 'do_for_cert_seize',
+    'receipt.hold': 'do_for_receipt_hold',
+    'receipt.refuse': 'do_for_receipt_refuse',
+    'receipt.supplement': 'do_for_receipt_supplement',
+    'receipt.withdraw': 'do_for_receipt_withdraw',
+    'seizure.forfeit': 'do_for_seizure_forfeit',
+    'seizure.release': 'do_for_seizure_release',
+    'tech.issue': 'do_for_tech_issue',
+  },
+};
+
+/// Leaves only the code in a single HS line, so that the form copies the corrected totals into that line.
+function withoutLineAmounts(values: Fields): Fields {
+  const [line, ...others] = (values['hs'] ?? []) as Fields[];
+  return line && others.length === 0 ? {...values, hs: [{hs: line['hs'] ?? ''}]} : values;
+}
+
+/// Adapts the actions on a certificate to recording. `unconnected` maps the code of each participant that is not
+/// connected to its name.
+export function withRecording({next, actions}: Actions, certificate: Row, unconnected: Map<string, string>): Actions {
+  const adapted = (action: Action): Action => {
+    const {event, values} = action;
+    for (const side of ['exporter', 'importer'] as const) {
+      const [who, label] = [unconnected.get(String(certificate[side])), labelsOnBehalf[side][event]];
+      if (who && label) return {...action, label: translate(label), notice: translate('on_behalf_notice', {who})};
+    }
+    if (event === 'receipt.confirm' && certificate['presented_twice'])
+      return {...action, required: ['cause'], notice: translate('twice_cause')};
+    if (event === 'cert.amend_record')
+      return {...action, values: withoutLineAmounts(values), notice: translate('amend_notice')};
+    // The exporter attests the revision that the page shows.
+    if (event === 'cert.attest')
+      return {...action, values: {...values, revision: certificate['revision'] ?? 0}, hidden: ['revision']};
+    return action;
+  };
+  return {next, actions: actions.map(adapted)};
+}
