@@ -5,17 +5,21 @@
 #include "cli/home/signing.h"
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/rules.pb.h"
+#include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/formats.h"
 #include "proto/event.h"
+#include "proto/rules_features.h"
+#include "proto/schema.h"
 
 namespace kimberlite::cli {
 namespace {
 
 constexpr std::string_view kCertificates = "certificate/";
+constexpr std::string_view kRecordings = "recordings/";
 
 }  // namespace
 
@@ -27,22 +31,27 @@ EventCompletion::EventCompletion(LedgerBackend& backend, UsualFiguresLookup usua
 
 Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                                             const boost::json::object& typed, std::optional<std::int32_t> written) {
-  const guidance::Office office{.holder = signer.holder, .day = local_civil_day(), .recorded_day = written};
+  const guidance::Office office{.holder = signer.holder,
+                                .day = local_civil_day(),
+                                .recorded_day = written,
+                                .party = is_offline_ ? std::string() : signer.party};
+  ledger_time_ = ledger_time;
   return read(signer.party, [&](const StateReader& state) {
     return guidance::complete(state, ledger_time, office, event, typed).event;
   });
 }
 
 std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer& signer, const v1::Event& event) {
-  const auto usual = [&] {
-    const auto [known, is_new] = usual_.try_emplace(signer.party);
-    if (is_new) known->second = usual_of_(signer.party);
+  const auto usual = [&](const std::string& exporter) {
+    const auto [known, is_new] = usual_.try_emplace(exporter.empty() ? signer.party : exporter);
+    if (is_new) known->second = usual_of_(known->first);
     return known->second.transform([](const tables::UsualFigures& figures) {
       return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
     });
   };
-  auto warnings =
-      read(signer.party, [&](const StateReader& state) { return guidance::warnings_about(state, event, usual); });
+  const auto signing = is_offline_ ? std::nullopt : std::optional(guidance::SigningParty{signer.party, ledger_time_});
+  auto warnings = read(
+      signer.party, [&](const StateReader& state) { return guidance::warnings_about(state, event, usual, signing); });
   return warnings ? *std::move(warnings) : std::vector<guidance::EventWarning>();
 }
 
@@ -56,8 +65,13 @@ Result<std::uint32_t> EventCompletion::rules_version(const std::string& party) {
 }
 
 Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& party, const std::string& number) {
-  TRY_ASSIGN(const auto value,
-             read(party, [&](const StateReader& state) { return state.get(std::string(kCertificates) + number); }));
+  TRY_ASSIGN(const auto ids,
+             read(party, [&](const StateReader& state) { return guidance::resolve_number(state, number, party); }));
+  if (ids.size() > 1)
+    return fail(Reason::UNKNOWN_CERTIFICATE, "number", guidance::ambiguous_number_message(number, ids));
+  TRY_ASSIGN(const auto value, read(party, [&](const StateReader& state) {
+               return state.get(std::string(kCertificates) + ids.front());
+             }));
   if (!value) TRY(backend_.check_records_current());
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value))
@@ -65,19 +79,38 @@ Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& pa
   return certificate;
 }
 
+Result<bool> EventCompletion::signs_for_other_side(const std::string& party, const v1::Event& event) {
+  const v1::EventOption& option = *event_kind_named(event_name(event))->option;
+  const bool is_importers = option.signed_by() == v1::EventOption::IMPORTING_BODY && !option.on().empty();
+  const std::string number = event_certificate_number(event);
+  if (!(is_importers || event_name(event) == "tech.close") || party.empty() || !is_certificate_id(number)) return false;
+  TRY_ASSIGN(const auto version, rules_version(party));
+  if (!has_feature(version, RulesFeature::kUnconnectedParticipants)) return false;
+  const auto record = certificate(party, number);
+  if (record) return (is_importers ? record->exporter() : record->importer()) == party;
+  if (record.error().reason == Reason::UNKNOWN_CERTIFICATE) return false;
+  return std::unexpected(record.error());
+}
+
 Result<bool> EventCompletion::is_on_ledger(const std::string& party, const v1::Event& event) {
-  return read(party, [&](const StateReader& state) { return guidance::is_on_ledger(state, event); });
+  return read(party, [&](const StateReader& state) { return guidance::is_on_ledger(state, event, party); });
 }
 
 void EventCompletion::note_accepted(const v1::Event& event) {
   const auto records = records_concerned(event);
   if (records.empty()) state_.invalidate({});
-  for (const std::string& record : records) state_.invalidate(std::string(kCertificates) + record);
+  for (const std::string& record : records) {
+    // The printed number is a prefix of the ids of all its records, whose flags the event may have changed.
+    const std::string_view number = printed_number_of(record);
+    state_.invalidate(std::string(kCertificates).append(number));
+    state_.invalidate(std::string(kRecordings).append(number));
+  }
 }
 
 void EventCompletion::invalidate_certificates() {
   invalidated_at_ = std::chrono::steady_clock::now();
   state_.invalidate(kCertificates);
+  state_.invalidate(kRecordings);
 }
 
 }  // namespace kimberlite::cli

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "cli/home/wallet.h"
@@ -31,20 +32,29 @@ class EventCompletion {
   EventCompletion(const EventCompletion&) = delete;
   EventCompletion& operator=(const EventCompletion&) = delete;
 
+  /// Makes complete() leave printed numbers and origins as they were typed, so that an event that states all its fields
+  /// can be signed while no node responds.
+  void assume_offline() { is_offline_ = true; }
+
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
   /// defaults. Fails with the errors of the nodes.
   Result<v1::Event> complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                              const boost::json::object& typed, std::optional<std::int32_t> written = {});
-  /// Returns warnings about unusual values in a completed event. Returns none if the necessary records cannot be read.
+  /// Returns warnings about the event that complete() has just returned. Returns none if the necessary records cannot
+  /// be read.
   std::vector<guidance::EventWarning> warnings_about(const Signer& signer, const v1::Event& event);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
   /// Returns the rules version for the next block. Fails with the errors of the nodes.
   Result<std::uint32_t> rules_version(const std::string& party);
-  /// Returns the certificate's record, or the errors of the nodes. A missing certificate fails with
-  /// UNKNOWN_CERTIFICATE, or with UNAVAILABLE if the node is not ready and so may be out of date.
+  /// Returns the record that `party` means by an id or printed number, or the errors of the nodes. A missing
+  /// certificate fails with UNKNOWN_CERTIFICATE, or with UNAVAILABLE if the node is not ready and so may be out of
+  /// date.
   Result<v1::CertificateRecord> certificate(const std::string& party, const std::string& number);
+  /// Returns true if `party` would sign the event for the other side of its certificate, as the rules allow if that
+  /// side is not connected. Fails with the errors of the nodes.
+  Result<bool> signs_for_other_side(const std::string& party, const v1::Event& event);
   /// Returns whether the ledger already reflects the event (`guidance::is_on_ledger`). Fails with the errors of the
   /// nodes.
   Result<bool> is_on_ledger(const std::string& party, const v1::Event& event);
@@ -52,6 +62,12 @@ class EventCompletion {
   void note_accepted(const v1::Event& event);
   /// Drops all cached certificates, because other clients may have changed them.
   void invalidate_certificates();
+  /// Returns the result of the callback `use(const StateReader&)`, which reads through the node of `party`. Fails with
+  /// the errors of the nodes.
+  template <typename Use>
+  auto read_state(const std::string& party, const Use& use) -> Result<std::invoke_result_t<Use, const StateReader&>> {
+    return read(party, use);
+  }
 
  private:
   template <typename Read>
@@ -63,6 +79,8 @@ class EventCompletion {
   const LedgerBackend& backend_;
   std::string party_;                                          ///< the party whose node serves the current read
   std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the certificate cache was last cleared
+  TimeMs ledger_time_ = {};                                    ///< the time at which the latest event was completed
+  bool is_offline_ = false;
   RemoteState state_;
   UsualFiguresLookup usual_of_;
   /// cache of each exporter's typical weight and price

@@ -47,6 +47,22 @@ bool names_trader(const v1::CertificateRecord& certificate, const Reader& reader
          (certificate.importer() == reader.participant && certificate.importer_trader() == reader.trader);
 }
 
+bool is_recordings(const RecordKind* kind) {
+  return kind != nullptr && kind->type == v1::RecordingsRecord::descriptor();
+}
+
+/// Returns a list of recorded certificates without those of other importers, or nullopt if none remains. A trader needs
+/// the rest to find the id for a printed number.
+std::optional<std::string> own_recordings(const std::optional<std::string>& value, const Reader& reader) {
+  v1::RecordingsRecord all;
+  if (!value || !all.ParseFromString(*value)) return std::nullopt;
+  v1::RecordingsRecord own;
+  for (const v1::Recording& entry : all.entries())
+    if (entry.importer() == reader.participant) *own.add_entries() = entry;
+  if (own.entries().empty()) return std::nullopt;
+  return own.entries_size() == all.entries_size() ? *value : serialize_canonical(own);
+}
+
 bool is_review_of_reader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
   v1::ReviewRecord review;
   return kind != nullptr && kind->type == v1::ReviewRecord::descriptor() && value && review.ParseFromString(*value) &&
@@ -122,6 +138,8 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   }
   if (reader.scope == AccessScope::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
+  if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind) && own_recordings(value, reader) == value)
+    return {};
   if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind))
     return access_denied(reader, key, "a participant");
   v1::CertificateRecord certificate;
@@ -132,6 +150,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
 Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
                                                    std::optional<std::string> value) {
   const RecordKind* kind = record_kind_of_key(key);
+  if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind)) return own_recordings(value, reader);
   const bool cleared = reader.scope == AccessScope::kWithoutDollars && kind != nullptr && !kind->option->open() &&
                        value && has_dollar_fields(*kind->type);
   if (!cleared) {

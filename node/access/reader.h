@@ -46,8 +46,9 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
 /// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it
 /// does not exist. Fails with NOT_A_PARTICIPANT.
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value);
-/// Returns the record as the reader may see it, which for observers is without dollar amounts. Fails with
-/// NOT_A_PARTICIPANT if the reader may not see the record at all.
+/// Returns the record as the reader may see it, which for observers is without dollar amounts. A trader sees only
+/// its own participant's entries in a list of recorded certificates. Fails with NOT_A_PARTICIPANT if the reader may not
+/// see the record at all.
 Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
                                                    std::optional<std::string> value);
 /// Checks that the reader may dry-run an event signed by `key`, given in hex. Members may use any key, because they can

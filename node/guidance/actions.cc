@@ -68,6 +68,7 @@ class ActionFinder {
     typed.insert(in_key.begin(), in_key.end());
     const auto begun = event_from_json(typed);
     if (!begun) return std::nullopt;
+    // The office has no party, because the record's key already has the id, which completion must not replace.
     const v1::Event completed =
         complete(state_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
     const auto content = open_event(completed);
@@ -115,8 +116,19 @@ class ActionFinder {
   const TimeMs now_;
 };
 
-const std::string& acting_party(const EventKind& event, const v1::CertificateRecord& certificate) {
-  return event.option->signed_by() == v1::EventOption::IMPORTING_BODY ? certificate.importer() : certificate.exporter();
+bool is_importers_event(const EventKind& event) {
+  return event.option->signed_by() == v1::EventOption::IMPORTING_BODY ||
+         event.option->signed_by() == v1::EventOption::TRADER;
+}
+
+/// The duties that no certificate state lists, named as in the view `duties`.
+constexpr std::string_view kRecordReceiptDuty = "confirmation to request";
+constexpr std::string_view kAnswerContestDuty = "contest to answer";
+
+/// Returns true if an exporter awaits the printed import confirmation. A lost certificate is replaced instead.
+bool awaits_printed_receipt(const v1::CertificateRecord& certificate, UnconnectedSides sides) {
+  return sides.importer && certificate.state() != v1::CERTIFICATE_STATE_LOST &&
+         fits_state(*event_kind_named("receipt.record"), certificate);
 }
 
 }  // namespace
@@ -143,16 +155,41 @@ json::object fields_in_key(const EventKind& event, std::string_view record) {
   return record.empty() ? fields : json::object();
 }
 
-std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate) {
+UnconnectedSides unconnected_sides(const StateReader& state, const v1::CertificateRecord& certificate) {
+  const auto is_unconnected = [&](const std::string& code) {
+    const auto participant = load<v1::ParticipantRecord>(state, ledger::key_of<v1::ParticipantRecord>(code));
+    return participant && participant->unconnected();
+  };
+  // The side that entered the certificate has keys.
+  if (certificate.printed_number().empty())
+    return {.exporter = false, .importer = is_unconnected(certificate.importer())};
+  return {.exporter = is_unconnected(certificate.exporter()), .importer = false};
+}
+
+std::string signing_party(const EventKind& event, const v1::CertificateRecord& certificate, UnconnectedSides sides) {
+  if (is_importers_event(event)) return sides.importer ? certificate.exporter() : certificate.importer();
+  const bool needs_exporter =
+      event.option->signed_by() == v1::EventOption::EXPORTING_BODY && event.name != "tech.close";
+  return sides.exporter && !needs_exporter ? certificate.importer() : certificate.exporter();
+}
+
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides) {
   const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(certificate.state());
   std::vector<DueStep> steps;
+  if (awaits_printed_receipt(certificate, sides))
+    steps.push_back({event_kind_named("receipt.record"), certificate.exporter(), std::string(kRecordReceiptDuty)});
+  if (certificate.has_contest() && certificate.contest().responded_ms() == 0)
+    steps.push_back({event_kind_named("cert.answer_contest"), certificate.importer(), std::string(kAnswerContestDuty)});
   for (const v1::NextStep& step : state->options().GetExtension(v1::means).next()) {
     const EventKind& event = *event_kind_named(step.event());
-    if (event.option->signed_by() != v1::EventOption::OWN_KEY) {
-      steps.push_back({&event, acting_party(event, certificate), step.duty()});
+    if (event.option->signed_by() == v1::EventOption::OWN_KEY) {
+      for (const std::string& approver : certificate.approvers()) steps.push_back({&event, approver, step.duty()});
       continue;
     }
-    for (const std::string& approver : certificate.approvers()) steps.push_back({&event, approver, step.duty()});
+    if (is_importers_event(event) ? sides.importer : sides.exporter) continue;
+    // Only the importer can change a recorded certificate.
+    if (event.name == "cert.correct" && !certificate.printed_number().empty()) continue;
+    steps.push_back({&event, signing_party(event, certificate, sides), step.duty()});
   }
   return steps;
 }
@@ -165,7 +202,8 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
                                ? load<v1::CertificateRecord>(state, record)
                                : std::nullopt;
-  const std::vector<DueStep> steps = certificate ? next_steps(*certificate) : std::vector<DueStep>();
+  const std::vector<DueStep> steps =
+      certificate ? next_steps(*certificate, unconnected_sides(state, *certificate)) : std::vector<DueStep>();
   std::vector<Action> actions;
   std::vector<Action> others;
   if (const std::string motions = ledger::key_of<v1::MotionRecord>(); record.starts_with(motions))

@@ -36,8 +36,23 @@ struct DueStep {
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
                                const PublicKey& key);
 
-/// Returns the steps that are due in the certificate's state. The result is empty if no party has to act.
-std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate);
+/// The sides of a certificate that have no key on the ledger.
+struct UnconnectedSides {
+  bool exporter{};
+  bool importer{};
+};
+
+/// Returns the sides of the certificate that are not connected now.
+UnconnectedSides unconnected_sides(const StateReader& state, const v1::CertificateRecord& certificate);
+
+/// Returns the participant that signs `event` on the certificate. The exporter signs for an importer that is not
+/// connected, and the importer signs `tech.close` for such an exporter. If either side may sign the event, returns the
+/// exporter unless it is not connected.
+std::string signing_party(const EventKind& event, const v1::CertificateRecord& certificate, UnconnectedSides sides);
+
+/// Returns the steps that are due in the certificate's state. The result is empty if no party has to act. A side that
+/// is not connected has no step.
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides = {});
 
 /// Returns the event fields that can be read from a record's state key. For cert.ship and "certificate/BW-0002601", it
 /// returns {"number": "BW-0002601"}. The result is empty if the event does not apply to this kind of record.

@@ -5,13 +5,20 @@
 #include <cstdlib>
 #include <limits>
 #include <memory>
+#include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/guidance/certificate_ids.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/parameters.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/source_origins.h"
+#include "node/ledger/lookups/registries.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/base/release.h"
 #include "proto/event.h"
+#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 
@@ -41,6 +48,8 @@ class Completion {
         return office_.holder.empty() ? json::value() : json::value(office_.holder);
       case v1::FieldOption::OWN_RELEASE:
         return json::value(release_version());
+      case v1::FieldOption::PREFIX_HOLDER:
+        return prefix_holder(event);
       default:
         return nullptr;
     }
@@ -79,16 +88,22 @@ class Completion {
   }
 
   json::value last_day(const Message& event) {
-    const Descriptor& type = *event.GetDescriptor();
-    for (int index = 0; index < type.field_count(); ++index) {
-      const FieldDescriptor& field = *type.field(index);
-      if (field_option(field).default_() != v1::FieldOption::OFFICE_DAY) continue;
-      const std::int64_t day =
-          std::int64_t{event.GetReflection()->GetInt32(event, &field)} + parameters().validity_days();
-      if (day <= std::numeric_limits<std::int32_t>::max())
-        return json::value(format_date(static_cast<std::int32_t>(day)));
-    }
-    return nullptr;
+    const FieldDescriptor& issued = *event.GetDescriptor()->FindFieldByName("issue_day");
+    if (is_empty(event, issued)) return nullptr;
+    const std::int64_t day =
+        std::int64_t{event.GetReflection()->GetInt32(event, &issued)} + parameters().validity_days();
+    if (day > std::numeric_limits<std::int32_t>::max()) return nullptr;
+    return json::value(format_date(static_cast<std::int32_t>(day)));
+  }
+
+  /// If nobody holds the prefix, returns the prefix itself. The rules then explain that no such participant is listed.
+  json::value prefix_holder(const Message& event) {
+    const std::string number =
+        event.GetReflection()->GetString(event, event.GetDescriptor()->FindFieldByName("number"));
+    if (!is_certificate_number(number)) return nullptr;
+    RulesView rules(state_, ledger_time_);
+    const std::string holder = ledger::prefix_holder(rules.context(), number);
+    return json::value(holder.empty() ? number.substr(0, number.find('-')) : holder);
   }
 
   const StateReader& state_;
@@ -99,12 +114,36 @@ class Completion {
   std::optional<json::object> declared_;
 };
 
+/// Fills in the fields with the default FROM_SOURCES, which depend on each other. A single origin goes into `origin`,
+/// where released clients and printed certificates expect it.
+void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json::object& filled) {
+  if (issue.basis() != v1::BASIS_REEXPORT || !issue.origin().empty() || !ledger::listed_origins(issue).empty() ||
+      !is_in_force(state, RulesFeature::kOriginSets))
+    return;
+  const auto origins = origins_of_sources(state, issue);
+  if (!origins) return;
+  if (const std::string single = origins->single(); !single.empty()) {
+    issue.set_origin(single);
+    filled["origin"] = single;
+    return;
+  }
+  ledger::set_origins(issue, *origins);
+  if (!origins->known.empty()) filled["origins"] = json::array(origins->known.begin(), origins->known.end());
+  if (origins->has_unknown) filled["unknown_origin"] = true;
+}
+
 }  // namespace
 
 Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
                    const json::object& typed) {
-  Completed completed{event, {}};
-  const auto content = open_event(event);
+  ResolvedEvent resolved = resolve_numbers_in(state, event, office.party);
+  json::object filled;
+  for (const std::string& name : resolved.changed_fields) filled[name] = event_to_json(resolved.event).at(name);
+  if (event.has_certificate_issue() && !office.party.empty())
+    fill_in_origins(state, *resolved.event.mutable_certificate_issue(), filled);
+
+  Completed completed{resolved.event, std::move(filled)};
+  const auto content = open_event(resolved.event);
   if (!content) return completed;
   Completion completion(state, ledger_time, office, *content);
   std::unique_ptr<Message> message;
@@ -124,7 +163,7 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
     if (value.is_null() || !message_from_json({{name, value}}, *message)) continue;
     completed.filled[name] = std::move(value);
   }
-  if (!completed.filled.empty()) completed.event = make_event(*message);
+  if (message && !completed.filled.empty()) completed.event = make_event(*message);
   return completed;
 }
 

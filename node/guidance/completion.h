@@ -19,16 +19,19 @@ struct Office {
   std::string holder;                             ///< The name of the office or trader. Empty for a party's own key.
   std::int32_t day{};                             ///< The signer's local date, in days since 1970-01-01.
   std::optional<std::int32_t> recorded_day = {};  ///< The date given in an imported file. It overrides `day`.
+  /// The signer's party. If it is empty, printed numbers and the origins of a re-export stay as they were typed.
+  std::string party = {};
 };
 
 struct Completed {
   v1::Event event;
-  boost::json::object filled;  ///< The values that were filled in, by JSON name.
+  boost::json::object filled;  ///< The values that were filled in or replaced, by JSON name.
 };
 
 /// Fills in the empty fields of `event` with their defaults. The object `typed` is the user's JSON input, from which
 /// the event was parsed. A field that the user set there is left alone, even if its value is 0 and so looks empty in
-/// protobuf.
+/// protobuf. The printed number of a recorded certificate is replaced with its id (certificate_ids.h). A re-export that
+/// states no origin gets `origin` if its sources have one known origin, and otherwise `origins` and `unknown_origin`.
 ///
 /// A field stays empty if the ledger lacks the data, such as the figures of an unknown certificate. The rules then
 /// report the problem. REQUIRES: the genesis state is applied.

@@ -4,11 +4,15 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
+#include <set>
 #include <string>
 #include <string_view>
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/certificate_ids.h"
+#include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
@@ -16,14 +20,24 @@
 namespace kimberlite::guidance {
 namespace {
 
+namespace json = boost::json;
+
 constexpr std::string_view kReceipt = "receipt.confirm";
+constexpr std::string_view kRecord = "cert.record";
+constexpr std::string_view kPrintedReceipt = "receipt.record";
 /// The events whose fields are all stored in the certificate's record.
-constexpr std::array<std::string_view, 4> kComparableEvents{"cert.issue", "cert.ship", "cert.arrive", kReceipt};
+constexpr auto kComparableEvents = std::to_array<std::string_view>(
+    {"cert.issue", "cert.ship", "cert.arrive", kReceipt, kRecord, "cert.amend_record", "cert.void_record",
+     "cert.attest", "cert.contest", "cert.answer_contest", kPrintedReceipt});
 
 /// Returns the name of the certificate field that stores an event field. Received figures have fields of their own.
 std::string name_in_record(std::string_view event, const std::string& name) {
-  if (name == "body") return event == kReceipt ? "receiving_body" : "issuing_body";
-  const bool is_received = event == kReceipt && (name == "carats" || name == "usd" || name == "parcels");
+  if (name == "body")
+    return event == kReceipt ? "receiving_body" : event == kRecord ? "recording_body" : "issuing_body";
+  if (event == kRecord && name == "number") return "printed_number";
+  if (event == kPrintedReceipt && name == "scan_digest") return "receipt_digest";
+  const bool is_received =
+      (event == kReceipt || event == kPrintedReceipt) && (name == "carats" || name == "usd" || name == "parcels");
   return is_received ? "received_" + name : name;
 }
 
@@ -32,32 +46,70 @@ std::string name_in_record(std::string_view event, const std::string& name) {
 bool is_stored(const v1::CertificateRecord& certificate, std::string_view event, std::string_view name) {
   if (name == "ship_date") return certificate.ship_day() != 0;
   if (name == "receipt_date") return certificate.receipt_day() != 0;
-  return name != "late_cause" || event == "cert.issue";
+  return name != "late_cause" || event == "cert.issue" || event == kRecord;
+}
+
+/// Returns true if only the history stores the field. The rules may append a further cause to it.
+bool is_kept_in_history(std::string_view event, std::string_view name) {
+  return name == "duplicate_cause" || name == "text" || (name == "cause" && event != kReceipt);
+}
+
+/// Returns true if a later event has undone the event.
+bool is_undone(const v1::CertificateRecord& certificate, std::string_view event) {
+  if (event == "cert.attest") return certificate.vouched_by() != v1::VOUCHER_EXPORTER;
+  if (event == "cert.contest") return !certificate.has_contest();
+  return event == kRecord && certificate.state() == v1::CERTIFICATE_STATE_VOIDED;
+}
+
+/// Returns a list of origins as a record stores it: sorted, and without repetitions.
+json::value sorted_origins(const json::value& origins) {
+  const auto codes = json::value_to<std::set<std::string>>(origins);
+  return json::array(codes.begin(), codes.end());
+}
+
+bool matches_record(const EventContent& event, const v1::CertificateRecord& certificate) {
+  const std::string_view kind = event.kind->name;
+  const auto history = std::views::reverse(certificate.history());
+  const auto line = std::ranges::find(history, kind, &v1::HistoryLine::event);
+  if (line == history.end() || is_undone(certificate, kind)) return false;
+  auto event_fields = message_to_json(*event.message);
+  if (auto* origins = event_fields.if_contains("origins")) *origins = sorted_origins(*origins);
+  const auto record = message_to_json(certificate);
+  for (int index = 0; index < event.kind->type->field_count(); ++index) {
+    const auto& field = *event.kind->type->field(index);
+    const std::string name = json_name(field);
+    const json::value* value = event_fields.if_contains(name);
+    if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
+      value = record.if_contains(name);
+    if (value == nullptr || !is_stored(certificate, kind, name)) continue;
+    if (is_kept_in_history(kind, name)) {
+      if (!line->cause().starts_with(text_at(event_fields, name))) return false;
+      continue;
+    }
+    const auto* kept = record.if_contains(name_in_record(kind, name));
+    if (kept == nullptr || *kept != *value) return false;
+  }
+  return true;
 }
 
 }  // namespace
 
-bool is_on_ledger(const StateReader& state, const v1::Event& event) {
-  const auto content = open_event(event);
-  if (!content || std::ranges::find(kComparableEvents, content->kind->name) == kComparableEvents.end()) return false;
-  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event_certificate_number(event));
-  if (!certificate || std::ranges::find(certificate->history(), content->kind->name, &v1::HistoryLine::event) ==
-                          certificate->history().end())
-    return false;
-  const auto event_fields = message_to_json(*content->message);
-  const auto record = message_to_json(*certificate);
-  for (int index = 0; index < content->kind->type->field_count(); ++index) {
-    const auto& field = *content->kind->type->field(index);
-    const std::string name = json_name(field);
-    const auto* value = event_fields.if_contains(name);
-    if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
-      value = record.if_contains(name);
-    if (value == nullptr) continue;
-    if (!is_stored(*certificate, content->kind->name, name)) continue;
-    const auto* kept = record.if_contains(name_in_record(content->kind->name, name));
-    if (kept == nullptr || *kept != *value) return false;
-  }
-  return true;
+bool is_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party) {
+  if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return false;
+  const v1::Event resolved = resolve_numbers_in(state, event, party).event;
+  const auto content = open_event(resolved);
+  if (!content) return false;
+  const ledger::Transaction records(state);
+  const auto matches = [&](const std::string& id) {
+    const auto certificate = records.find<v1::CertificateRecord>(id);
+    return certificate && matches_record(*content, *certificate);
+  };
+  const std::string number = event_certificate_number(resolved);
+  if (content->kind->name != kRecord) return matches(number);
+  const v1::RecordingsRecord recordings = ledger::recordings_of(records, number);
+  return std::ranges::any_of(recordings.entries(), [&](const v1::Recording& entry) {
+    return entry.importer() == party && matches(entry.id());
+  });
 }
 
 }  // namespace kimberlite::guidance

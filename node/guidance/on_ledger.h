@@ -2,6 +2,8 @@
 // The ledger rejects the duplicate, but the user need not fix anything. Thread-safe if the state reader is.
 #pragma once
 
+#include <string_view>
+
 #include "kimberlite/v1/event.pb.h"
 #include "proto/state_reader.h"
 
@@ -9,8 +11,9 @@ namespace kimberlite::guidance {
 
 /// Returns true if the certificate's history has an event of this kind, and the certificate's record matches the fields
 /// of `event`. An empty field is not compared, unless its default is the value that the exporter declared; that value
-/// is then compared. Supports only cert.issue, cert.ship, cert.arrive and receipt.confirm, and returns false for other
-/// events.
-bool is_on_ledger(const StateReader& state, const v1::Event& event);
+/// is then compared. Supports only cert.issue, cert.ship, cert.arrive, receipt.confirm and the events of
+/// kimberlite/v1/recording.proto, and returns false for other events. `party` is the signer's party, without which the
+/// printed number of a recorded certificate is not found.
+bool is_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party = {});
 
 }  // namespace kimberlite::guidance

@@ -4,12 +4,20 @@
 #include <ranges>
 #include <utility>
 
+#include "node/guidance/certificate_ids.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/weight_history.h"
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/incident.h"
 #include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/registries.h"
+#include "node/ledger/recording/events.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/schema.h"
 
 namespace kimberlite::guidance {
@@ -51,6 +59,11 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
   result.party = step->by();
   result.signer = step->holder().empty() ? step->by() : step->holder();
   result.at = TimeMs{step->at_ms()};
+  // `cert.record` reports the exporter's issue, but the arrival or hold that it leads to is the importer's own act.
+  if (!step->on_behalf_of().empty() && step->event() != "cert.record") {
+    result.recorded_by = std::exchange(result.signer, step->on_behalf_of());
+    result.party = step->on_behalf_of();
+  }
   return result;
 }
 
@@ -69,6 +82,24 @@ v1::PaperVerdict verdict_on_duplicates(const StateReader& state, const v1::Certi
   return is_warning ? v1::PAPER_VERDICT_DUPLICATE_ANSWERED : v1::PAPER_VERDICT_SECOND_PAPER;
 }
 
+/// Assesses a number that no certificate on the ledger has. It may still be genuine if its exporter issues, or recently
+/// issued, certificates only on paper.
+CertificateAssessment assess_unknown_number(const StateReader& state, TimeMs now, std::string_view number) {
+  RulesView rules(state, now);
+  const ledger::Context& context = rules.context();
+  if (!context.has(RulesFeature::kUnconnectedParticipants)) return make_assessment(v1::PAPER_VERDICT_NOT_ISSUED);
+  const std::string code = ledger::prefix_holder(context, number);
+  const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
+  if (!exporter || !ledger::has_recordable_certificates(context, *exporter))
+    return make_assessment(v1::PAPER_VERDICT_NOT_ISSUED);
+  const bool may_trade = ledger::is_member(context, code) && !ledger::trade_bar(context, code);
+  CertificateAssessment result =
+      make_assessment(may_trade ? v1::PAPER_VERDICT_NOT_CONNECTED : v1::PAPER_VERDICT_NOT_CLEARED);
+  result.party = code;
+  result.signer = code;
+  return result;
+}
+
 }  // namespace
 
 const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict) {
@@ -81,7 +112,7 @@ CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, st
   if (stated_centicarats == certificate.weight_centicarats()) return make_assessment(v1::PAPER_VERDICT_VALID);
   if (std::ranges::find(earlier_centicarats, stated_centicarats) != earlier_centicarats.end())
     for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
-      if (line.event() == "cert.correct") return make_assessment(v1::PAPER_VERDICT_CORRECTED, &line);
+      if (is_correction(line)) return make_assessment(v1::PAPER_VERDICT_CORRECTED, &line);
   return make_assessment(v1::PAPER_VERDICT_ALTERED);
 }
 
@@ -98,7 +129,35 @@ CertificateAssessment assess_record(const v1::CertificateRecord& certificate, Ti
     expired.at = TimeMs{certificate.expiry_day() * kDayMs};
     keep_worse(worst, std::move(expired));
   }
+  if (certificate.presented_twice() && ledger::is_in_use(certificate))
+    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_PRESENTED_TWICE));
+  if (certificate.has_contest()) {
+    CertificateAssessment contested = make_assessment(v1::PAPER_VERDICT_CONTESTED);
+    contested.party = certificate.exporter();
+    contested.signer = certificate.exporter();
+    contested.at = TimeMs{certificate.contest().at_ms()};
+    keep_worse(worst, std::move(contested));
+  }
   return worst;
+}
+
+std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader& state, std::string_view number,
+                                                              std::optional<std::int64_t> stated_centicarats) {
+  const ledger::Transaction records(state);
+  if (is_recorded_id(number))
+    if (auto record = records.find<v1::CertificateRecord>(number)) return record;
+  const auto rank = [&](const v1::CertificateRecord& certificate) {
+    return std::pair(certificate.weight_centicarats() == stated_centicarats, !certificate.has_contest());
+  };
+  std::optional<v1::CertificateRecord> found;
+  for (const std::string& id : resolve_number(state, printed_number_of(number), "")) {
+    auto certificate = records.find<v1::CertificateRecord>(id);
+    if (!certificate) continue;
+    // A contest outlasts the voiding of the record, so that the importer cannot hide it.
+    if (is_recorded_id(id) && !ledger::is_in_use(*certificate) && !certificate->has_contest()) continue;
+    if (!found || rank(*certificate) > rank(*found)) found = std::move(certificate);
+  }
+  return found;
 }
 
 CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
@@ -106,11 +165,10 @@ CertificateAssessment assess_printed_certificate(const StateReader& state, TimeM
   const TimeMs now = ledger::ledger_time(state, block_time);
   CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
   inconclusive.at = now;
-  v1::CertificateRecord certificate;
-  const auto value = state.get(ledger::key_of<v1::CertificateRecord>(printed.number));
-  if (!value || !certificate.ParseFromString(*value))
-    return printed.is_state_current ? make_assessment(v1::PAPER_VERDICT_NOT_ISSUED) : inconclusive;
+  const auto found = find_checked_certificate(state, printed.number, printed.stated_centicarats);
+  if (!found) return printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
 
+  const v1::CertificateRecord& certificate = *found;
   CertificateAssessment worst = assess_record(certificate, now);
   if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
   if (may_follow("cert.ship", certificate.state()) && !ledger::check_may_trade(state, block_time, certificate))

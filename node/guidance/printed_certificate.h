@@ -22,6 +22,9 @@ struct CertificateAssessment {
   std::string
       signer;  ///< The office or trader that signed the event, or the participant's code if it used its own key.
   TimeMs at;   ///< The time of the event, or 0 if there is none.
+  /// The office that entered the event on behalf of a side that is not connected. `party` and `signer` are then that
+  /// side's code. Otherwise it is empty.
+  std::string recorded_by = {};
 };
 
 /// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.
@@ -33,12 +36,18 @@ CertificateAssessment assess_record(const v1::CertificateRecord& certificate, Ti
 
 /// A request to assess a printed certificate.
 struct PrintedCertificate {
-  std::string_view number;
+  std::string_view number;                         ///< The printed number, or the id of a recorded certificate.
   std::optional<std::int64_t> stated_centicarats;  ///< The printed weight, or nullopt if it was not entered.
   /// False if the node's state may be stale. The node then reports neither "valid" nor "not issued".
   bool is_state_current = true;
   std::vector<std::int64_t> earlier_centicarats = {};  ///< The certificate's past weights (weight_history.h).
 };
+
+/// Returns the record against which a printed number or an id is checked, or nullopt if there is none. If several
+/// certificates have the number, it prefers one whose weight is `stated_centicarats`, then one that is not contested,
+/// then the issued or oldest one. A voided record is found only by its id, unless it is contested.
+std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader& state, std::string_view number,
+                                                              std::optional<std::int64_t> stated_centicarats);
 
 /// Assesses a certificate against the full state, which also has measures and incident reports. `block_time` is the
 /// time of the block that produced `state`.

@@ -4,8 +4,10 @@
 #include <type_traits>
 #include <utility>
 
+#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/parameters.h"
+#include "node/guidance/trade_warnings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
 
@@ -109,7 +111,9 @@ Usual usual_among(const std::vector<const v1::Event*>& events) {
   std::vector<std::int64_t> prices;
   std::vector<std::int64_t> weights;
   for (const v1::Event* event : events) {
-    const Figures figures = figures_of(event->certificate_issue());
+    v1::CertificateRecordPrinted record;
+    const Figures figures =
+        event->other().UnpackTo(&record) ? figures_of(record) : figures_of(event->certificate_issue());
     if (figures.weight_centicarats <= 0) continue;
     prices.push_back(figures.value_cents * 100 / figures.weight_centicarats);
     weights.push_back(figures.weight_centicarats);
@@ -124,16 +128,23 @@ Usual usual_among(const std::vector<const v1::Event*>& events) {
 }
 
 std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event,
-                                         const UsualLookup& lookup_usual) {
+                                         const UsualLookup& lookup_usual, const std::optional<SigningParty>& signer) {
   std::vector<EventWarning> warnings;
-  if (event.has_certificate_issue()) add_unusual(figures_of(event.certificate_issue()), lookup_usual(), warnings);
-  if (event.has_certificate_correct()) add_unusual(figures_of(event.certificate_correct()), lookup_usual(), warnings);
+  if (event.has_certificate_issue()) add_unusual(figures_of(event.certificate_issue()), lookup_usual(""), warnings);
+  if (event.has_certificate_correct()) add_unusual(figures_of(event.certificate_correct()), lookup_usual(""), warnings);
   if (event.has_receipt_confirm()) {
     add_importers_report(state, event.receipt_confirm(), warnings);
     add_differences(state, event.receipt_confirm(), warnings);
   }
   if (event.has_receipt_acknowledge()) add_differences(state, event.receipt_acknowledge(), warnings);
   if (event.has_receipt_supplement()) add_differences(state, event.receipt_supplement(), warnings);
+  if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record))
+    add_unusual(figures_of(record), lookup_usual(record.exporter()), warnings);
+  if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
+    if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
+      add_unusual(figures_of(amendment), lookup_usual(record->exporter()), warnings);
+  if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt)) add_differences(state, receipt, warnings);
+  if (signer) add_trade_warnings(state, event, *signer, warnings);
   return warnings;
 }
 

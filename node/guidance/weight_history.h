@@ -18,6 +18,9 @@ namespace kimberlite::guidance {
 /// bounds the cost, because any client may check a weight.
 inline constexpr std::size_t kCorrectionsReadMax = 64;
 
+/// Returns true for the exporter's correction of a certificate, and for the importer's amendment of its record.
+bool is_correction(const v1::HistoryLine& line);
+
 /// Returns the accepted envelope with this id.
 using EnvelopeLookup = std::function<Result<v1::Envelope>(const Digest& id)>;
 

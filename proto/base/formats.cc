@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
@@ -30,6 +31,17 @@ bool all_of(std::string_view text, std::size_t least, std::size_t most, Predicat
 
 bool starts_with_prefix(std::string_view text, std::string_view separator) {
   return is_participant_code(text.substr(0, 2)) && text.substr(2).starts_with(separator);
+}
+
+/// The characters that users type between the parts of a certificate number.
+constexpr std::string_view kNumberSeparators = " ._/:-";
+
+/// Returns the text in upper case. From the URL in a QR code, returns only the certificate number.
+std::string typed_number_text(std::string_view text) {
+  std::string typed = to_upper_ascii(normalize_characters(text));
+  if (const std::size_t mark = typed.rfind('#'); mark != std::string::npos)
+    typed = typed.substr(mark + 1, typed.find('.', mark) - mark - 1);
+  return typed;
 }
 
 }  // namespace
@@ -63,21 +75,18 @@ std::string_view printed_number_of(std::string_view id) {
 }
 
 TypedNumber parse_typed_number(std::string_view text) {
-  constexpr std::string_view kBetween = " ._/:-";
   constexpr std::size_t kPrefixLetters = 2;
-  std::string typed = to_upper_ascii(normalize_characters(text));
-  if (const std::size_t mark = typed.rfind('#'); mark != std::string::npos)
-    typed = typed.substr(mark + 1, typed.find('.', mark) - mark - 1);
+  const std::string typed = typed_number_text(text);
   std::string prefix = typed.substr(0, kPrefixLetters);
   const bool has_letter = std::ranges::any_of(prefix, is_capital);
   std::ranges::replace(prefix, '0', 'O');
-  const std::size_t first = typed.find_first_not_of(kBetween, prefix.size());
+  const std::size_t first = typed.find_first_not_of(kNumberSeparators, prefix.size());
   if (!is_participant_code(prefix) || !has_letter || first == std::string::npos) return {};
-  const std::string rest = typed.substr(first, typed.find_last_not_of(kBetween) + 1 - first);
+  const std::string rest = typed.substr(first, typed.find_last_not_of(kNumberSeparators) + 1 - first);
   if (std::ranges::none_of(rest, is_digit)) return {};
   std::string digits;
   for (const char c : rest) {
-    if (kBetween.contains(c)) continue;
+    if (kNumberSeparators.contains(c)) continue;
     const char digit = c == 'O' ? '0' : c == 'I' || c == 'L' ? '1' : c;
     if (!is_digit(digit)) return {};
     digits += digit;
@@ -90,14 +99,27 @@ TypedNumber parse_typed_number(std::string_view text) {
   return {.number = number, .suggestion = prefix + "-" + std::string(kNumberDigits - digits.size(), '0') + digits};
 }
 
+TypedNumber parse_typed_id(std::string_view text) {
+  std::string typed = typed_number_text(text);
+  typed.erase(typed.find_last_not_of(kNumberSeparators) + 1);
+  if (const std::size_t last = typed.find_last_of(kNumberSeparators); last != std::string::npos) {
+    std::string id = parse_typed_number(typed.substr(0, last)).number + "-" + typed.substr(last + 1);
+    if (is_recorded_id(id)) return {.number = std::move(id), .suggestion = {}};
+  }
+  return parse_typed_number(text);
+}
+
 std::string invalid_number_message(std::string_view text) {
+  if (is_recorded_id(text))
+    return quoted_excerpt(text) + " is the id of a recorded certificate. Give the number as it is printed, " +
+           std::string(printed_number_of(text)) + ".";
   const std::string suggestion = parse_typed_number(text).suggestion;
   return quoted_excerpt(text) + " is not a certificate number such as BW-0002601" +
          (suggestion.empty() ? "" : ": did you mean " + suggestion + "?");
 }
 
 std::string unknown_number_message(std::string_view number) {
-  const std::string suggestion = parse_typed_number(number).suggestion;
+  const std::string suggestion = parse_typed_id(number).suggestion;
   return "no certificate " + std::string(number) + " is on the ledger" +
          (suggestion.empty() ? "" : ": did you mean " + suggestion + "?");
 }

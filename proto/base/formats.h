@@ -50,6 +50,9 @@ struct TypedNumber {
 /// Parses a certificate number leniently. Accepts "BW-0000004", "bw 0000004", "BW0000004", the letters O and l for 0
 /// and 1, and the URL in the QR code of a printed certificate.
 TypedNumber parse_typed_number(std::string_view text);
+/// Like parse_typed_number(), but also accepts the id of a recorded certificate, such as "ao-0000123-in" or
+/// "AO 0000123 IN2". A separator must precede the importer's code.
+TypedNumber parse_typed_id(std::string_view text);
 /// Returns the error message for text that is not a certificate number, with a suggestion if there is one.
 std::string invalid_number_message(std::string_view text);
 /// Returns the error message for a certificate that is not on the ledger, with a suggestion if there is one.

@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "proto/event.h"
+#include "proto/text/countries.h"
 
 namespace kimberlite {
 namespace {
@@ -29,6 +30,14 @@ boost::json::object fields_of_line(const boost::json::object& object) {
     fields[key] = value;
   }
   return fields;
+}
+
+/// Moves a list such as "BW,NA" from the field `origin` of `cert.issue`, which holds one code, to the field `origins`.
+void move_listed_origins(boost::json::object& fields) {
+  const std::string origin = text_at(fields, "origin");
+  if (origin.find_first_of(",;") == std::string::npos || country_of(origin, {}) || fields.contains("origins")) return;
+  fields.erase("origin");
+  fields["origins"] = origin;
 }
 
 }  // namespace
@@ -75,7 +84,9 @@ Result<v1::Event> event_from_json(const boost::json::object& object, const Notat
   }
   const std::unique_ptr<google::protobuf::Message> content(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
-  TRY(message_from_json(fields_of_line(object), *content, {}, notations));
+  boost::json::object fields = fields_of_line(object);
+  if (kind->type == v1::CertificateIssue::descriptor()) move_listed_origins(fields);
+  TRY(message_from_json(fields, *content, {}, notations));
   return make_event(*content);
 }
 

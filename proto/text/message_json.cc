@@ -19,6 +19,7 @@
 #include "proto/event.h"
 #include "proto/schema.h"
 #include "proto/strict.h"
+#include "proto/text/countries.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite {
@@ -191,14 +192,23 @@ Result<std::int64_t> number_from_json(const boost::json::value& value, const Fie
   }
 }
 
-/// Splits the text into list entries, and appends them to the repeated field.
+/// Splits the text into list entries, and appends them to the repeated field. In a list of origins, the entry
+/// "unknown" sets the field `unknown_origin` instead.
 Result<void> add_texts(const std::string& text, const FieldDescriptor& field, Message& message,
                        const std::string& path) {
-  const auto entries = parse_typed_list(text);
+  const v1::FieldOption& option = field_option(field);
+  // The name of a country can contain a comma.
+  const bool is_country = option.form() == v1::FieldOption::CODE && country_of(text, {});
+  const auto entries = is_country ? std::vector{text} : parse_typed_list(text);
   if (!entries) return fail(entries.error().reason, path, entries.error().message);
   if (entries->empty()) message.GetReflection()->AddString(&message, &field, "");
+  const FieldDescriptor* unknown =
+      field.name() == "origins" ? message.GetDescriptor()->FindFieldByName("unknown_origin") : nullptr;
   for (const std::string& entry : *entries)
-    message.GetReflection()->AddString(&message, &field, normalize_code(field_option(field), entry));
+    if (unknown != nullptr && upper(entry) == "UNKNOWN")
+      message.GetReflection()->SetBool(&message, unknown, true);
+    else
+      message.GetReflection()->AddString(&message, &field, normalize_code(option, entry));
   return {};
 }
 
@@ -402,6 +412,10 @@ std::string_view describe_default(const FieldDescriptor& field) {
       return "the office whose key signs";
     case v1::FieldOption::OWN_RELEASE:
       return "the release of this program";
+    case v1::FieldOption::FROM_SOURCES:
+      return "for a re-export, as in its sources";
+    case v1::FieldOption::PREFIX_HOLDER:
+      return "the participant that holds the number's prefix";
     default:
       return "";
   }
@@ -484,7 +498,7 @@ Result<void> message_from_json(const boost::json::object& object, Message& messa
                   "there is no such field. The available fields are: " + names_of_fields(type));
     if (value.is_null()) continue;
     Result<void> set;
-    if (!field->is_repeated())
+    if (!field->is_repeated() || (value.is_string() && field_option(*field).form() == v1::FieldOption::CODE))
       set = set_value(value, *field, message, here, notations);
     else if (const auto* list = value.if_array())
       for (std::size_t index = 0; index < list->size() && set; ++index)

@@ -242,7 +242,7 @@ std::string normalize_code(const v1::FieldOption& option, std::string_view text)
     case v1::FieldOption::CERTIFICATE_NUMBER:
     case v1::FieldOption::SOURCE_NUMBER: {
       const std::string code = to_upper_ascii(normalize_characters(text));
-      const std::string number = parse_typed_number(text).number;
+      const std::string number = parse_typed_id(text).number;
       // A lot of initial stock may have a name that resembles a certificate number, such as BW0000004. Do not convert a
       // valid lot name.
       const bool is_lot = option.form() == v1::FieldOption::SOURCE_NUMBER && is_holder_code(code);

@@ -124,7 +124,8 @@ std::string cell_of(const tables::QueryResult& result, std::size_t row, std::siz
   if (cell.is_number) return "<td class=\"number\">" + escape_html(text) + "</td>";
   const std::string& name = result.columns[column];
   if (name == "participant") return "<td>" + link_to_year(result, row, text) + "</td>";
-  const bool certificate = is_certificate_number(text) && (name == "number" || name == "about" || name == "source");
+  const bool certificate =
+      is_certificate_id(text) && (name == "number" || name == "id" || name == "about" || name == "source");
   if (!certificate) return "<td>" + escape_html(text) + "</td>";
   return "<td>" +
          link({.table = std::string(tables::kTrace), .conditions = {{"number", text}}, .format = tables::Format::kHtml},

@@ -1,6 +1,7 @@
 #include "node/api/http/http_completion.h"
 
 #include <boost/json.hpp>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -184,14 +185,17 @@ ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& requ
     const VisibleState state(dry_run_state, *reader);
     v1::KeyRecord signer;
     if (const auto record = state.get("key/" + key)) signer.ParseFromString(*record);
-    const guidance::Office office{.holder = signer.holder(), .day = parsed->day};
-    std::optional<std::optional<guidance::Usual>> usual;
-    const auto load_usual = [&] {
-      if (usual) return *usual;
-      usual = load_usual_figures(backend, *reader, signer.party().empty() ? key : signer.party());
+    const std::string party = is_party_code(key) ? key : signer.party();
+    const guidance::Office office{.holder = signer.holder(), .day = parsed->day, .party = party};
+    const guidance::SigningParty signing{party, TimeMs{status.ledger_time_ms()}};
+    std::map<std::string, std::optional<guidance::Usual>> usual;
+    const auto load_usual = [&](const std::string& exporter) {
+      const auto [known, is_new] = usual.try_emplace(exporter);
+      if (!is_new) return known->second;
+      known->second = load_usual_figures(backend, *reader, exporter.empty() ? party : exporter);
       // A new exporter has no price history, so compare the events in this request with each other.
-      if (*usual && (*usual)->carat_cents == 0) *usual = guidance::usual_among(events_of(*parsed));
-      return *usual;
+      if (known->second && known->second->carat_cents == 0) known->second = guidance::usual_among(events_of(*parsed));
+      return known->second;
     };
     json::array events;
     for (const auto& [typed, event] : parsed->events) {
@@ -205,13 +209,13 @@ ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& requ
       const auto completed = guidance::complete(state, TimeMs{status.ledger_time_ms()}, office, *event, typed);
       json::array filled;
       for (const auto& field : completed.filled) filled.emplace_back(field.key());
-      json::object result{
-          {"event", event_to_json(completed.event)},
-          {"filled", std::move(filled)},
-          {"doubts", guidance::warnings_to_json(guidance::warnings_about(state, completed.event, load_usual))}};
+      json::object result{{"event", event_to_json(completed.event)},
+                          {"filled", std::move(filled)},
+                          {"doubts", guidance::warnings_to_json(
+                                         guidance::warnings_about(state, completed.event, load_usual, signing))}};
       if (parsed->dry_run_key) {
         const auto outcome = dry_run_state.apply(completed.event, signer.party(), *parsed->dry_run_key);
-        if (!outcome && guidance::is_on_ledger(VisibleState(*snapshot, *reader), *event))
+        if (!outcome && guidance::is_on_ledger(VisibleState(*snapshot, *reader), *event, party))
           result["on_ledger"] = true;
         else if (!outcome && !status.progressing())
           return error_response(stale_node_error(status.why()));

@@ -1,6 +1,7 @@
 #include "node/api/http/http_guidance.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
 
 #include <boost/json.hpp>
 #include <optional>
@@ -11,8 +12,10 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/actions.h"
+#include "node/guidance/certificate_ids.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/printed_certificate.h"
+#include "node/guidance/vouching.h"
 #include "node/guidance/weight_history.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -39,7 +42,7 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
   CheckRequest check;
   for (const tables::Condition& condition : query.conditions) {
     if (condition.column == "number") {
-      check.number = parse_typed_number(condition.value).number;
+      check.number = parse_typed_id(condition.value).number;
       if (check.number.empty() && !condition.value.empty())
         return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(condition.value));
     } else if (condition.column == "carats") {
@@ -96,6 +99,21 @@ std::string name_of(Enum value) {
   return value_name(*google::protobuf::GetEnumDescriptor<Enum>()->FindValueByNumber(value));
 }
 
+/// Returns "yes" if the exporter vouches for the certificate, "no" if it was never issued, and otherwise "unknown".
+std::string genuineness(const std::optional<v1::CertificateRecord>& certificate, v1::PaperVerdict verdict) {
+  if (certificate) return guidance::certificate_voucher(*certificate) == v1::VOUCHER_EXPORTER ? "yes" : "unknown";
+  return verdict == v1::PAPER_VERDICT_NOT_ISSUED ? "no" : "unknown";
+}
+
+void add_vouchers(Row& row, const std::optional<v1::CertificateRecord>& certificate) {
+  const bool has_receipt = certificate && guidance::receipt_voucher(*certificate) != v1::VOUCHER_UNSPECIFIED;
+  row.add("vouched_by", certificate ? name_of(guidance::certificate_voucher(*certificate)) : "");
+  row.add("receipt_vouched_by", has_receipt ? name_of(guidance::receipt_voucher(*certificate)) : "");
+  std::string sentences = certificate ? guidance::describe_voucher(*certificate) : "";
+  if (has_receipt) sentences += " " + guidance::describe_receipt_voucher(*certificate);
+  row.add("vouching", std::move(sentences));
+}
+
 }  // namespace
 
 Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query) {
@@ -103,9 +121,8 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
   const auto snapshot = backend.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool up_to_date = backend.readiness().ready;
-  v1::CertificateRecord certificate;
-  const auto value = snapshot->get(ledger::key_of<v1::CertificateRecord>(check.number));
-  const bool found = value && certificate.ParseFromString(*value);
+  const auto found = guidance::find_checked_certificate(*snapshot, check.number, check.stated_centicarats);
+  const v1::CertificateRecord& certificate = found ? *found : v1::CertificateRecord::default_instance();
   Result<std::vector<std::int64_t>> earlier;
   if (check.stated_centicarats && *check.stated_centicarats != certificate.weight_centicarats())
     earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
@@ -122,13 +139,15 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
   TimeMs corrected;
   for (const v1::HistoryLine& line : certificate.history()) {
     changed = TimeMs{line.at_ms()};
-    if (line.event() == "cert.correct") corrected = changed;
+    if (guidance::is_correction(line)) corrected = changed;
   }
   Row row;
   row.add("number", check.number);
-  row.add("genuine", found ? "yes" : up_to_date ? "no" : "unknown");
+  row.add("genuine", genuineness(found, assessment.verdict));
   row.add("state", found ? name_of(certificate.state()) : "");
-  row.add("issued", TimeMs{certificate.issued_ms()});
+  // For a recorded certificate, `issued_ms` is the time of recording.
+  row.add("issued",
+          TimeMs{is_recorded_id(certificate.number()) ? certificate.issue_day() * kDayMs : certificate.issued_ms()});
   row.add("changed", changed);
   row.add("as_of", ledger::ledger_time(*snapshot, block_time));
   row.add("verdict", name_of(assessment.verdict));
@@ -145,6 +164,11 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
   // Also return the texts with their placeholders unfilled, so that clients can translate them.
   row.add("text_words", assessment.text);
   row.add("order_words", words.order());
+  row.add("id", certificate.number());
+  row.add("ids",
+          found ? absl::StrJoin(guidance::resolve_number(*snapshot, printed_number_of(check.number), ""), ", ") : "");
+  add_vouchers(row, found);
+  row.add("recorded_by", assessment.recorded_by);
   return std::move(row).take();
 }
 
@@ -182,7 +206,8 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   json::array next;
   v1::CertificateRecord certificate;
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
-    for (const guidance::DueStep& step : guidance::next_steps(certificate))
+    for (const guidance::DueStep& step :
+         guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate)))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   // Each call site of respond_blocking() has its own concurrency limit, so these read requests cannot block
   // submissions.

@@ -36,7 +36,7 @@ TimeMs now() {
 
 Result<void> check_about(const std::string& about) {
   const auto key = about.starts_with(kKeyPrefix) ? from_hex(about.substr(kKeyPrefix.size())) : std::nullopt;
-  if (about == kDraft || is_certificate_number(about) || (key && key->size() == PublicKey::kSize)) return {};
+  if (about == kDraft || is_certificate_id(about) || (key && key->size() == PublicKey::kSize)) return {};
   return fail(Reason::BAD_REQUEST, "about",
               "expected the subject of the note, in one of three forms: a certificate number such as BW-0002601, "
               "\"key/\" followed by a public key in hex, or the word \"draft\"");

@@ -23,6 +23,7 @@
 #include "node/tables/csv.h"
 #include "node/tables/row_filter.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::api {
@@ -95,12 +96,14 @@ ApiResponse format_result(const HttpBackend& backend, const Query& query, const 
 
 /// Renders pending duties, the rows of the SQL view `today`, as an Atom feed.
 Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& database, const QueryResult& result) {
-  TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number = ?"));
+  // `cert.record` names the printed number, and all later events name the id.
+  TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number IN (?, ?)"));
   const auto about = std::ranges::find(result.columns, "about") - result.columns.begin();
   const auto due = std::ranges::find(result.columns, "due") - result.columns.begin();
   std::vector<std::string> since;
   for (const auto& row : result.rows) {
     newest.bind(0, std::string_view(row.at(about).text));
+    newest.bind(1, printed_number_of(row.at(about).text));
     TRY(newest.step());
     // A duty that concerns a certificate gets the time of the certificate's newest event. Any other duty gets its due
     // date, or the time of the query result if it has no due date.

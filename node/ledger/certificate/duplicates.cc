@@ -8,14 +8,17 @@
 
 namespace kimberlite::ledger {
 
+bool is_in_use(const v1::CertificateRecord& certificate) {
+  return certificate.state() != v1::CERTIFICATE_STATE_VOIDED && certificate.state() != v1::CERTIFICATE_STATE_EXPIRED;
+}
+
 std::vector<v1::CertificateRecord> certificates_in_use(const Context& context, const std::string& number) {
   std::vector<v1::CertificateRecord> in_use;
   const v1::RecordingsRecord recordings = recordings_of(context.transaction, number);
   for (const v1::Recording& entry : recordings.entries())
     if (!entry.voided()) in_use.push_back(context.transaction.find<v1::CertificateRecord>(entry.id()).value());
   auto issued = context.transaction.find<v1::CertificateRecord>(number);
-  if (issued && issued->state() != v1::CERTIFICATE_STATE_VOIDED && issued->state() != v1::CERTIFICATE_STATE_EXPIRED)
-    in_use.push_back(*std::move(issued));
+  if (issued && is_in_use(*issued)) in_use.push_back(*std::move(issued));
   return in_use;
 }
 

@@ -11,7 +11,9 @@
 
 namespace kimberlite::ledger {
 
-/// Returns all certificates with the printed number that were not voided and did not expire unshipped.
+/// Returns false if the certificate was voided or expired unshipped.
+bool is_in_use(const v1::CertificateRecord& certificate);
+/// Returns all certificates with the printed number that are in use.
 std::vector<v1::CertificateRecord> certificates_in_use(const Context& context, const std::string& number);
 
 /// Updates `presented_twice` on the certificates in use with the printed number. The flag is set while there are

@@ -2,6 +2,8 @@
 // which it checks them. Thread-safe: no state.
 #pragma once
 
+#include <string>
+
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
@@ -32,6 +34,14 @@ Result<void> apply(Context& context, const v1::CertificateAnswerContest& event);
 /// Handles `receipt.record`. Fails with an error of load_as_exporter(), ALREADY_CONNECTED, WRONG_STATE, BAD_DATES,
 /// BAD_AMOUNT or EXCESS_OVER_TOLERANCE.
 Result<void> apply(Context& context, const v1::ReceiptRecordPrinted& event);
+
+/// Returns true if printed certificates of `exporter` can be recorded now. Those that it issued before it connected
+/// stay valid for `validity_days`.
+bool has_recordable_certificates(const Context& context, const v1::ParticipantRecord& exporter);
+
+/// Returns why the goods must wait for an officer's decision, or "" if nothing requires that. The recorder typed the
+/// issue date, so today's measures count too.
+std::string cause_of_hold(const Context& context, const v1::CertificateRecord& record);
 
 /// Fails with WRONG_STATE unless an importer recorded the certificate from paper and has not voided it.
 Result<void> require_recorded(const v1::CertificateRecord& certificate);

@@ -52,8 +52,7 @@ void copy_printed_fields(const Event& event, v1::CertificateRecord& record) {
   record.set_vouched_by(v1::VOUCHER_IMPORTER_ONLY);
 }
 
-/// Checks that the exporter's certificates can be recorded now. Those that it issued before it connected stay valid for
-/// `validity_days`.
+/// Checks that the exporter's certificates can be recorded now.
 Result<void> check_recordable_exporter(const Context& context, const std::string& code) {
   if (code == context.signer.party())
     return fail(Reason::INTRA_PARTICIPANT, "exporter",
@@ -63,10 +62,8 @@ Result<void> check_recordable_exporter(const Context& context, const std::string
     return fail(Reason::NOT_A_PARTICIPANT, "exporter",
                 concat({code, " is not listed as a participant. Check the code. If it takes part in the scheme, a ",
                         "motion must list it first (event participant.add_unconnected)."}));
+  if (has_recordable_certificates(context, *exporter)) return {};
   const std::int32_t days = context.network.parameters().validity_days();
-  const bool connected_recently =
-      exporter->connected_ms() != 0 && today(context) <= day_of(TimeMs{exporter->connected_ms()}) + days;
-  if (exporter->unconnected() || connected_recently) return {};
   return fail(Reason::ALREADY_CONNECTED, "exporter",
               concat({code, " uses this ledger, and a printed certificate can be recorded only until ",
                       std::to_string(days), " days after its exporter connects. Ask ", code,
@@ -111,22 +108,6 @@ Result<void> check_printed_fields(const Context& context, const v1::CertificateR
   if (const Result<void> own = has_prefix(context); !own && !on_issue_day(has_prefix)) return own;
   TRY(on_issue_day([&](const Context& then) { return require_may_trade(then, record); }));
   return require_registered_trader(context, record.importer(), record.importer_trader(), "importer_trader");
-}
-
-/// Returns why the goods must wait for an officer's decision, or "" if nothing requires that. The recorder typed the
-/// issue date, so today's measures count too.
-std::string cause_of_hold(const Context& context, const v1::CertificateRecord& record) {
-  if (record.presented_twice()) return "another certificate with this number has been presented";
-  if (const Result<void> allowed = require_may_trade(context, record); !allowed) return allowed.error().message;
-  if (const Result<void> allowed = require_no_ban(context, record); !allowed) return allowed.error().message;
-  Context then = context;
-  for (const std::int64_t at_ms : {context.now.value, record.shipped_ms(), record.issue_day() * kDayMs}) {
-    then.now = TimeMs{at_ms};
-    auto measure = export_monitoring(then, record.exporter());
-    if (!measure) measure = partial_export(then, record.exporter());
-    if (measure) return concat({"the measure ", measure->id(), " restricts the exports of ", record.exporter()});
-  }
-  return {};
 }
 
 /// Sets the state to ARRIVED or HELD, and stores the record with `cause` and the cause of a hold in its history.
@@ -192,6 +173,26 @@ void undo_receipt(v1::CertificateRecord& record) {
 }
 
 }  // namespace
+
+bool has_recordable_certificates(const Context& context, const v1::ParticipantRecord& exporter) {
+  const std::int32_t days = context.network.parameters().validity_days();
+  return exporter.unconnected() ||
+         (exporter.connected_ms() != 0 && today(context) <= day_of(TimeMs{exporter.connected_ms()}) + days);
+}
+
+std::string cause_of_hold(const Context& context, const v1::CertificateRecord& record) {
+  if (record.presented_twice()) return "another certificate with this number has been presented";
+  if (const Result<void> allowed = require_may_trade(context, record); !allowed) return allowed.error().message;
+  if (const Result<void> allowed = require_no_ban(context, record); !allowed) return allowed.error().message;
+  Context then = context;
+  for (const std::int64_t at_ms : {context.now.value, record.shipped_ms(), record.issue_day() * kDayMs}) {
+    then.now = TimeMs{at_ms};
+    auto measure = export_monitoring(then, record.exporter());
+    if (!measure) measure = partial_export(then, record.exporter());
+    if (measure) return concat({"the measure ", measure->id(), " restricts the exports of ", record.exporter()});
+  }
+  return {};
+}
 
 Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) {
   TRY(require_member(context));

@@ -54,8 +54,11 @@ TEST(Placeholders, PassTheSchemasFormatChecks) {
 
 TEST(Actions, CoverEveryEventAllowedInAState) {
   std::map<int, std::set<std::string, std::less<>>> wanted;
-  for (const EventKind& kind : event_kinds())
+  for (const EventKind& kind : event_kinds()) {
+    // These events need a side that is not connected. recorded_certificates_test.cc covers them.
+    if (kind.type->file()->name().ends_with("/recording.proto")) continue;
     for (const int state : kind.option->from()) wanted[state].emplace(kind.name);
+  }
   for (const v1::CertificateState state : all_states(newest_supported_rules_version())) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
     World world(small_genesis(newest_supported_rules_version()));

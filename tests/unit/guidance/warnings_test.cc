@@ -17,7 +17,7 @@ std::string names(const std::vector<EventWarning>& warnings) {
 }
 
 std::string warning_names(const test::World& world, const test::AnyEvent& input, std::optional<Usual> usual = {}) {
-  return names(warnings_about(world.state(), input.event, [&] { return usual; }));
+  return names(warnings_about(world.state(), input.event, [&](const std::string&) { return usual; }));
 }
 
 TEST(Warnings, FlagOutlyingPriceOrWeight) {
@@ -59,7 +59,8 @@ TEST(Warnings, TellTheOfficeWhatTheImporterReported) {
     test::World world = test::new_world();
     test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
     test::accept(world, test::trader("EC"), report);
-    return warnings_about(world.state(), test::confirm(test::kNumber, "EC", weight), [] { return std::nullopt; });
+    return warnings_about(world.state(), test::confirm(test::kNumber, "EC", weight),
+                          [](const std::string&) { return std::nullopt; });
   };
   const v1::Event opened = test::with(test::acknowledge(test::kNumber), {{"seals_intact", false}});
   const v1::Event light = test::acknowledge(test::kNumber, 80'00);
@@ -84,7 +85,7 @@ TEST(Warnings, AreSentencesWithTheirFigures) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "5.00"}});
-  const auto warnings = warnings_about(world.state(), receipt, [] { return std::nullopt; });
+  const auto warnings = warnings_about(world.state(), receipt, [](const std::string&) { return std::nullopt; });
   EXPECT_EQ(
       boost::json::serialize(warnings_to_json(warnings)),
       R"([{"doubt":"less","values":{"less":"12.34"},"text":"The received weight is 12.34 ct less than declared."}])");

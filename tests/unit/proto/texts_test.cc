@@ -20,8 +20,8 @@ namespace {
 
 namespace json = boost::json;
 
-json::value number_meaning(const std::string& text) {
-  const auto [number, suggestion] = parse_typed_number(text);
+json::value number_meaning(const TypedNumber& typed) {
+  const auto& [number, suggestion] = typed;
   if (!suggestion.empty() && !number.empty()) return json::object{{"number", number}, {"meant", suggestion}};
   if (!suggestion.empty()) return json::object{{"meant", suggestion}};
   return number.empty() ? json::value() : json::value(number);
@@ -64,7 +64,8 @@ json::value meaning_of(const std::string& kind, const std::string& text, const s
     learner.add_amount(beside);
   const Notation notation = learner.learned();
   const auto as_it_is = [](const auto& value) { return json::value_from(value); };
-  if (kind == "certificate number") return number_meaning(text);
+  if (kind == "certificate number") return number_meaning(parse_typed_number(text));
+  if (kind == "certificate id") return number_meaning(parse_typed_id(text));
   if (kind == "amount") return meaning(parse_typed_amount(text, notation), format_hundredths);
   if (kind == "amount of carats") return meaning(parse_typed_amount(text, {}, AmountUnit::kCarats), format_hundredths);
   if (kind == "amount of dollars")

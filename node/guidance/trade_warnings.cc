@@ -1,0 +1,137 @@
+#include "node/guidance/trade_warnings.h"
+
+#include <absl/strings/str_join.h>
+
+#include <string>
+#include <utility>
+
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/certificate_ids.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/source_origins.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/lookups/import_bans.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/recording/events.h"
+#include "proto/event.h"
+#include "proto/forms.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using ledger::concat;
+
+void warn_of_ban(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                 std::vector<EventWarning>& warnings) {
+  const std::string importer = ledger::acting_participant(context, certificate.importer());
+  const auto found = ledger::find_import_ban(context.transaction, context.rules_version, importer, certificate);
+  if (!found) return;
+  warnings.push_back(
+      {"banned",
+       {{"importer", importer}, {"origin", found->ban.origin()}, {"instrument", found->ban.instrument()}},
+       concat({found->description, ". The import cannot be confirmed, so check the goods and the destination."})});
+}
+
+void warn_of_unknown_origin(const v1::CertificateRecord& certificate, std::vector<EventWarning>& warnings) {
+  if (!certificate.unknown_origin()) return;
+  warnings.push_back({"unknown_origin",
+                      {},
+                      "The goods include diamonds of unknown origin. Every re-export of them is marked so, and some "
+                      "importers ban such goods."});
+}
+
+void warn_of_duplicates(const std::vector<v1::CertificateRecord>& others, std::vector<EventWarning>& warnings) {
+  if (others.empty()) return;
+  const std::string ids =
+      absl::StrJoin(others, ", ", [](std::string* text, const auto& other) { *text += other.number(); });
+  warnings.push_back({"presented",
+                      {{"ids", ids}},
+                      concat({"This number has already been presented (", ids,
+                              "). Check the number: all certificates that have it will be flagged."})});
+}
+
+void warn_of_hold(const ledger::Context& context, const v1::CertificateRecord& record,
+                  std::vector<EventWarning>& warnings) {
+  const std::string cause = ledger::cause_of_hold(context, record);
+  if (cause.empty()) return;
+  warnings.push_back({"held", {{"cause", cause}}, concat({"The goods will be put on hold, because ", cause, "."})});
+}
+
+void warn_before_issue(const StateReader& state, const ledger::Context& context, const v1::CertificateIssue& issue,
+                       std::vector<EventWarning>& warnings) {
+  v1::CertificateRecord certificate;
+  certificate.set_exporter(context.signer.party());
+  certificate.set_importer(issue.importer());
+  certificate.set_origin(issue.origin());
+  *certificate.mutable_hs_lines() = issue.hs_lines();
+  if (context.has(RulesFeature::kOriginSets) && issue.origin().empty())
+    ledger::set_origins(certificate, origins_of_sources(state, issue).value_or(ledger::listed_origins(issue)));
+  warn_of_ban(context, certificate, warnings);
+  warn_of_unknown_origin(certificate, warnings);
+  // Only an exporter that connected later can find one of its numbers recorded.
+  const auto exporter = context.transaction.find<v1::ParticipantRecord>(certificate.exporter());
+  if (!exporter || exporter->connected_ms() == 0) return;
+  auto others = ledger::certificates_in_use(context, issue.number());
+  std::erase_if(others, [&](const v1::CertificateRecord& other) { return other.number() == issue.number(); });
+  warn_of_duplicates(others, warnings);
+}
+
+/// Applies the event to the context's private copy of the state. A refused event causes no warning.
+void warn_before_record(ledger::Context& context, const v1::CertificateRecordPrinted& event,
+                        std::vector<EventWarning>& warnings) {
+  const auto others = ledger::certificates_in_use(context, event.number());
+  if (!ledger::apply(context, event)) return;
+  const v1::RecordingsRecord recordings = ledger::recordings_of(context.transaction, event.number());
+  const auto record = context.transaction.find<v1::CertificateRecord>(recordings.entries().rbegin()->id()).value();
+  warn_of_duplicates(others, warnings);
+  warn_of_hold(context, record, warnings);
+  warn_of_unknown_origin(record, warnings);
+}
+
+void warn_before_amendment(ledger::Context& context, const v1::CertificateAmendRecord& event,
+                           std::vector<EventWarning>& warnings) {
+  if (!ledger::apply(context, event)) return;
+  warn_of_hold(context, context.transaction.find<v1::CertificateRecord>(event.number()).value(), warnings);
+}
+
+v1::KeyRecord importing_office(const std::string& party, const std::string& office) {
+  v1::KeyRecord key;
+  key.set_party(party);
+  key.set_kind(v1::KEY_KIND_BODY);
+  key.set_holder(office);
+  key.set_importing(true);
+  return key;
+}
+
+}  // namespace
+
+void add_trade_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
+                        std::vector<EventWarning>& warnings) {
+  const ResolvedEvent resolved = resolve_numbers_in(state, event, signer.party);
+  for (const auto& [number, ids] : resolved.ambiguous)
+    warnings.push_back(
+        {"ambiguous", {{"number", number}, {"ids", absl::StrJoin(ids, ", ")}}, ambiguous_number_message(number, ids)});
+
+  v1::CertificateRecordPrinted record;
+  v1::CertificateAmendRecord amendment;
+  const bool is_record = event.other().UnpackTo(&record);
+  const bool is_amendment = event.other().UnpackTo(&amendment);
+  if (!is_record && !is_amendment && !event.has_certificate_issue() && !event.has_certificate_ship()) return;
+  RulesView rules(state, signer.ledger_time, importing_office(signer.party, record.body()));
+  ledger::Context& context = rules.context();
+  context.event_name = event_name(event);
+  if (event.has_certificate_issue()) warn_before_issue(state, context, event.certificate_issue(), warnings);
+  if (event.has_certificate_ship())
+    if (const auto certificate = context.transaction.find<v1::CertificateRecord>(event.certificate_ship().number()))
+      warn_of_ban(context, *certificate, warnings);
+  if (!context.has(RulesFeature::kUnconnectedParticipants)) return;
+  // The handlers assume that the fields have their declared formats.
+  if (is_record && check_forms(record)) warn_before_record(context, record, warnings);
+  if (is_amendment && check_forms(amendment)) warn_before_amendment(context, amendment, warnings);
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,17 @@
+// The warnings of warnings.h that depend on the signer: bans, unknown origins and recorded certificates. Thread-safe if
+// the state reader is.
+#pragma once
+
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/guidance/warnings.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// Appends the warnings about a completed event. REQUIRES: the genesis state is applied.
+void add_trade_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
+                        std::vector<EventWarning>& warnings);
+
+}  // namespace kimberlite::guidance
