@@ -12,19 +12,19 @@ globalThis.navigator ??= {
   languages: ['en']
 };
 const load = (module) => import(`${process.env.MODULES}/${module}.mjs`);
-const {certificateNumber, plainGoods, typedList} = await load('codes');
+const {certificateId, certificateNumber, plainGoods, typedList} = await load('codes');
 const {countryOf} = await load('countries');
 const {plainAmount, plainCount} = await load('values');
 
 const roll = new Map([['BW', 'Botswana'], ['EC', 'European Community'], ['HR', 'Croatia'], ['KI', 'Kimberland']]);
 
+const numberOrSuggestion = (read) => read.meant ? read : read.number;
+
 /// The parser for each kind of test vector. Invalid input throws or returns undefined. The console does not parse dates
 /// or whole files, so those kinds are not tested here.
 const readers = {
-  'certificate number': (text) => {
-    const read = certificateNumber(text);
-    return read.meant ? read : read.number;
-  },
+  'certificate number': (text) => numberOrSuggestion(certificateNumber(text)),
+  'certificate id': (text) => numberOrSuggestion(certificateId(text)),
   amount: (text) => plainAmount(text),
   'amount of carats': (text) => plainAmount(text, 'weight_centicarats'),
   'amount of dollars': (text) => plainAmount(text, 'value_cents'),

@@ -62,9 +62,8 @@ export function certificateNumber(text: string): {number?: string, meant?: strin
 /// IN2". A separator must precede the importer's code.
 export function certificateId(text: string): {number?: string, meant?: string} {
   const [, printed = '', importer] = /^(.*)[ ._/:-]([A-Z]{2}[2-9]?)[ ._/:-]*$/.exec(scannedText(text)) ?? [];
-  const {number, meant} = certificateNumber(printed);
-  if (!number && !meant) return certificateNumber(text);
-  return {...number ? {number: `${number}-${importer}`} : {}, ...meant ? {meant: `${meant}-${importer}`} : {}};
+  const {number} = certificateNumber(printed);
+  return number ? {number: `${number}-${importer}`} : certificateNumber(text);
 }
 
 /// Returns true for a normalised certificate number, and for the id of a recorded certificate.

@@ -1,20 +1,19 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
-import {printedNumberOf} from '../formats/codes';
 import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
+import {idsOf} from '../parts/border_check';
 import {badge} from '../parts/certificate_link';
 import {namesByCode, showChecked} from '../parts/check';
+import {isUnconnected} from '../parts/connection';
+import {custodySections, loadCustody} from '../parts/custody';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Refusal, Row} from '../parts/ledger';
 import {namesOf, notesSection} from '../parts/notes';
+import {loadCertificate, originsIn, originsText, territoryName} from '../parts/origins';
+import {recordWarnings, withRecording} from '../parts/recording';
 import {redraw} from '../parts/router';
 import {saveFile} from '../parts/save_file';
 import {showVerification} from '../parts/verification';
-import {custodySections, loadCustody} from '../provenance/custody';
-import {loadCertificate, originsIn, originsText, territoryName} from '../provenance/origins';
-import {vouchingNotes} from '../provenance/vouching';
-import {idsOf} from '../recording/border_check';
-import {recordWarnings, withRecording} from '../recording/certificate_parts';
-import {isUnconnected} from '../recording/connection';
+import {vouchingNotes} from '../parts/vouching';
 import {amount, count, day, historyLabel, moment, TextKey, translate, translateName} from '../words/words';
 
 function figures(certificate: Row): HTMLElement {
@@ -221,7 +220,7 @@ function openConfirmation(page: HTMLElement, certificate: Row): void {
 async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const [checked = {}] = await ledger.query('check', {number});
   const [id, ...others] = idsOf(checked);
-  if (id && id !== number && printedNumberOf(id) === number && others.length === 0) {
+  if (id?.startsWith(`${number}-`) && others.length === 0) {
     window.history.replaceState(null, '', `/certificate/${id}${location.search}`);
     return redraw();
   }

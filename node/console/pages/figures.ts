@@ -2,12 +2,12 @@
 // underlying tables. The selection is kept in the URL.
 import {showAnomalies} from '../parts/anomalies';
 import {bars, Figure} from '../parts/chart';
+import {hasPartialTotals} from '../parts/connection';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {Flow, flowMap, mapLines} from '../parts/map';
 import {redraw} from '../parts/router';
 import {csvButton} from '../parts/table_view';
-import {hasPartialTotals} from '../recording/connection';
 import {count, language, moment, participantName, periodName, translate, translateName} from '../words/words';
 
 type NameOf = (code: string) => string;

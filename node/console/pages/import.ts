@@ -1,10 +1,10 @@
 // The page on which an importing office records a printed certificate from a participant that does not use this ledger.
 // /import/AO-0000123 fills in the number and its exporter.
+import {registerUpload} from '../bulk/register';
 import {complete} from '../parts/completion';
 import {h, replace} from '../parts/dom';
 import {startEvent} from '../parts/event_workflow';
 import {Ledger} from '../parts/ledger';
-import {registerUpload} from '../parts/register';
 import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';

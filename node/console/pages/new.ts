@@ -1,10 +1,10 @@
 // The page for issuing certificates: from scratch, as a copy of an earlier one, or in bulk from a register.
+import {registerUpload} from '../bulk/register';
 import {localizedNames} from '../parts/check';
 import {complete} from '../parts/completion';
 import {h, replace} from '../parts/dom';
 import {startEvent} from '../parts/event_workflow';
 import {Ledger, Row, tablePage} from '../parts/ledger';
-import {registerUpload} from '../parts/register';
 import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';

@@ -1,26 +1,26 @@
 // Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
-import {printedNumberOf} from '../formats/codes';
 import {forEachConcurrently} from '../parts/batches';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
+import {loadCertificate, originsIn} from '../parts/origins';
 import {QrEventName, qrFragmentOf} from '../parts/qr_payload';
 import {FormLayout, loadLayout} from '../printing/form_layout';
 import {drawForm} from '../printing/preprinted_sheet';
 import {bilingual, dayOnly, figure, namesOnPaper, originsOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
-import {loadCertificate, originsIn} from '../provenance/origins';
 import {count, TextKey, translate, translateName, translateSchemaText} from '../words/words';
 
 function field(name: TextKey, ...value: Child[]): HTMLElement {
   return h('div', {}, h('dt', {}, translateBilingual(name)), h('dd', {}, ...value));
 }
 
+const printedNumber = ({certificate}: Sheet) => String(certificate['printed_number'] ?? certificate['number']);
+
 function headOf(sheet: Sheet, title: TextKey): HTMLElement {
   return h(
       'header', {},
-      h('div', {}, h('h1', {}, translateBilingual(title)),
-        h('p', {class: 'number-large'}, printedNumberOf(String(sheet.certificate['number'])))),
+      h('div', {}, h('h1', {}, translateBilingual(title)), h('p', {class: 'number-large'}, printedNumber(sheet))),
       qrCodeImage(sheet) ?? h('p', {class: 'code doubt'}, translateBilingual('paper_no_address')));
 }
 
@@ -81,7 +81,7 @@ function receiptSheet(sheet: Sheet): HTMLElement {
         field(
             'paper_exporter', who(certificate['exporter']),
             certificate['exporter_trader'] ? ` · ${certificate['exporter_trader']}` : '')),
-      h('p', {}, translateBilingual('receipt_text', {number: printedNumberOf(id)})),
+      h('p', {}, translateBilingual('receipt_text', {number: printedNumber(sheet)})),
       certificate['printed_number'] ? h('p', {}, translateBilingual('receipt_recorded', {id})) : null,
       footOf(sheet, translateBilingual('paper_stamp')));
 }

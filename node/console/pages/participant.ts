@@ -1,7 +1,7 @@
 // The page of a participant: its membership dates, the measures against it, and its printable annual reports.
+import {hasPartialTotals, isUnconnected} from '../parts/connection';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
-import {hasPartialTotals, isUnconnected} from '../recording/connection';
 import {amount, count, day, participantName, translate, translateName} from '../words/words';
 
 /// Renders a year's weight from the column `weight`, and the number of certificates from the column `certificates`. A

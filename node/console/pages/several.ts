@@ -1,6 +1,6 @@
 // The page that records one event for several certificates, one per row: /several/receipt.confirm for the weights of
 // arrivals, and /several/cert.ship for the seals of shipments.
-import {BatchForm, batchKinds, Line} from '../parts/batch_form';
+import {BatchForm, batchKinds, Line} from '../bulk/batch_form';
 import {localizedNames} from '../parts/check';
 import {append, h, replace} from '../parts/dom';
 import {formFields} from '../parts/form';

@@ -7,7 +7,7 @@ import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
 import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
-import {isOneSided} from '../provenance/vouching';
+import {isOneSided} from '../parts/vouching';
 import {amount, count, day, moment, TextKey, translate, translateName} from '../words/words';
 
 const titles: Partial<Record<string, TextKey>> = {

@@ -1,13 +1,13 @@
 // An office's to-do page: its pending duties, most urgent first, each linked to the page that completes it.
+import {registerUpload} from '../bulk/register';
 import {certificateLink} from '../parts/certificate_link';
 import {localizedNames} from '../parts/check';
+import {wasUnconnected} from '../parts/connection';
 import {h, link, replace} from '../parts/dom';
 import {Draft, dropDraft, sharedDrafts} from '../parts/drafts';
 import {openDraft} from '../parts/event_workflow';
 import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
-import {registerUpload} from '../parts/register';
 import {csvButton} from '../parts/table_view';
-import {wasUnconnected} from '../recording/connection';
 import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate} from '../words/words';
 
 /// Renders a link to the subject of a duty (a pending task): a record, a certificate, or the form for filing a report.

@@ -1,13 +1,13 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
-import {vouchingNotes} from '../provenance/vouching';
-import {foundId, recordButton, recordList} from '../recording/border_check';
 import {participantName, TextKey, translate} from '../words/words';
 
+import {foundId, recordButton, recordList} from './border_check';
 import {Child, h, replace} from './dom';
 import {Ledger, Row} from './ledger';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
+import {vouchingNotes} from './vouching';
 
 /// Returns the participants' localised names, by code.
 export async function localizedNames(ledger: Ledger): Promise<Map<string, string>> {

@@ -3,12 +3,12 @@ import {plainCode, traderCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCount} from '../formats/values';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
-import {sourceOrigins} from '../provenance/source_origins';
-import {fitsField, isUnconnected} from '../recording/connection';
 import {amount, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';
 
+import {fitsField, isUnconnected} from './connection';
 import {append, h, replace} from './dom';
 import {Ledger, Refusal} from './ledger';
+import {sourceOrigins} from './source_origins';
 import {drawableStock, stockTable} from './stock';
 
 /// A form's initial values and options.

@@ -1,10 +1,10 @@
 // The public front page: the certificate check, and an overview of participants, decisions and measures.
 import {certificateId} from '../formats/codes';
-import {foundId} from '../recording/border_check';
-import {isUnconnected} from '../recording/connection';
 import {count, day, participantName, translate, translateName} from '../words/words';
 
+import {foundId} from './border_check';
 import {showChecked} from './check';
+import {isUnconnected} from './connection';
 import {Child, h, link, replace} from './dom';
 import {Ledger, Refusal, Row, tablePage} from './ledger';
 import {loadOfflineCache} from './offline_cache';

@@ -1,9 +1,9 @@
 // Lists an office's stock that is available for re-export, oldest first, so that the user can pick sources.
-import {originNames, originsIn} from '../provenance/origins';
 import {amount, count, day, translate, translateName} from '../words/words';
 
 import {h, replace} from './dom';
 import {Ledger, Row, tablePage} from './ledger';
+import {originNames, originsIn} from './origins';
 
 const shownMax = 300;
 

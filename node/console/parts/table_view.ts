@@ -1,12 +1,12 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
-import {originNames, originsIn} from '../provenance/origins';
 import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
 import {Child, h, link, replace} from './dom';
 import {Ledger, Query, Row, Table} from './ledger';
+import {originNames, originsIn} from './origins';
 import {saveFile} from './save_file';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);

@@ -1,7 +1,7 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Child, h} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
-import {originsIn, originsText, territoryName} from '../provenance/origins';
+import {originsIn, originsText, territoryName} from '../parts/origins';
 import {amount, inEnglish, TextKey, translate} from '../words/words';
 
 export interface Sheet {

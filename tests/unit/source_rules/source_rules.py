@@ -75,7 +75,7 @@ add_layers(
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},
         "cli/local_console": {"node/console", "node/registers"},
     },
-    {"cli/event": {"node/guidance"}, "cli/recovery": set()},
+    {"cli/event": {"node/ledger", "node/guidance"}, "cli/recovery": set()},
     {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
@@ -90,7 +90,8 @@ MAY_IMPORT = {
     "keys": {"words", "proof"},
     "parts": {"words", "proof", "formats", "keys"},
     "printing": {"words", "formats", "parts"},
-    "pages": {"words", "proof", "parts", "printing"},
+    "bulk": {"words", "proof", "formats", "parts"},
+    "pages": {"words", "proof", "parts", "printing", "bulk"},
 }
 # The modules that may include the generated gRPC stubs.
 RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}

@@ -1,9 +1,10 @@
 // The parts of the certificate check that concern certificates which importers record from paper.
 import {printedNumberOf} from '../formats/codes';
-import {certificateLink} from '../parts/certificate_link';
-import {h} from '../parts/dom';
-import {Ledger, Row} from '../parts/ledger';
 import {translate} from '../words/words';
+
+import {certificateLink} from './certificate_link';
+import {h} from './dom';
+import {Ledger, Row} from './ledger';
 
 /// Returns the ids of all certificates that have the number of a /v1/check row.
 export function idsOf(checked: Row): string[] {

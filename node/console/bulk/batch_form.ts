@@ -1,13 +1,13 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
 import {typedList} from '../formats/codes';
 import {plainAmount} from '../formats/values';
+import {certificateLink, papersLink} from '../parts/certificate_link';
+import {append, Child, h, replace} from '../parts/dom';
+import {fieldInput} from '../parts/form';
+import {Ledger, Row as Parcel} from '../parts/ledger';
 import {Field, Fields, hundredths, Json} from '../proof/wire';
 import {actionLabel, amount, count, TextKey, translate, translateName} from '../words/words';
 
-import {certificateLink, papersLink} from './certificate_link';
-import {append, Child, h, replace} from './dom';
-import {fieldInput} from './form';
-import {Ledger, Row as Parcel} from './ledger';
 import {dryRunRows, openRows, Row} from './register_rows';
 import {signRows} from './register_signing';
 

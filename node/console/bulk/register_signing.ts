@@ -1,7 +1,8 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
-import {batches, forEachConcurrently} from './batches';
-import {Ledger, refusalMessage} from './ledger';
+import {batches, forEachConcurrently} from '../parts/batches';
+import {Ledger, refusalMessage} from '../parts/ledger';
+
 import {bytesOf, dryRunRows, openRows, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.

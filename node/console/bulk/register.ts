@@ -1,16 +1,16 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
+import {append, h, replace} from '../parts/dom';
+import {Ledger} from '../parts/ledger';
+import {saveFile} from '../parts/save_file';
 import {EventKind} from '../proof/wire';
 import {actionLabel, amount, count, TextKey, translate, translateMessage} from '../words/words';
 
-import {append, h, replace} from './dom';
-import {Ledger} from './ledger';
 import {answered, storedLayouts, storeLayout} from './register_corrections';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Layout, Reading, Register, Request, SavedFile, TableReading} from './register_reading';
 import {dryRunRows, linksOf, openRows, Row, rowTable, sumOf} from './register_rows';
 import {signRows} from './register_signing';
-import {saveFile} from './save_file';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
 

@@ -1,7 +1,8 @@
 // States who vouches for a certificate and for its receipt. The public page uses this module too.
-import {h} from '../parts/dom';
-import {Row} from '../parts/ledger';
 import {TextKey, translate} from '../words/words';
+
+import {h} from './dom';
+import {Row} from './ledger';
 
 const sentences: Partial<Record<string, TextKey>> = {
   exporter: 'vouch_exporter',

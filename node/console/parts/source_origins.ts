@@ -1,11 +1,11 @@
 // Shows the origins of a re-export while the user picks its sources, with the node's warnings about them.
-import {localizedNames} from '../parts/check';
-import {complete} from '../parts/completion';
-import {Child, h, replace} from '../parts/dom';
-import {Ledger} from '../parts/ledger';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';
 
+import {localizedNames} from './check';
+import {complete} from './completion';
+import {Child, h, replace} from './dom';
+import {Ledger} from './ledger';
 import {originsText, territoryName} from './origins';
 
 /// How long the form must stay unchanged before the node is queried.

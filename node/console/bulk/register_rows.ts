@@ -1,15 +1,15 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
 // review.
+import {batches, forEachConcurrently} from '../parts/batches';
+import {certificateLink, papersLink} from '../parts/certificate_link';
+import {complete} from '../parts/completion';
+import {append, h} from '../parts/dom';
+import {Ledger, refusalMessage} from '../parts/ledger';
 import {Fields, hundredths} from '../proof/wire';
-import {excludeHeldRows, unrecordedRows} from '../recording/register_records';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
-import {batches, forEachConcurrently} from './batches';
-import {certificateLink, papersLink} from './certificate_link';
-import {complete} from './completion';
-import {append, h} from './dom';
-import {Ledger, refusalMessage} from './ledger';
 import {isStatistics, Line} from './register_reading';
+import {excludeHeldRows, unrecordedRows} from './register_records';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.

@@ -1,7 +1,8 @@
 // Loads and formats the set of territories where the goods of a certificate or lot were mined.
 import {countryName} from '../formats/countries';
-import {Ledger, Row} from '../parts/ledger';
 import {participantName, translate} from '../words/words';
+
+import {Ledger, Row} from './ledger';
 
 export interface Origins {
   codes: string[];

@@ -1,8 +1,8 @@
 // The controls with which the user answers the register parser's questions and corrects its column mapping.
+import {h} from '../parts/dom';
 import {Field, Fields} from '../proof/wire';
 import {translate, translateMessage, translateName} from '../words/words';
 
-import {h} from './dom';
 import {Answer, Question, TableReading} from './register_reading';
 
 /// The fields of the register's event type, by JSON name.

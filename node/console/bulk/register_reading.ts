@@ -1,8 +1,7 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
+import {Ledger, RefusalJson} from '../parts/ledger';
+import {localConsoleHeaders} from '../parts/local_console';
 import {Fields} from '../proof/wire';
-
-import {Ledger, RefusalJson} from './ledger';
-import {localConsoleHeaders} from './local_console';
 
 /// Timeout for parsing a file.
 const parseTimeoutMs = 180_000;

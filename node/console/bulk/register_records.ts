@@ -2,12 +2,12 @@
 // certificate, and then confirms its receipt unless the ledger has put the goods on hold.
 import {printedNumberOf} from '../formats/codes';
 import {forEachConcurrently} from '../parts/batches';
+import {wasUnconnected} from '../parts/connection';
 import {Ledger, Row as TableRow} from '../parts/ledger';
-import type {Row} from '../parts/register_rows';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';
 
-import {wasUnconnected} from './connection';
+import type {Row} from './register_rows';
 
 /// Returns the rows whose certificate is not on the ledger, and whose exporter may have issued it on paper.
 export async function unrecordedRows(ledger: Ledger, rows: Row[]): Promise<Row[]> {
