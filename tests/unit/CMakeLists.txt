@@ -23,10 +23,20 @@ target_sources(unit_rules_3 PRIVATE ledger/scenario_file.cc ledger/scenario_gene
 kimberlite_unit_test(rules_4 1 kimberlite_guidance test_ledger Boost::headers)
 kimberlite_unit_test(hostile_actor 1 kimberlite_guidance test_ledger Boost::headers)
 kimberlite_unit_test(guidance 1 kimberlite_guidance test_ledger)
+target_sources(unit_guidance PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
 kimberlite_unit_test(tables 1 test_ledger kimberlite_tables)
 # The table tests use the scenario year of the ledger tests as their input.
 target_sources(unit_tables PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
+# They build the events for participants that are not connected as the tests of rules version 4 do.
+target_sources(unit_tables PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
+# Replays that year with only a few participants connected.
+kimberlite_unit_test(partial_adoption 1 test_ledger kimberlite_tables)
+target_sources(unit_partial_adoption PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc
+  tables/year_tables.cc)
+# Tests `trace`, both its tables and the command.
+kimberlite_unit_test(custody 1 test_ledger kimberlite_cli)
+target_sources(unit_custody PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(registers 1 kimberlite_registers test_world PkgConfig::zip)
 kimberlite_unit_test(net 3 kimberlite_net)
 # This test replaces a function of the C library, so it must be compiled separately.

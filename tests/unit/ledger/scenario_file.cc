@@ -1,6 +1,7 @@
 #include "tests/unit/ledger/scenario_file.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -12,6 +13,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/schema.h"
 #include "proto/text/event_json.h"
+#include "tests/world/temporary_folder.h"
 
 namespace kimberlite::test {
 
@@ -96,6 +98,14 @@ Scenario read_scenario(const std::string& name) {
     if (!read_opening(json, time, scenario.opening)) scenario.lines.push_back(read_line(json, time));
   });
   return scenario;
+}
+
+Scenario converted_scenario(const std::string& conversion) {
+  const TemporaryFolder folder;
+  const std::string file = folder.path() / "converted.ndjson";
+  const std::string command = "cd '" KIMBERLITE_SOURCE_DIR "/deploy/quickstart' && " + conversion + " > '" + file + "'";
+  if (std::system(command.c_str()) != 0) throw std::runtime_error("failed: " + command);
+  return read_scenario(file);
 }
 
 void merge_events(const std::string& name, std::vector<ScenarioLine>& lines) {

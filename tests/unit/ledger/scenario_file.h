@@ -32,6 +32,10 @@ struct Scenario {
 /// input.
 Scenario read_scenario(const std::string& name = "scenario-2007.ndjson");
 
+/// Runs a shell command in deploy/quickstart, and reads the scenario that it prints. Throws std::runtime_error if the
+/// command fails.
+Scenario converted_scenario(const std::string& conversion);
+
 /// Merges the events of another file into `lines` by time. At equal times, existing lines come first, as in
 /// deploy/quickstart/merge.
 void merge_events(const std::string& name, std::vector<ScenarioLine>& lines);

@@ -1,6 +1,7 @@
 #include "tests/unit/ledger/scenario_runner.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "kimberlite/v1/motions.pb.h"
@@ -23,9 +24,9 @@ Signer signer_of(const ScenarioLine& line) {
   return office_key(line.actor, line.office.empty() ? authority_of(line.actor) : line.office);
 }
 
-v1::Genesis genesis_of(std::uint32_t rules) {
-  v1::Genesis genesis = scenario_genesis(scenario(), rules);
-  if (rules > 1) genesis.mutable_parameters()->set_written_quorum(0);  // The scenario has no `motion.support` events.
+/// The scenario has no `motion.support` events.
+v1::Genesis without_written_quorum(v1::Genesis genesis) {
+  if (genesis.rules() != 0) genesis.mutable_parameters()->set_written_quorum(0);
   return genesis;
 }
 
@@ -71,7 +72,10 @@ const Scenario& scenario() {
   return kScenario;
 }
 
-ScenarioRunner::ScenarioRunner(std::uint32_t rules) : genesis_(genesis_of(rules)), world_(genesis_) {}
+ScenarioRunner::ScenarioRunner(std::uint32_t rules) : ScenarioRunner(scenario_genesis(scenario(), rules)) {}
+
+ScenarioRunner::ScenarioRunner(v1::Genesis genesis)
+    : genesis_(without_written_quorum(std::move(genesis))), world_(genesis_) {}
 
 void ScenarioRunner::prepare(const ScenarioLine& line) {
   accept(world_, clock_signer(), advance_clock(line.time));

@@ -20,6 +20,8 @@ const Scenario& scenario();
 class ScenarioRunner {
  public:
   explicit ScenarioRunner(std::uint32_t rules);
+  /// Starts from another genesis document, which must use the keys of scenario_genesis().
+  explicit ScenarioRunner(v1::Genesis genesis);
 
   /// Advances the clock to the line's time and, if the line needs it, submits the importing trader's acknowledgement.
   void prepare(const ScenarioLine& line);

@@ -1,12 +1,8 @@
 // Replays the trading year of 2007 under rules version 3 and under the newest version. The script
 // deploy/quickstart/for-rules converts the lines and their expected verdicts without using the ledger's code.
 #include <gtest/gtest.h>
-#include <unistd.h>
 
 #include <cstdint>
-#include <cstdlib>
-#include <filesystem>
-#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -16,16 +12,6 @@
 
 namespace kimberlite::test {
 namespace {
-
-/// Runs a shell command in deploy/quickstart, and returns the scenario lines that it prints.
-std::vector<ScenarioLine> converted_lines(const std::string& conversion) {
-  const std::string file = testing::TempDir() + "year-" + std::to_string(getpid()) + ".ndjson";
-  const std::string command = "cd '" KIMBERLITE_SOURCE_DIR "/deploy/quickstart' && " + conversion + " > '" + file + "'";
-  if (std::system(command.c_str()) != 0) throw std::runtime_error("failed: " + command);
-  std::vector<ScenarioLine> lines = read_scenario(file).lines;
-  std::filesystem::remove(file);
-  return lines;
-}
 
 void expect_verdicts_of_year(std::uint32_t rules, std::vector<ScenarioLine>& lines) {
   ScenarioRunner runner(rules);
@@ -41,7 +27,7 @@ void expect_verdicts_of_year(std::uint32_t rules, std::vector<ScenarioLine>& lin
 }
 
 TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
-  auto lines = converted_lines("./for-rules-3 data/scenario-2007.ndjson");
+  auto lines = converted_scenario("./for-rules-3 data/scenario-2007.ndjson").lines;
   EXPECT_EQ(lines.size(), 8619U);
   expect_verdicts_of_year(3, lines);
 }
@@ -49,9 +35,11 @@ TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
 // These are the lines of `deploy/quickstart/run --year`: 8,619 of trade, 125 of peer reviews, and three that the
 // conversion adds.
 TEST(TradingYear, GetsItsVerdictsWithItsReviewsUnderTheNewestVersion) {
-  auto lines = converted_lines(
-      "./merge data/scenario-2007.ndjson data/peers-2007.ndjson data/peers-in-trade-2007.ndjson | ./for-rules " +
-      std::to_string(kNewestRulesVersion) + " /dev/stdin");
+  auto lines =
+      converted_scenario(
+          "./merge data/scenario-2007.ndjson data/peers-2007.ndjson data/peers-in-trade-2007.ndjson | ./for-rules " +
+          std::to_string(kNewestRulesVersion) + " /dev/stdin")
+          .lines;
   EXPECT_EQ(lines.size(), 8747U);
   expect_verdicts_of_year(kNewestRulesVersion, lines);
 }

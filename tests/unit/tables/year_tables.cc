@@ -9,7 +9,6 @@
 #include "node/tables/ledger_tables.h"
 #include "proto/base/civil_time.h"
 #include "proto/rules_features.h"
-#include "tests/unit/ledger/scenario_runner.h"
 #include "tests/world/genesis.h"
 #include "tests/world/temporary_folder.h"
 
@@ -23,8 +22,9 @@ void expect(const Result<void>& done) {
   if (!done) throw std::runtime_error(done.error().to_string());
 }
 
-void make(const std::filesystem::path& file) {
-  ScenarioRunner stage(kDefaultRulesVersion);
+}  // namespace
+
+void write_year_tables(const std::filesystem::path& file, ScenarioRunner& stage, const std::function<void()>& play) {
   const GenesisDocument document = document_of(stage.genesis());
   auto tables = tables::LedgerTables::open(file, document.chain_id);
   if (!tables) throw std::runtime_error(tables.error().to_string());
@@ -46,24 +46,26 @@ void make(const std::filesystem::path& file) {
     index += 2;
     if (blocks.size() == kBlocksTogether) write();
   };
-  for (const ScenarioLine& line : scenario().lines) {
-    if (!line.event) continue;
-    stage.prepare(line);
-    stage.play(line);
-  }
+  play();
   // The expected results are as of the end of March 2008.
   accept(stage.world(), clock_signer(), advance_clock(*parse_time("2008-03-31T23:59:59Z")));
+  stage.world().applied = nullptr;
   write();
   expect(tables->close());
 }
-
-}  // namespace
 
 const std::filesystem::path& year_tables() {
   static const TemporaryFolder kFolder;
   static const std::filesystem::path kFile = [] {
     std::filesystem::path file = kFolder.path() / "tables.sqlite";
-    make(file);
+    ScenarioRunner stage(kDefaultRulesVersion);
+    write_year_tables(file, stage, [&] {
+      for (const ScenarioLine& line : scenario().lines) {
+        if (!line.event) continue;
+        stage.prepare(line);
+        stage.play(line);
+      }
+    });
     return file;
   }();
   return kFile;
