@@ -24,7 +24,7 @@ using boost::system::error_code;
 using ResponseParser = http::response_parser<http::buffer_body>;
 
 constexpr std::uint32_t kHeadBytesMax = 16 * 1024;
-constexpr std::size_t kPieceBytes = 64 * 1024;
+constexpr std::size_t kRelayPieceBytes = 64 * 1024;
 /// Timeout for receiving the response headers. A node processes a request for at most 10 seconds.
 constexpr std::int64_t kHeadTimeoutMs = 30'000;
 /// Timeout for each read of the body. A node's event stream sends data at least every 15 seconds.
@@ -72,7 +72,7 @@ Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, 
 void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
                 BrowserConnection& browser, const std::function<bool()>& superseded) {
   const bool is_stream = parser.get()[http::field::content_type].starts_with("text/event-stream");
-  std::string piece(kPieceBytes, '\0');
+  std::string piece(kRelayPieceBytes, '\0');
   while (!parser.is_done() && !(is_stream && superseded())) {
     parser.get().body() = {.data = piece.data(), .size = piece.size(), .more = true};
     node.expires_after(kIdleTimeoutMs);
