@@ -25,7 +25,7 @@ add_custom_command(OUTPUT "${texts}/changelog.gz"
 # entry is SOURCE=INSTALLED.
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS manual/*.md manual/pictures/*)
 set(examples alerts.yml nginx.conf kimberlited.toml kimberlite-due.service kimberlite-due.timer kimberlite-mirror.service
-  kimberlite-mirror.timer)
+  kimberlite-mirror.timer network.toml)
 file(GLOB clients RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS connect/*)
 file(GLOB schemas RELATIVE "${CMAKE_SOURCE_DIR}" CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto")
 set(documents proto/README.md=PROTOCOL.md deploy/package/changelog=changelog.gz)

@@ -2,6 +2,7 @@
 // secret keys.
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 #include <google/protobuf/util/json_util.h>
 
 #include <CLI/CLI.hpp>
@@ -12,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -83,7 +85,18 @@ Result<void> add_holder(const PublicKeySource& key_of, const std::string& kind, 
   return {};
 }
 
-/// Parses an opening stock lot given as "LOT:ORIGIN:CARATS", and adds it to the partial genesis document `part`.
+/// Sets the lot's origins from a list such as "BW,NA,unknown". A lot with one origin, or none, needs no list, and is
+/// thus valid under every rules version.
+void set_typed_origins(const std::string& typed, v1::GenesisLot& lot) {
+  std::set<std::string> origins = absl::StrSplit(typed, ',', absl::SkipEmpty());
+  const bool has_unknown = origins.erase("unknown") > 0;
+  if (origins.empty()) return;
+  if (origins.size() == 1 && !has_unknown) return lot.set_origin(*origins.begin());
+  lot.mutable_origins()->Add(origins.begin(), origins.end());
+  lot.set_unknown_origin(has_unknown);
+}
+
+/// Parses an opening stock lot given as "LOT:ORIGINS:CARATS", and adds it to the partial genesis document `part`.
 Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Genesis& part) {
   const std::size_t first = typed.find(':');
   const std::size_t second = typed.find(':', first + 1);
@@ -94,7 +107,7 @@ Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Ge
   v1::GenesisLot& lot = *part.add_lots();
   lot.set_lot(typed.substr(0, first));
   lot.set_holder(holder);
-  lot.set_origin(typed.substr(first + 1, second - first - 1));
+  set_typed_origins(typed.substr(first + 1, second - first - 1), lot);
   lot.set_weight_centicarats(*weight);
   return {};
 }
@@ -263,12 +276,18 @@ void warn_about_old_rules(const Context& context, const GenesisDocument& documen
     context.err << "warning: " << warning << '\n';
 }
 
+void warn_about_unconnected(const Context& context, const GenesisDocument& document) {
+  for (const std::string& warning : unconnected_warnings(*document.genesis))
+    context.err << "warning: " << warning << '\n';
+}
+
 ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
   const auto document = genesis_from_offer_files(arguments);
   if (!document) return context.report(document.error(), ExitCode::kUsage);
   if (const auto written = write_new_file(arguments.out, document->bytes); !written)
     return context.report(written.error());
   warn_about_old_rules(context, *document);
+  warn_about_unconnected(context, *document);
   if (context.options.json) {
     context.out << json::object{{"file", arguments.out}, {"chain_id", document->chain_id.hex()}} << '\n';
     return ExitCode::kOk;
@@ -300,8 +319,8 @@ void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesi
                         const v1::Genesis& network_template, const std::string& file, const v1::Genesis& offer,
                         GenesisComparison& comparison) {
   const std::string& code = offer.participants(0).code();
-  const auto& founders = document.participants();
-  const bool is_founder = std::ranges::find(founders, code, &v1::GenesisParticipant::code) != founders.end();
+  const bool is_founder = std::ranges::any_of(
+      document.participants(), [&](const auto& one) { return one.code() == code && !one.unconnected(); });
   if (!is_founder && arguments.joining) return;
   const std::vector<std::string> fields = differences_from_offer(document, offer, network_template);
   if (fields.empty()) return;
@@ -326,7 +345,7 @@ Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments
   if (!arguments.template_file.empty()) {
     TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
     network_template = *wanted.genesis;
-    auto found = differences_from_template(document, network_template, offers);
+    auto found = differences_from_template(document, wanted, offers);
     if (!found)
       return fail(found.error().reason, arguments.template_file,
                   "this template cannot be combined with the participants in the genesis document (" +
@@ -354,9 +373,10 @@ void print_comparison(const GenesisCheckArguments& arguments, const GenesisCompa
     out << "The document matches the template.\n";
   }
   if (arguments.offers.empty() || !comparison.problems.empty()) return;
-  out << (arguments.joining ? "A participant that joins later is admitted by a motion, so it is not in this "
-                              "document.\nConfirm the fingerprint with an existing participant.\n"
-                            : "The document contains your offer exactly as you signed it.\n");
+  out << (arguments.joining
+              ? "A participant that joins later is admitted or connected by a motion, so its keys are not in this "
+                "document.\nConfirm the fingerprint with an existing participant.\n"
+              : "The document contains your offer exactly as you signed it.\n");
 }
 
 /// Returns a warning if the document is not what `network gather` writes for its content, and otherwise "".
@@ -392,8 +412,11 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
   }
   if (const std::string warning = changed_genesis_warning(*document); !warning.empty())
     context.err << "warning: " << warning << '\n';
-  // A running network may have been upgraded since its genesis.
-  if (!arguments.joining) warn_about_old_rules(context, *document);
+  // A running network may have changed its rules version and measures since its genesis.
+  if (!arguments.joining) {
+    warn_about_old_rules(context, *document);
+    warn_about_unconnected(context, *document);
+  }
   if (comparison->problems.empty()) return ExitCode::kOk;
   const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
   if (!comparison->contradicts)
@@ -458,12 +481,13 @@ void add_offer(CLI::App& app, Context& context) {
       ->type_name("KEY:SIGNATURE");
   command
       ->add_option("--lot", arguments->lots,
-                   "Lot of rough diamonds that the participant already has when it joins, such as OPEN-BW:BW:1000.00 "
-                   "(repeatable)")
+                   "Lot of rough diamonds that the participant already has when it joins, such as OPEN-BW:BW:1000.00. "
+                   "For a mixed lot, list the origins, as in OPEN-IN:BW,NA,unknown:1000.00 (repeatable)")
       ->type_name("LOT:ORIGIN:CARATS");
   command
       ->add_option("--prefix", arguments->prefix,
-                   "Prefix of the participant's certificate numbers (default: the participant code)")
+                   "Prefix of the participant's certificate numbers (default: the prefix with which the network lists "
+                   "the participant, or else its code)")
       ->type_name("LETTERS");
   command
       ->add_option("--out", arguments->out,
@@ -485,9 +509,7 @@ void add_founding_commands(CLI::App& app, Context& context) {
       "gather", "Build the genesis document from the founders' offers; the same input always gives the same document");
   const auto arguments = std::make_shared<GatherArguments>();
   gather->add_option("OFFER", arguments->offers, "Offer files written by `kimberlite offer`")->required();
-  gather
-      ->add_option("--template", arguments->template_file,
-                   "TOML file with all network settings except the participants")
+  gather->add_option("--template", arguments->template_file, "TOML file with all network settings except the founders")
       ->required()
       ->type_name("FILE");
   gather->add_option("--out", arguments->out, "Genesis document to write")->required()->type_name("FILE");

@@ -1,5 +1,6 @@
 // The command `network create`, which creates the genesis document, keys and configuration of a local network.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <memory>
 #include <optional>
@@ -8,6 +9,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/home/files.h"
+#include "cli/network/genesis_review.h"
 #include "cli/network/network_ports.h"
 #include "cli/network/network_template.h"
 #include "cli/network/network_writer.h"
@@ -36,6 +38,7 @@ struct NewOptions {
   std::string out;
   std::optional<std::uint16_t> base_port;
   std::optional<std::uint32_t> rules;
+  bool unconnected = false;
 };
 
 /// The rules version of a network if neither the options nor the template state one.
@@ -58,6 +61,7 @@ Result<NetworkTemplate> wanted_network(const NewOptions& options) {
 
 void print_network(const Context& context, const NewNetwork& network, const NewOptions& options) {
   const auto& genesis = *network.genesis.genesis;
+  const auto unconnected = std::ranges::count_if(genesis.participants(), &v1::GenesisParticipant::unconnected);
   if (context.options.json) {
     json::array nodes;
     for (const auto& node : network.client.nodes)
@@ -66,6 +70,7 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
                                 {"network_name", genesis.network_name()},
                                 {"chain_id", network.genesis.chain_id.hex()},
                                 {"participants", genesis.participants_size()},
+                                {"unconnected", unconnected},
                                 {"keys", network.keys},
                                 {"nodes", std::move(nodes)}}
                 << '\n';
@@ -77,7 +82,8 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
   fields.add("clock", genesis.clock() == v1::CLOCK_REPLAY
                           ? "replay (simulated time, advanced with keys/CLOCK/clock.key)"
                           : "wall (real time)");
-  fields.add("members", counted(genesis.participants_size(), "participant") + ", " +
+  fields.add("members", counted(genesis.participants_size(), "participant") +
+                            (unconnected == 0 ? "" : " (" + std::to_string(unconnected) + " not connected)") + ", " +
                             counted(genesis.observers_size(), "observer"));
   fields.add("keys", format_count(network.keys) + " in " + options.out + "/keys");
   fields.print(context.out);
@@ -100,12 +106,15 @@ ExitCode make_network(const Context& context, const NewOptions& options, Unstate
     if (const auto chosen = choose_rules_version(*wanted, options.rules); !chosen)
       return context.report(chosen.error(), ExitCode::kUsage);
   if (!options.name.empty()) wanted->genesis->set_network_name(options.name);
+  if (options.unconnected) wanted->lists_unconnected = true;
   const auto port = options.base_port ? *options.base_port : free_base_port(wanted->validators.size());
   if (!port) return context.report(port.error(), ExitCode::kUsage);
   const auto network = write_network(*wanted, options.out, *port);
   if (!network) return context.report(network.error(), ExitCode::kUsage);
   if (unstated == UnstatedRules::kReleasedDefault && !wanted->states_rules)
     context.err << "warning: " << default_rules_warning("`network new`", "use `kimberlite network create`") << '\n';
+  for (const std::string& warning : unconnected_warnings(*network->genesis.genesis))
+    context.err << "warning: " << warning << '\n';
   constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses
   if (*port + kPorts > kOutgoingPortsFrom)
     context.err << "warning: the system uses ports from " << kOutgoingPortsFrom
@@ -143,9 +152,12 @@ CLI::App* add_create_command(CLI::App& network, Context& context, const std::str
                    "First port number. Node i uses BASE+i for peers, BASE+100+i for gRPC and BASE+200+i for HTTP "
                    "(default: the first free range from 7100)")
       ->check(CLI::Range(1, 65535));
-  if (unstated == UnstatedRules::kNewest)
+  if (unstated == UnstatedRules::kNewest) {
     make->add_option("--rules", options->rules,
                      "Rules version under which the network starts (default: the template's, or else the newest)");
+    make->add_flag("--unconnected", options->unconnected,
+                   "List all other participants of the Kimberley Process as not connected");
+  }
   make->callback([&context, options, unstated] {
     context.action = [&context, options, unstated] { return make_network(context, *options, unstated); };
   });

@@ -1,5 +1,6 @@
 // The command `sandbox start`, which runs a local test network until it is interrupted.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <chrono>
 #include <csignal>
@@ -18,6 +19,7 @@
 #include "cli/nodes/http_get.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
+#include "kimberlite/v1/genesis.pb.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -47,6 +49,7 @@ bool wait_for_stop_signal(const sigset_t& signals) {
 struct SandboxOptions {
   std::string out = "kimberlite-sandbox";
   std::optional<std::uint32_t> rules;
+  bool unconnected = false;
   bool released_default = false;  ///< A new network gets kDefaultRulesVersion, and `rules` is unused.
 };
 
@@ -60,6 +63,16 @@ Result<void> check_sandbox_rules(const GlobalOptions& home, std::uint32_t rules)
                   ". Omit --rules to resume it, or choose another folder with --out.");
 }
 
+/// Fails if the existing sandbox in `home` was created without --unconnected.
+Result<void> check_sandbox_lists_unconnected(const GlobalOptions& home) {
+  TRY_ASSIGN(const auto document, load_home_genesis(home));
+  if (std::ranges::any_of(document.genesis->participants(), &v1::GenesisParticipant::unconnected)) return {};
+  return fail(Reason::BAD_REQUEST, "--unconnected",
+              "the sandbox in " + home.home +
+                  " was created without unconnected participants. Omit --unconnected to resume it, or choose another "
+                  "folder with --out.");
+}
+
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
 Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const SandboxOptions& sandbox) {
   std::error_code status;
@@ -67,9 +80,11 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     GlobalOptions options;
     options.home = folder.string();
     if (sandbox.rules) TRY(check_sandbox_rules(options, *sandbox.rules));
+    if (sandbox.unconnected) TRY(check_sandbox_lists_unconnected(options));
     return load_client_config(options, false);
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
+  wanted.lists_unconnected = sandbox.unconnected;
   if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
   TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));
   TRY_ASSIGN(auto made, write_network(wanted, folder, port));
@@ -154,6 +169,8 @@ void add_sandbox_command(CLI::App& app, Context& context) {
       ->type_name("DIR")
       ->capture_default_str();
   start->add_option("--rules", options->rules, "Rules version under which a new sandbox starts (default: the newest)");
+  start->add_flag("--unconnected", options->unconnected,
+                  "In a new sandbox, list all other participants of the Kimberley Process as not connected");
   // The released form of the command has no `start`. The empty group hides its option from the help.
   sandbox->add_option("--out", options->out)->group("");
   sandbox->callback([&app, &context, start, options] {

@@ -38,6 +38,10 @@ Result<void> check_part(const v1::Genesis& part, const std::string& file) {
                          "an offer must contain exactly one participant. Ask the participant to create it again with "
                          "`kimberlite offer`.");
   const std::string& code = part.participants(0).code();
+  if (part.participants(0).unconnected())
+    return invalid_offer(file,
+                         "the offer marks " + code +
+                             " as not connected. Ask the participant to create it again with `kimberlite offer`.");
   v1::Genesis others = part;
   others.clear_participants();
   others.clear_prefixes();
@@ -211,6 +215,12 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
                       ". Ask the participant which one is current, and remove the other.");
   }
   v1::Genesis genesis = *wanted.genesis;
+  for (const v1::GenesisParticipant& listed : genesis.participants())
+    if (const auto offer = by_code.find(listed.code()); offer != by_code.end())
+      return fail(Reason::BAD_REQUEST, offer->second->file,
+                  listed.code() +
+                      " has made this offer, but the template lists it as not connected. Remove it from the template, "
+                      "or omit the offer.");
   TRY(check_offers(by_code, genesis.rules()));
   std::map<std::string, const OfferFile*> sources;
   for (const OfferFile* offer : by_code | std::views::values) {
@@ -224,6 +234,7 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
     record("prefixes", prefixes, genesis.prefixes_size());
     record("lots", lots, genesis.lots_size());
   }
+  if (wanted.lists_unconnected) add_shipped_participants(genesis);
   auto document = parse_genesis(format_genesis(genesis));
   if (!document) return std::unexpected(with_offer_sources(document.error(), sources));
   return document;
@@ -233,7 +244,8 @@ std::vector<std::string> differences_from_offer(const v1::Genesis& document, con
                                                 const v1::Genesis& network_template) {
   const v1::GenesisParticipant& own = offer.participants(0);
   const auto found = std::ranges::find(document.participants(), own.code(), &v1::GenesisParticipant::code);
-  if (found == document.participants().end()) return {"participants: " + own.code() + " is missing"};
+  if (found == document.participants().end() || found->unconnected())
+    return {"participants: " + own.code() + " is missing"};
   std::vector<std::string> fields;
   const auto& type = *own.GetDescriptor();
   for (int index = 0; index < type.field_count(); ++index) {

@@ -55,8 +55,9 @@ struct OfferFile {
 };
 
 /// Builds the genesis document from a template and the offers, whose order does not matter. Fails with BAD_REQUEST if a
-/// participant has two offers, and with BAD_CONFIGURATION if an offer fails check_offer(), two nodes have one address,
-/// or the document is invalid. Errors name the files and participants of the offers concerned.
+/// participant has two offers or the template lists it as not connected, and with BAD_CONFIGURATION if an offer fails
+/// check_offer(), two nodes have one address, or the document is invalid. Errors name the files and participants of the
+/// offers concerned.
 Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<OfferFile>& offers);
 
 /// Compares a participant's data in the genesis document with its offer, and returns the names of the differing fields.

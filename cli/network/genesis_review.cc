@@ -1,6 +1,7 @@
 #include "cli/network/genesis_review.h"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 
@@ -9,6 +10,7 @@
 
 #include "cli/network/founding.h"
 #include "cli/network/network_template.h"
+#include "cli/network/participant_list.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/membership/write_quota.h"
@@ -18,6 +20,7 @@
 #include "proto/base/decimal.h"
 #include "proto/parameter_defaults.h"
 #include "proto/rules_features.h"
+#include "proto/schema.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -47,6 +50,30 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   return all_fields(genesis);
 }
 
+/// Returns the document without what the table of unconnected participants shows in full. A prefix or territory with
+/// its own period or number of digits stays in the result.
+v1::Genesis without_unconnected(const v1::Genesis& document) {
+  v1::Genesis rest = document;
+  rest.clear_participants();
+  rest.clear_prefixes();
+  rest.clear_territories();
+  std::map<std::string, std::int64_t> admitted;
+  for (const v1::GenesisParticipant& participant : document.participants())
+    if (participant.unconnected())
+      admitted.emplace(participant.code(), participant.admitted_ms());
+    else
+      *rest.add_participants() = participant;
+  const auto is_in_table = [&](const auto& entry) {
+    const auto holder = admitted.find(entry.participant());
+    return holder != admitted.end() && entry.from_ms() <= holder->second && entry.to_ms() == 0;
+  };
+  for (const v1::GenesisPrefix& prefix : document.prefixes())
+    if (!is_in_table(prefix) || prefix.digits() != 0) *rest.add_prefixes() = prefix;
+  for (const v1::GenesisTerritory& territory : document.territories())
+    if (!is_in_table(territory)) *rest.add_territories() = territory;
+  return rest;
+}
+
 /// Returns a copy of `document` in which every optional field has its default value.
 v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
   // parse_genesis fills in the timers and some of the parameters.
@@ -68,6 +95,7 @@ v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
   *defaults.mutable_chair() = document.chair();
   *defaults.mutable_lots() = document.lots();
   for (const v1::GenesisParticipant& participant : document.participants()) {
+    if (participant.unconnected()) continue;
     v1::Genesis offer;
     *offer.add_participants() = participant;
     add_offer_to(defaults, offer);
@@ -138,6 +166,38 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   table.print(out);
 }
 
+void print_unconnected(const v1::Genesis& genesis, std::ostream& out) {
+  Table table({"code", "name", "role", ">member states", "admitted", "prefix", "measures"});
+  FieldList territories;
+  std::size_t count = 0;
+  for (const auto& participant : genesis.participants()) {
+    if (!participant.unconnected()) continue;
+    ++count;
+    const std::string& code = participant.code();
+    std::vector<std::string> prefixes;
+    std::vector<std::string> measures;
+    std::vector<std::string> held;
+    for (const auto& prefix : genesis.prefixes())
+      if (prefix.participant() == code) prefixes.push_back(prefix.prefix());
+    for (const auto& measure : genesis.measures())
+      if (measure.target() == code)
+        measures.push_back(value_name(*v1::MeasureKind_descriptor()->FindValueByNumber(measure.kind())));
+    for (const auto& territory : genesis.territories())
+      if (territory.participant() == code) held.push_back(territory.territory());
+    table.add({code, participant.name(), participant.role(), std::to_string(participant.member_states()),
+               participant.admitted_ms() == 0 ? "" : format_date(day_of(TimeMs{participant.admitted_ms()})),
+               absl::StrJoin(prefixes, " "), measures.empty() ? "none" : absl::StrJoin(measures, " ")});
+    if (!held.empty()) territories.add("territories of " + code, absl::StrJoin(held, " "));
+  }
+  if (count == 0) return;
+  out << '\n'
+      << count << (count == 1 ? " participant is" : " participants are")
+      << " not connected, with no keys, votes or duties. The founders can record trade with them, unless a\nmeasure "
+         "forbids it. Compare this table with the Chair's current list of participants and measures:\n\n";
+  table.print(out);
+  territories.print(out);
+}
+
 }  // namespace
 
 std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document) {
@@ -146,18 +206,21 @@ std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& docume
   defaults.set_rules(document.rules());
   boost::json::object expected = effective_fields(std::move(defaults));
   expected["rules"] = effective_fields(founding_defaults()).at("rules");
-  return field_differences(effective_fields(document), expected);
+  return field_differences(effective_fields(without_unconnected(document)), expected);
 }
 
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
-                                                               const v1::Genesis& network_template,
+                                                               const NetworkTemplate& network_template,
                                                                const std::vector<v1::Genesis>& offers) {
-  v1::Genesis expected = network_template;
+  v1::Genesis expected = *network_template.genesis;
   for (const v1::GenesisParticipant& participant : document.participants()) {
+    if (participant.unconnected()) continue;
     const auto offer = std::ranges::find_if(
         offers, [&](const v1::Genesis& one) { return one.participants(0).code() == participant.code(); });
-    add_offer_to(expected, offer != offers.end() ? *offer : presumed_offer(participant, document, network_template));
+    add_offer_to(expected,
+                 offer != offers.end() ? *offer : presumed_offer(participant, document, *network_template.genesis));
   }
+  if (network_template.lists_unconnected) add_shipped_participants(expected);
   TRY_ASSIGN(const auto parsed, parse_genesis(format_genesis(expected)));
   return field_differences(effective_fields(document), effective_fields(*parsed.genesis));
 }
@@ -178,11 +241,25 @@ std::string old_rules_warning(const v1::Genesis& genesis) {
                       "`kimberlite status` shows its current version.");
 }
 
+std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis) {
+  std::vector<std::string> warnings;
+  for (const auto& participant : genesis.participants()) {
+    if (!participant.unconnected() ||
+        std::ranges::count(genesis.measures(), participant.code(), &v1::GenesisMeasure::target) > 0)
+      continue;
+    if (std::string caution = listing_caution(participant.code()); !caution.empty())
+      warnings.push_back(std::move(caution));
+  }
+  return warnings;
+}
+
 void print_genesis(const GenesisDocument& document, std::ostream& out) {
   const std::vector<FieldDifference> differences = differences_from_defaults(*document.genesis);
-  print_marked_fields(*document.genesis, differences, out);
+  const v1::Genesis connected = without_unconnected(*document.genesis);
+  print_marked_fields(connected, differences, out);
   out << "\nSummary:\n\n";
-  print_genesis_summary(*document.genesis, out);
+  print_genesis_summary(connected, out);
+  print_unconnected(*document.genesis, out);
   out << (differences.empty() ? "\nNo field differs from its default.\n"
                               : "\nThese fields differ from the defaults:\n\n");
   print_differences(differences, "default", out);

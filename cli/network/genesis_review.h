@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/network/network_template.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/error.h"
@@ -16,20 +17,24 @@ namespace kimberlite::cli {
 
 /// Returns the fields in which the document differs from the defaults, which are the values that a minimal template
 /// produces. The participants and their lots have no default. A participant's default certificate number prefix is its
-/// code.
+/// code. The comparison omits the unconnected participants, which print_genesis() lists separately.
 std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document);
 
 /// Rebuilds the genesis document from the template and the offers, and returns the fields in which `document` differs
 /// from the result. If a participant's offer is not in `offers`, its entry and lots are copied from `document`, and it
 /// is assumed to have offered no prefix. Fails with BAD_CONFIGURATION if the rebuilt document is invalid.
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
-                                                               const v1::Genesis& network_template,
+                                                               const NetworkTemplate& network_template,
                                                                const std::vector<v1::Genesis>& offers);
 
 /// Returns a warning if the network starts under an older rules version than the newest, and otherwise "".
 std::string old_rules_warning(const v1::Genesis& genesis);
 
-/// Prints every field of the document, a summary, the differences from the defaults and the fingerprint.
+/// Returns a warning for each unconnected participant whose trade may be restricted although no measure names it.
+std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis);
+
+/// Prints every field of the document, a summary, the differences from the defaults and the fingerprint. Each
+/// unconnected participant takes one row of a table.
 void print_genesis(const GenesisDocument& document, std::ostream& out);
 
 /// Prints one line for each difference. `reference` names the source of the expected values, such as "template".

@@ -10,9 +10,11 @@
 #include <sstream>
 #include <utility>
 
+#include "cli/network/participant_list.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/text_file.h"
 #include "proto/base/types.h"
 #include "proto/rules_features.h"
@@ -70,6 +72,17 @@ std::optional<json::value> extract_key(json::object& table, std::string_view key
   return value;
 }
 
+bool has_prefix(const v1::Genesis& genesis, const std::string& code) {
+  return std::ranges::count(genesis.prefixes(), code, &v1::GenesisPrefix::participant) > 0;
+}
+
+void add_prefix(v1::Genesis& genesis, const std::string& prefix, const v1::GenesisParticipant& participant) {
+  auto& entry = *genesis.add_prefixes();
+  entry.set_prefix(prefix);
+  entry.set_participant(participant.code());
+  entry.set_from_ms(participant.admitted_ms());
+}
+
 /// Expands the shortcuts in a template's participant table, and adds the participant to the genesis document.
 class ParticipantReader {
  public:
@@ -79,6 +92,7 @@ class ParticipantReader {
     const auto* code = table_.if_contains("code");
     code_ = code == nullptr ? "" : json_text(*code);
     const auto prefix = extract_key(table_, "prefix");
+    TRY(expand_connected());
     const auto validator = extract_key(table_, "validator");
     TRY(expand_offices());
     TRY(expand_traders());
@@ -87,16 +101,34 @@ class ParticipantReader {
     auto& participant = *genesis.add_participants();
     TRY(message_from_json(table_, participant, path_));
     if (validator && validator->is_bool() && validator->get_bool()) validators.insert(code_);
-    if (own_prefixes || prefix) {
-      auto& entry = *genesis.add_prefixes();
-      entry.set_prefix(prefix ? json_text(*prefix) : code_);
-      entry.set_participant(code_);
-      entry.set_from_ms(participant.admitted_ms());
-    }
+    if (own_prefixes || prefix || (participant.unconnected() && !has_prefix(genesis, code_)))
+      add_prefix(genesis, prefix ? json_text(*prefix) : code_, participant);
     return {};
   }
 
  private:
+  Result<void> expand_connected() {
+    constexpr std::array<std::string_view, 9> kNeedConnection{"bodies",         "traders",          "validator",
+                                                              "receipt_policy", "root_key",         "node_key",
+                                                              "node_address",   "receipt_policies", "next_root_digest"};
+    if (const auto connected = extract_key(table_, "connected")) {
+      if (!connected->is_bool())
+        return fail(Reason::BAD_CONFIGURATION, path_ + ".connected",
+                    "must be true or false. Write the value without quotes.");
+      table_["unconnected"] = !connected->get_bool();
+    }
+    if (const auto* unconnected = table_.if_contains("unconnected"); unconnected == nullptr || *unconnected != true)
+      return {};
+    for (const std::string_view key : kNeedConnection)
+      if (const auto* value = table_.if_contains(key); value != nullptr && *value != false)
+        return fail(Reason::BAD_CONFIGURATION, absl::StrCat(path_, ".", std::string(key)),
+                    absl::StrCat(code_,
+                                 " is not connected, so it has no keys, node, offices, traders or receipt policy. "
+                                 "Remove `",
+                                 std::string(key), "`, or remove `connected = false`."));
+    return {};
+  }
+
   Result<void> expand_offices() {
     auto* offices = table_.if_contains("bodies");
     if (offices == nullptr) return {};
@@ -252,8 +284,16 @@ void set_rules_version(v1::Genesis& genesis, std::uint32_t version) {
 }
 
 /// Parses the network-wide fields of a template, which is everything except the participants.
-Result<NetworkTemplate> read_network(const json::object& document) {
+Result<NetworkTemplate> read_network(json::object document) {
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};
+  if (const auto year = extract_key(document, "unconnected_participants")) {
+    if (json_text(*year) != kParticipantListYear)
+      return fail(Reason::BAD_CONFIGURATION, "unconnected_participants",
+                  absl::StrCat("must be the year of a list of participants that this release contains. Write "
+                               "unconnected_participants = \"",
+                               std::string(kParticipantListYear), "\", or upgrade kimberlite for a later list."));
+    result.lists_unconnected = true;
+  }
   TRY(message_from_json(document, *result.genesis));
   result.genesis->set_format(kGenesisFormat);
   result.states_rules = document.contains("rules");
@@ -270,7 +310,65 @@ Result<NetworkTemplate> read_network(const json::object& document) {
   return result;
 }
 
+/// Adds the entries of a template's `participants` to the network. `own_prefixes` gives each its code as prefix.
+Result<void> read_participants(const json::value& participants, bool own_prefixes, NetworkTemplate& network) {
+  const auto* tables = participants.if_array();
+  if (tables == nullptr)
+    return fail(Reason::BAD_CONFIGURATION, "participants",
+                "must be a list of tables. Write each participant as a [[participants]] section of the template.");
+  for (std::size_t index = 0; index < tables->size(); ++index) {
+    const std::string path = "participants[" + std::to_string(index) + "]";
+    const auto* table = (*tables)[index].if_object();
+    if (table == nullptr)
+      return fail(Reason::BAD_CONFIGURATION, path,
+                  "must be a table. Write each participant as a [[participants]] section of the template.");
+    TRY(ParticipantReader(*table, path).read(*network.genesis, network.validators, own_prefixes));
+  }
+  return {};
+}
+
 }  // namespace
+
+void add_shipped_participants(v1::Genesis& genesis) {
+  std::set<std::string> taken;
+  for (const auto& participant : genesis.participants()) taken.insert(participant.code());
+  for (const auto& observer : genesis.observers()) taken.insert(observer.code());
+  for (const auto& territory : genesis.territories())
+    if (territory.territory() != territory.participant() &&
+        (territory.to_ms() == 0 || territory.to_ms() > genesis.genesis_time_ms()))
+      taken.insert(territory.territory());
+  for (const auto& measure : genesis.measures())
+    if (measure.kind() == v1::MEASURE_KIND_REMOVAL) taken.insert(measure.target());
+  for (const ShippedParticipant& shipped : shipped_participants_except(taken, TimeMs{genesis.genesis_time_ms()})) {
+    auto& participant = *genesis.add_participants();
+    participant.set_code(shipped.code);
+    participant.set_name(shipped.name);
+    participant.set_member_states(shipped.member_states);
+    participant.set_role(shipped.role);
+    participant.set_admitted_ms(shipped.admitted_day * kDayMs);
+    participant.set_unconnected(true);
+    if (!has_prefix(genesis, shipped.code)) add_prefix(genesis, shipped.code, participant);
+    for (const std::string& code : shipped.territories) {
+      auto& territory = *genesis.add_territories();
+      territory.set_territory(code);
+      territory.set_participant(shipped.code);
+    }
+  }
+}
+
+Result<void> check_rules_allow_unconnected(const NetworkTemplate& network) {
+  const v1::Genesis& genesis = *network.genesis;
+  if (has_feature(genesis.rules(), RulesFeature::kUnconnectedParticipants) ||
+      (!network.lists_unconnected &&
+       std::ranges::none_of(genesis.participants(), &v1::GenesisParticipant::unconnected)))
+    return {};
+  const std::uint32_t needed = first_version_with(RulesFeature::kUnconnectedParticipants);
+  return fail(
+      Reason::NOT_YET_IN_FORCE, "rules",
+      absl::StrCat("participants that are not connected need rules version ", needed,
+                   " or later, but the network would start under version ", starting_rules_version(genesis),
+                   ". Put `rules = ", needed, "` in the template or, without a template, pass --rules ", needed, "."));
+}
 
 Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::uint32_t> version) {
   const std::uint32_t newest = ledger::newest_supported_rules_version();
@@ -306,30 +404,26 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
                 "the template has no participants. Add a [[participants]] table for each one.");
   auto result = read_network(document);
   if (!result) return result;
-  const bool own_prefixes = !document.contains("prefixes");
-  for (std::size_t index = 0; index < participants->get_array().size(); ++index) {
-    const std::string path = "participants[" + std::to_string(index) + "]";
-    const auto* table = participants->get_array()[index].if_object();
-    if (table == nullptr)
-      return fail(Reason::BAD_CONFIGURATION, path,
-                  "must be a table. Write each participant as a [[participants]] section of the template.");
-    TRY(ParticipantReader(*table, path).read(*result->genesis, result->validators, own_prefixes));
-  }
+  TRY(read_participants(*participants, !document.contains("prefixes"), *result));
   return result;
 }
 
 Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, const std::string& file) {
-  TRY_ASSIGN(const auto document, read_tables(toml_text, file));
-  if (document.contains("participants"))
-    return fail(Reason::BAD_CONFIGURATION, "participants",
-                "a founding template must not list participants, because they come from the signed offers. Remove them "
-                "from the template.");
+  TRY_ASSIGN(auto document, read_tables(toml_text, file));
+  const auto participants = extract_key(document, "participants");
   if (!document.contains("genesis_time"))
     return fail(Reason::MISSING_FIELD, "genesis_time",
                 "a founding template needs a start date, so that the same offers always produce the same genesis "
                 "document. Add a line such as genesis_time = 2027-01-01 to the template.");
   auto result = read_network(document);
-  if (result && !document.contains("clock")) result->genesis->set_clock(v1::CLOCK_WALL);
+  if (!result) return result;
+  if (!document.contains("clock")) result->genesis->set_clock(v1::CLOCK_WALL);
+  if (participants) TRY(read_participants(*participants, false, *result));
+  if (!std::ranges::all_of(result->genesis->participants(), &v1::GenesisParticipant::unconnected))
+    return fail(Reason::BAD_CONFIGURATION, "participants",
+                "a founding template must not list participants that are connected, because they come from the signed "
+                "offers. Remove the founders from the template, and give the others `connected = false`.");
+  TRY(check_rules_allow_unconnected(*result));
   return result;
 }
 

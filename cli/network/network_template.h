@@ -1,7 +1,8 @@
 // The template of a new network: a genesis document without keys, and the set of validators. It is parsed from TOML or
 // generated for a number of nodes. TOML keys are the JSON names of the genesis document's fields (message_json.h).
 // Participants also have these shortcuts: bodies = [{code, exporting, importing}], traders = N or [names], validator,
-// receipt_policy and prefix. Thread-safe: plain values.
+// receipt_policy, prefix and connected. The line `unconnected_participants = "2026"` lists the other participants of
+// that year as not connected. Thread-safe: plain values.
 #pragma once
 
 #include <cstddef>
@@ -31,7 +32,15 @@ struct NetworkTemplate {
   std::shared_ptr<v1::Genesis> genesis;  ///< without generated keys and node addresses
   std::set<std::string> validators;      ///< codes of participants that run a voting node
   bool states_rules = false;             ///< If false, `genesis` has kDefaultRulesVersion.
+  bool lists_unconnected = false;        ///< whether the shipped list supplies the other participants
 };
+
+/// Adds each participant of the shipped list (participant_list.h) that `genesis` does not name, as not connected. Skips
+/// those that a measure has removed, and those that are another participant's territory.
+void add_shipped_participants(v1::Genesis& genesis);
+
+/// Fails with NOT_YET_IN_FORCE if the network has unconnected participants, but its rules version has none.
+Result<void> check_rules_allow_unconnected(const NetworkTemplate& network);
 
 /// Makes the network start under rules version `version`, which is the value of `--rules`. Without a version, it keeps
 /// the one that the template states, or else uses the newest. Fails with FIELD_OUT_OF_RANGE if this release does not
@@ -48,8 +57,9 @@ std::string default_rules_warning(std::string_view subject, std::string_view rem
 /// Parses a TOML template. Fails with BAD_CONFIGURATION, UNKNOWN_FIELD, BAD_AMOUNT or BAD_DATES, naming the key's path.
 Result<NetworkTemplate> parse_network_template(std::string_view toml, const std::string& file);
 
-/// Parses a template without participants, which come from signed offers (founding.h). It must set the genesis time, so
-/// that the same offers produce the same document. Fails as parse_network_template does, or with MISSING_FIELD.
+/// Parses a template without connected participants, which come from signed offers (founding.h). It must set the
+/// genesis time, so that the same offers produce the same document. Fails as parse_network_template does, or with
+/// MISSING_FIELD.
 Result<NetworkTemplate> parse_founding_template(std::string_view toml, const std::string& file);
 
 /// Returns the fields that parse_founding_template() sets when a template does not mention them.

@@ -40,6 +40,7 @@ NewKeys fill_keys(v1::Genesis& genesis, const std::set<std::string>& validators,
   NewKeys keys;
   std::uint32_t node = 0;
   for (auto& participant : *genesis.mutable_participants()) {
+    if (participant.unconnected()) continue;
     const std::string folder = participant.code() + "/";
     const bool is_here = participant.root_key().empty();
     participant.set_root_key(make_key(keys, folder + "root.key", participant.root_key()));
@@ -83,6 +84,7 @@ ClientConfig client_config(const v1::Genesis& genesis, const NewKeys& keys, std:
   config.default_node = config.nodes.front().name;
   std::size_t guest = 0;
   for (const auto& participant : genesis.participants()) {
+    if (participant.unconnected()) continue;
     const std::string& code = participant.code();
     config.submit[code] = has_node(keys, code) ? code : config.nodes[guest++ % config.nodes.size()].name;
   }
@@ -153,7 +155,9 @@ Result<NewNetwork> write_network(const NetworkTemplate& wanted, const std::files
                                  std::uint16_t base_port) {
   TRY(check_folder(folder));
   TRY(check_ports(wanted.validators.size(), base_port));
+  TRY(check_rules_allow_unconnected(wanted));
   v1::Genesis genesis = *wanted.genesis;
+  if (wanted.lists_unconnected) add_shipped_participants(genesis);
   const NewKeys keys = fill_keys(genesis, wanted.validators, base_port);
   TRY_ASSIGN(auto document, parse_genesis(format_genesis(genesis)));
   NewNetwork network{

@@ -17,6 +17,7 @@ clock = "replay"
 genesis_time = 2007-01-01T00:00:00Z
 log_readers = "public"
 development = true
+unconnected_participants = "2026"
 
 [parameters]
 validity_days = 60
@@ -33,6 +34,17 @@ holder = "BW"
 origin = "BW"
 carats = "12.50"
 
+[[lots]]
+lot = "OPEN-MIXED"
+holder = "BW"
+origins = ["AO", "BW"]
+unknown_origin = true
+carats = "1.00"
+
+[[participants]]
+code = "AO"
+connected = false
+
 [[participants]]
 code = "BW"
 bodies = [{code = "BW-GOV", exporting = true, importing = true}]
@@ -47,6 +59,7 @@ void check(const std::string& text) {
     return;
   }
   KIMBERLITE_ASSERT(made->genesis != nullptr, "an accepted template yields a genesis document");
+  if (made->lists_unconnected) cli::add_shipped_participants(*made->genesis);
   for (const std::string& code : made->validators) {
     KIMBERLITE_ASSERT(std::ranges::any_of(made->genesis->participants(),
                                           [&](const auto& participant) { return participant.code() == code; }),
