@@ -127,7 +127,7 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   } else if (reading.kind == SheetKind::kStatistics) {
     file.lines = read_statistics_rows(sheet.table, options, reading);
   } else {
-    file.lines = read_event_sheet(std::move(sheet.table), reading);
+    file.lines = read_event_sheet(std::move(sheet.table), options.participants, reading);
     read_events(file, options.participants, true);
   }
   file.notices.merge(reading.notices);

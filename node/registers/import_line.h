@@ -33,6 +33,9 @@ struct ImportLine {
   /// `event` is non-null. Lines that fill in the same fields share one object.
   std::shared_ptr<const boost::json::object> filled_fields;
   std::optional<Error> fault;
+  /// In a register of imports: the cert.record that must precede `event` if the exporter does not use the ledger, or
+  /// the reason why the row supplies none. Null in other files, and under rules that record no printed certificates.
+  std::shared_ptr<ImportLine> printed;
   bool has_generated_keys = false;  ///< whether the import added keys to the admission in `event`
 };
 

@@ -32,6 +32,7 @@ enum class SheetKind {
 /// - "cancelled": the row is marked as cancelled, or belongs to a cancelled certificate.
 /// - "total", "heading" (repeated headings or column numbers) or "note".
 /// - "number": the row has a certificate number and no other data.
+/// - "no_receipt": the row has no date of receipt, in a register of import confirmations that came back on paper.
 /// - "section": the row is below a heading or note whose rows the user chose to skip.
 /// - "no_figures", "other_event" or "other_party": a row of statistics that is empty, belongs to the event that the
 ///   user did not choose, or must be signed by another participant.

@@ -7,6 +7,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/long_amounts.h"
+#include "node/registers/rows/origin_cells.h"
 #include "node/registers/rows/short_dates.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
@@ -68,6 +69,7 @@ bool parses_as_field(const FieldDescriptor& field, const std::string& text, cons
   }
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER) return !number_in_cell(text).empty();
   if (option.form() == v1::FieldOption::HS_CODE) return normalize_code(option, text).starts_with(kHsChapter);
+  if (field.name() == "origins") return parse_origin_cell(text, participants).unreadable.empty();
   return option.form() != v1::FieldOption::CODE || is_country(text, participants);
 }
 

@@ -16,11 +16,11 @@ namespace kimberlite::registers {
 namespace {
 
 /// The names of the lists in headings.json, in the order of the enum Word.
-constexpr std::array<std::string_view, 20> kWordLists{"total",   "cancelled",  "unissued",    "valid",     "yes",
-                                                      "no",      "row_number", "record_date", "unit",      "status",
-                                                      "weight",  "amount",     "signature",   "world",     "production",
-                                                      "exports", "imports",    "quarter",     "half_year", "title"};
-static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kTitle) + 1);
+constexpr std::array<std::string_view, 24> kWordLists{
+    "total",   "cancelled", "unissued",  "valid",  "yes",       "no",    "row_number", "record_date",
+    "unit",    "status",    "weight",    "amount", "signature", "world", "production", "exports",
+    "imports", "quarter",   "half_year", "title",  "date",      "and",   "mixed",      "unknown"};
+static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kUnknown) + 1);
 
 /// A known text, and the key under which headings.json lists it.
 struct Heading {
@@ -193,6 +193,15 @@ std::vector<std::string> amount_keys_in(std::string_view words) {
   return contains_word(Word::kWeight, words) ? std::vector<std::string>{"carats"} : std::vector<std::string>();
 }
 
+/// Returns the normalized heading without a date format such as "dd/mm/yyyy".
+std::string without_date_format(std::string_view name) {
+  const std::string words = normalized_words(name);
+  std::string_view heading = words;
+  for (const auto& [format, key] : known_headings().units)
+    if (key == "issue_date") heading = without_outer_word(heading, format).value_or(heading);
+  return std::string(heading);
+}
+
 }  // namespace
 
 std::string normalized_words(std::string_view text) {
@@ -233,13 +242,13 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
 }
 
 std::string local_date_key_of(std::string_view name) {
-  const Headings& known = known_headings();
-  const std::string words = normalized_words(name);
-  std::string_view heading = words;
-  for (const auto& [format, key] : known.units)
-    if (key == "issue_date") heading = without_outer_word(heading, format).value_or(heading);
-  const auto found = known.local_dates.find(heading);
-  return found == known.local_dates.end() ? std::string() : found->second;
+  const auto& dates = known_headings().local_dates;
+  const auto found = dates.find(without_date_format(name));
+  return found == dates.end() ? std::string() : found->second;
+}
+
+bool is_bare_date_heading(std::string_view name) {
+  return is_word(Word::kDate, without_date_format(name));
 }
 
 std::string statistics_key_of(std::string_view name) {

@@ -24,6 +24,8 @@ HeadingMeaning meaning_of_heading(std::string_view name);
 /// Returns "ship_date" or "receipt_date" if the heading names the date of a shipment or a receipt, and otherwise "". A
 /// date format may follow the heading.
 std::string local_date_key_of(std::string_view name);
+/// Returns true for a heading such as "Date", which does not say which date it is. A date format may follow it.
+bool is_bare_date_heading(std::string_view name);
 /// Looks up a heading that only tables of statistics have. Returns its key, such as "year" or "partner", or "".
 std::string statistics_key_of(std::string_view name);
 
@@ -49,6 +51,10 @@ enum class Word {
   kQuarter,
   kHalfYear,
   kTitle,  ///< occurs in titles, and never changes the meaning of the rows
+  kDate,   ///< a heading that does not say which date its column holds
+  kAnd,
+  kMixed,    ///< stands for several origins
+  kUnknown,  ///< stands for an unknown origin
 };
 
 /// Returns true if the whole text is a word or phrase of the list.

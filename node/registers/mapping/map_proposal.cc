@@ -24,7 +24,7 @@ namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
 /// The events other than kIssueEvent that a register can hold, the most likely first.
-constexpr std::array<std::string_view, 2> kOtherEvents{kReceiptEvent, "cert.ship"};
+constexpr std::array<std::string_view, 3> kOtherEvents{kPaperReceiptEvent, kReceiptEvent, "cert.ship"};
 /// The headings of the register template that offices can download. All of them are recognized on import.
 constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
                                                      "Date of issue",
@@ -45,7 +45,7 @@ constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
 std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event, std::uint32_t rules_version) {
   std::vector<const FieldDescriptor*> fields;
   for (const std::string& key : column_keys(event.name, rules_version))
-    if (is_value_key(key)) fields.push_back(field_named(*event.type, key));
+    if (is_value_key(key)) fields.push_back(column_field(event, key));
   return fields;
 }
 
@@ -85,6 +85,8 @@ class Proposer {
                           ColumnCells(table.rows, at, hints.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
+      // In a register of imports, "Date" is as likely the date of receipt as the date of issue.
+      if (event.name == kReceiptEvent && is_bare_date_heading(table.names[at])) columns_.back().meaning = {};
     }
   }
 
@@ -102,10 +104,25 @@ class Proposer {
   }
 
  private:
+  [[nodiscard]] std::string key_of(const FieldDescriptor& field) const { return key_of_field(event_, field); }
+
+  /// Returns true for a printed figure in a register of imports. Only its own name or an answer assigns it.
+  [[nodiscard]] bool is_declared(const FieldDescriptor& field) const {
+    return key_of(field).starts_with(kDeclaredPrefix) && is_printed_key(event_.name, key_of(field));
+  }
+
+  /// Returns the answers for one of several columns that could hold the field `key`.
+  [[nodiscard]] std::vector<std::string> choices_for(const std::string& key) const {
+    const std::string declared = std::string(kDeclaredPrefix) + key;
+    if (records_printed_certificates(event_.name, rules_version_) && is_printed_key(event_.name, declared))
+      return {key, declared, ""};
+    return {key, ""};
+  }
+
   void settle(ProposedColumn& column, std::string key) {
     column.settled = true;
     column.key = std::move(key);
-    std::erase_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == column.key; });
+    std::erase_if(unassigned_, [&](const FieldDescriptor* field) { return key_of(*field) == column.key; });
   }
 
   /// Asks which column has the weight that arrived, if a list of receipts has several weights. The declared weight
@@ -125,12 +142,16 @@ class Proposer {
     // If the user has just chosen one of the columns, ask only about those that are still open.
     const bool is_chosen =
         std::ranges::all_of(weights, [&](const ProposedColumn* one) { return !known_.key_of(one->label).empty(); });
+    const std::string text = absl::StrCat(
+        "Several columns hold weights. Is this the weight that was found on arrival? Answer \"carats\" for that "
+        "column only, ",
+        records_printed_certificates(event_.name, rules_version_)
+            ? "\"declared_carats\" for the weight on the printed certificate, "
+            : "",
+        "and \"\" for the others.");
     for (ProposedColumn* column : weights) {
       if (is_chosen && known_.key_of(column->label) == "carats") continue;
-      ask(*column, "received_weight", {},
-          "Several columns hold weights. Is this the weight that was found on arrival? Answer \"carats\" for that "
-          "column only, and \"\" for the others.",
-          {"carats", ""});
+      ask(*column, "received_weight", {}, text, choices_for("carats"));
     }
     if (!is_chosen || !known_.has_key("carats")) std::erase(unassigned_, field);
   }
@@ -150,7 +171,8 @@ class Proposer {
   /// Returns true if the event has the field only under a newer rules version. The user's choice of such a field
   /// stands, because the network's version is unknown while its nodes are offline.
   [[nodiscard]] bool needs_newer_rules(std::string_view key) const {
-    const FieldDescriptor* field = kimberlite::field_named(*event_.type, key);
+    if (is_printed_key(event_.name, key)) return !records_printed_certificates(event_.name, rules_version_);
+    const FieldDescriptor* field = column_field(event_, key);
     return field != nullptr && !can_be_column(*field, rules_version_);
   }
 
@@ -171,12 +193,12 @@ class Proposer {
 
   [[nodiscard]] const FieldDescriptor* field_named(std::string_view key) const {
     const auto found =
-        std::ranges::find_if(unassigned_, [&](const FieldDescriptor* field) { return json_name(*field) == key; });
+        std::ranges::find_if(unassigned_, [&](const FieldDescriptor* field) { return key_of(*field) == key; });
     return found == unassigned_.end() ? nullptr : *found;
   }
 
-  [[nodiscard]] static NameMatch fit(const ProposedColumn& column, const FieldDescriptor& field) {
-    const std::string key = json_name(field);
+  [[nodiscard]] NameMatch fit(const ProposedColumn& column, const FieldDescriptor& field) const {
+    const std::string key = key_of(field);
     const bool is_named = std::ranges::find(column.meaning.keys, key) != column.meaning.keys.end();
     if ((!is_named && column.own_key != key) || !column.meaning.other_unit.empty()) return NameMatch::kNone;
     if (!column.cells.may_be(field)) return NameMatch::kNameOnly;
@@ -192,7 +214,7 @@ class Proposer {
         fields.push_back(field);
     if (const auto* own = field_named(column.own_key);
         own != nullptr && fit(column, *own) >= least && std::ranges::find(fields, own) == fields.end())
-      fields.insert(fields.begin(), own);
+      fields.insert(is_declared(*own) ? fields.end() : fields.begin(), own);
     return fields;
   }
 
@@ -223,7 +245,7 @@ class Proposer {
   void choose(const std::vector<ProposedColumn*>& candidates, const FieldDescriptor& field) {
     const bool same = std::ranges::all_of(
         candidates, [&](const ProposedColumn* one) { return one->cells.equal(candidates[0]->cells); });
-    const std::string key = json_name(field);
+    const std::string key = key_of(field);
     if (same) {
       settle(*candidates[0], key);
       for (std::size_t at = 1; at < candidates.size(); ++at) settle(*candidates[at], "");
@@ -231,13 +253,14 @@ class Proposer {
     }
     for (ProposedColumn* column : candidates)
       ask(*column, "two_columns", {{"field", key}},
-          "Several columns could be the field \"" + key + "\". Is this column the right one?", {key, ""});
+          "Several columns could be the field \"" + key + "\". Is this column the right one?", choices_for(key));
     std::erase(unassigned_, &field);
   }
 
   /// Assigns fields that the format of a column's cells identifies clearly, regardless of its heading.
   void assign_by_cells() {
     for (const FieldDescriptor* field : std::vector(unassigned_)) {
+      if (is_declared(*field)) continue;
       std::vector<ProposedColumn*> matching;
       for (ProposedColumn& column : columns_)
         if (!column.settled && column.meaning.other_unit.empty() && column.cells.clearly_match(*field))
@@ -259,7 +282,9 @@ class Proposer {
       const bool is_own = prefixes == std::vector{own};
       const bool is_others = std::ranges::find(prefixes, own) == prefixes.end();
       const std::string key = is_own ? "exporter_trader" : "importer_trader";
-      if ((is_own || is_others) && field_named(key) != nullptr) settle(column, key);
+      // A register of imports has the certificates of many exporters, so the first number says nothing about traders.
+      if ((is_own || is_others) && field_named(key) != nullptr && !is_printed_key(event_.name, key))
+        settle(column, key);
     }
   }
 
@@ -289,7 +314,8 @@ class Proposer {
     const auto wanted = [&](const ProposedColumn& column, auto is_kind) {
       std::vector<std::string> keys;
       for (const FieldDescriptor* field : unassigned_)
-        if (is_kind(*field) && column.cells.may_be(*field)) keys.push_back(json_name(*field));
+        if (is_kind(*field) && !is_printed_key(event_.name, key_of(*field)) && column.cells.may_be(*field))
+          keys.push_back(key_of(*field));
       return keys;
     };
     // A list of shipments or receipts has other dates too. review_unread_columns() asks about those.
@@ -337,10 +363,7 @@ class Proposer {
   }
 
   [[nodiscard]] bool has_field(std::string_view key) const {
-    if (key == "actor" || key == "t") return true;
-    for (int index = 0; index < event_.type->field_count(); ++index)
-      if (json_name(*event_.type->field(index)) == key) return true;
-    return false;
+    return key == "actor" || key == "t" || column_field(event_, key) != nullptr;
   }
 
   const Table& table_;
@@ -352,9 +375,11 @@ class Proposer {
   std::vector<Question> questions_;
 };
 
+/// Returns the number of columns that supply the map's own event. Printed keys fit any list of certificates.
 std::size_t columns_read(const RegisterMap& map) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(map.columns, [](const auto& column) { return is_value_key(column.second); }));
+  return static_cast<std::size_t>(std::ranges::count_if(map.columns, [&](const auto& column) {
+    return is_value_key(column.second) && !is_printed_key(map.event, column.second);
+  }));
 }
 
 /// Returns the index of the column of certificate numbers, or the number of columns.
@@ -405,9 +430,15 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   if (hints.event.empty() && !hints.party.empty() && !exporter.empty() && exporter != hints.party) {
     best = proposal_for(kReceiptEvent);
   } else if (hints.event.empty()) {
-    for (const std::string_view event : kOtherEvents)
-      if (MapProposal next = proposal_for(event); columns_read(next.map) > columns_read(best.map))
-        best = std::move(next);
+    // Only the exporter records a receipt from paper.
+    const bool may_record_receipts = !exporter.empty() && exporter == hints.party &&
+                                     has_feature(reading.rules_version, RulesFeature::kUnconnectedParticipants);
+    for (const std::string_view event : kOtherEvents) {
+      if (event == kPaperReceiptEvent && !may_record_receipts) continue;
+      MapProposal next = proposal_for(event);
+      if (event == kPaperReceiptEvent && !next.map.has_key(kReceiptDateKey)) continue;
+      if (columns_read(next.map) > columns_read(best.map)) best = std::move(next);
+    }
   }
   const bool asked = std::ranges::any_of(
       best.questions, [](const Question& question) { return std::ranges::count(question.choices, kNumberKey) > 0; });

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/saved_maps.h"
 #include "node/registers/reading.h"
 #include "node/registers/sheet/table.h"
@@ -14,7 +15,6 @@
 namespace kimberlite::registers {
 
 inline constexpr std::string_view kIssueEvent = "cert.issue";
-inline constexpr std::string_view kReceiptEvent = "receipt.confirm";
 /// A list for this event is expected to mention cancellations.
 inline constexpr std::string_view kVoidEvent = "cert.void";
 

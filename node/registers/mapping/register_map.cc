@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "proto/base/printable.h"
@@ -24,9 +25,9 @@ namespace json = boost::json;
 /// The version of the TOML file. Files of version 1 do not state it.
 constexpr std::int64_t kMapVersion = 2;
 
-/// Fields that are never proposed for a column. The office (`body` in the schema) follows from the signing key, and
-/// users do not type digests.
-constexpr std::array<std::string_view, 2> kNeverColumns{"body", "private_digest"};
+/// Fields that are never proposed for a column. The office (`body` in the schema) follows from the signing key, users
+/// do not type digests, and the column of origins says whether some are unknown.
+constexpr std::array<std::string_view, 4> kNeverColumns{"body", "private_digest", "scan_digest", "unknown_origin"};
 
 /// A section of a map that holds answers.
 struct AnswerPart {
@@ -192,12 +193,15 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
   if (is_statistics_event(event)) {
     keys = statistics_keys();
   } else if (!event.empty()) {
-    const auto& type = *event_kind_named(event)->type;
-    for (int index = 0; index < type.field_count(); ++index) {
-      std::string key = json_name(*type.field(index));
-      if (std::ranges::count(kNeverColumns, key) == 0 && can_be_column(*type.field(index), rules_version))
+    const EventKind& kind = *event_kind_named(event);
+    for (int index = 0; index < kind.type->field_count(); ++index) {
+      std::string key = key_of_field(kind, *kind.type->field(index));
+      if (std::ranges::count(kNeverColumns, key) == 0 && std::ranges::count(keys, key) == 0 &&
+          can_be_column(*kind.type->field(index), rules_version))
         keys.push_back(std::move(key));
     }
+    if (records_printed_certificates(event, rules_version))
+      keys.insert(keys.end(), kPrintedKeys.begin(), kPrintedKeys.end());
   }
   keys.emplace_back(kCancelledKey);
   keys.emplace_back(kUnitKey);

@@ -198,7 +198,7 @@ class UnreadColumns {
   [[nodiscard]] bool is_likely(const std::string& key, const ColumnCells& cells, bool has_figures) const {
     const RegisterMap& map = reading_.map;
     const bool is_statistics = reading_.kind == SheetKind::kStatistics;
-    const auto* field = is_statistics ? statistics_field(key) : field_named(*event_kind_named(map.event)->type, key);
+    const auto* field = is_statistics ? statistics_field(key) : column_field(*event_kind_named(map.event), key);
     // The column may be the right one for an amount that another column has.
     if (map.has_key(key)) return is_amount_key(key) && cells.may_be(*field);
     if (is_statistics && field != nullptr && key.contains('_')) return has_flow_of(key) && cells.may_be(*field);

@@ -48,6 +48,12 @@ json::object to_json(const ImportLine& line) {
   json::object object{{"line", line.number}, {"event", line.event ? event_as_typed(line) : line.fields}};
   if (line.last != line.number) object["last"] = line.last;
   if (!line.actor.empty()) object["actor"] = line.actor;
+  if (line.event && line.printed) {
+    if (line.printed->fault)
+      object["record_fault"] = to_json(*line.printed->fault);
+    else
+      object["record"] = event_as_typed(*line.printed);
+  }
   if (!line.fault) return object;
   json::object fault = to_json(*line.fault);
   if (const std::string text = text_at(line.fields, line.fault->field); !text.empty()) fault["text"] = text;

@@ -50,6 +50,10 @@ namespace kimberlite::registers {
 ///    "totals": {"certificates": 29, "carats": "25080.46", "usd": "...", "parcels": "40",
 ///               "first_day": "2026-12-01", "last_day": "2026-12-23", "agrees": 1}}
 ///
+/// If the rules can record printed certificates, each valid line of a register of imports also has "record", a
+/// cert.record event, or "record_fault", the reason why the row supplies none. Both matter only if the exporter does
+/// not use the ledger and the certificate is not recorded yet. Never confirm a recorded certificate that is on hold.
+///
 /// Nothing may be signed while a question with "must" is open. Other open questions only make some rows fail. The
 /// user's answer goes into map[part][name] of the next request, or into its "sheet" or "event" if that is the part.
 /// "text" is the question in English; "why" and "values" let the console translate it.

@@ -75,8 +75,7 @@ std::pair<std::size_t, std::string> find_number(std::string_view cell) {
       }))
     return {};
   for (std::size_t at = 0; at < cell.size(); at = std::min(cell.find(' ', at), cell.size()) + 1)
-    if (std::string number = parse_typed_number(cell.substr(at)).number; !number.empty())
-      return {at, std::move(number)};
+    if (std::string number = parse_typed_id(cell.substr(at)).number; !number.empty()) return {at, std::move(number)};
   return {};
 }
 

@@ -5,6 +5,7 @@
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/origin_cells.h"
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/row_marks.h"
 #include "proto/base/utf8.h"
@@ -17,7 +18,8 @@ namespace {
 
 constexpr std::string_view kEventKey = "action";
 
-ImportLine line_of_row(const std::vector<std::string>& keys, const RegisterColumns& columns, Row row) {
+ImportLine line_of_row(const std::vector<std::string>& keys, const RegisterColumns& columns, Row row,
+                       const ParticipantNames& participants, SheetReading& reading) {
   ImportLine line;
   line.number = line.last = row.line;
   line.fault = check_row_width(row, keys.size());
@@ -28,6 +30,11 @@ ImportLine line_of_row(const std::vector<std::string>& keys, const RegisterColum
   for (std::size_t column = 0; column < keys.size(); ++column) {
     const std::string cell = columns.value(row, column);
     if (cell.empty() || keys[column].empty()) continue;
+    if (event != nullptr && is_utf8(cell) && takes_origin_list(*event, keys[column], reading.rules_version)) {
+      line.fault = read_origin_cell(cell, *event, participants, reading, line.fields);
+      if (line.fault) return line;
+      continue;
+    }
     auto value = is_utf8(cell)
                      ? value_of_cell(event == nullptr ? nullptr : field_named(*event->type, keys[column]), cell)
                      : std::unexpected(not_utf8_error(keys[column]));
@@ -59,7 +66,7 @@ std::optional<Error> check_row_width(Row& row, std::size_t names) {
                                              : ". Add the missing cells.")};
 }
 
-std::vector<ImportLine> read_event_sheet(Table table, SheetReading& reading) {
+std::vector<ImportLine> read_event_sheet(Table table, const ParticipantNames& participants, SheetReading& reading) {
   const std::vector<std::string> keys = event_columns(table.names, reading.rules_version).value();
   const RegisterColumns columns(table, reading);
   std::vector<ImportLine> lines;
@@ -67,7 +74,7 @@ std::vector<ImportLine> read_event_sheet(Table table, SheetReading& reading) {
     if (is_cancelled_row(row, columns, reading))
       reading.skip(row.line, "cancelled");
     else
-      lines.push_back(line_of_row(keys, columns, std::move(row)));
+      lines.push_back(line_of_row(keys, columns, std::move(row), participants, reading));
   return lines;
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/long_amounts.h"
@@ -65,7 +66,7 @@ ReadColumn read_column(std::string label, const SheetReading& reading) {
   else if (is_value_key(key) && reading.kind == SheetKind::kStatistics)
     field = statistics_field(key);
   else if (is_value_key(key))
-    field = field_named(*event_kind_named(reading.map.event)->type, key);
+    field = column_field(*event_kind_named(reading.map.event), key);
   return {std::move(label), std::move(key), field};
 }
 

@@ -3,13 +3,17 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/origin_cells.h"
+#include "node/registers/rows/printed_rows.h"
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/register_sums.h"
 #include "node/registers/rows/row_kind.h"
@@ -68,19 +72,23 @@ class RegisterReader {
         columns_(table, reading),
         sums_(columns_),
         side_text_(reading.map, reading),
-        problem_column_(problem_column(table.names)) {}
+        problem_column_(problem_column(table.names)) {
+    if (records_printed_certificates(event_.name, reading.rules_version)) printed_rows_.emplace(reading.map);
+  }
 
   std::vector<ImportLine> run() {
     for (Row& row : table_.rows) process_row(std::move(row));
     if (occurs_once(event_)) reject_duplicate_numbers(lines_);
-    for (const ImportLine& line : lines_)
+    for (const ImportLine& line : lines_) {
       if (line.event) add_to_totals(*line.event, reading_.totals);
+      if (line.printed && printed_rows_) printed_rows_->check_filled(*line.printed);
+    }
     return std::move(lines_);
   }
 
  private:
   /// What the last row with a certificate number was. It decides what a row without a number belongs to.
-  enum class Above { kNothing, kCertificate, kCancelled };
+  enum class Above { kNothing, kCertificate, kCancelled, kWithoutReceipt };
 
   /// Adds a question for each empty cell below a filled one, because the two cells may have been merged. The question
   /// blocks the import for fields whose absence would go unnoticed: dates that have a default, and optional fields that
@@ -88,9 +96,11 @@ class RegisterReader {
   void ask_about_empty_cells(const Row& row) {
     if (row.cells.size() < table_.names.size() || problem_column_ < table_.names.size()) return;
     has_values_.resize(columns_.all().size());
+    // An office may fill in the printed columns only for the certificates that it must record.
+    const bool is_recordable = printed_rows_ && !printed_rows_->missing_columns() && has_cell(row, kIssueDateKey);
     for (std::size_t at = 0; at < columns_.all().size(); ++at) {
       const auto& [label, key, field] = columns_.all()[at];
-      if (field == nullptr) continue;
+      if (field == nullptr || (!is_recordable && is_printed_key(event_.name, key))) continue;
       const bool is_empty = cell_text(row, at).empty();
       has_values_[at] = has_values_[at] || !is_empty;
       if (!is_empty || !has_values_[at] || reading_.map.empty.contains(label)) continue;
@@ -102,6 +112,18 @@ class RegisterReader {
           option.form() == v1::FieldOption::CODE && !option.optional() && !reading_.map.defaults.contains(key);
       if (goes_unnoticed || is_required_country) ask_about_empty_column(label, goes_unnoticed, reading_);
     }
+  }
+
+  [[nodiscard]] bool has_cell(const Row& row, std::string_view key) const {
+    return !columns_.value(row, columns_.find(key)).empty();
+  }
+
+  /// Returns true for an export whose import confirmation has not come back, in a register of such confirmations.
+  [[nodiscard]] bool awaits_receipt(const Row& row) const {
+    const std::size_t column = columns_.find(kReceiptDateKey);
+    return event_.name == kPaperReceiptEvent && column < columns_.all().size() && !has_cell(row, kReceiptDateKey) &&
+           !reading_.map.defaults.contains(kReceiptDateKey) &&
+           answer_in(reading_.map.empty, columns_.all()[column].label) != "above";
   }
 
   void process_row(Row row) {
@@ -128,6 +150,11 @@ class RegisterReader {
     if (kind == RowKind::kNumberOnly) {
       if (!continues) begin(Above::kNothing, {});
       return reading_.skip(row.line, "number");
+    }
+    if (awaits_receipt(row) && (!continues || above_ == Above::kWithoutReceipt)) {
+      sums_.add(row, false);
+      if (!continues) begin(Above::kWithoutReceipt, std::move(number));
+      return reading_.skip(row.line, "no_receipt");
     }
     if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
       return join(std::move(row));
@@ -211,27 +238,52 @@ class RegisterReader {
     line.fields["action"] = reading_.map.event;
     line.fault = check_row_width(row, table_.names.size());
     if (!line.fault) line.fault = mark_fault(row, columns_);
-    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
-      const ReadColumn& column = columns_.all()[at];
-      if (!is_value_key(column.key)) continue;
-      const std::string cell = columns_.value_or_above(row, at);
-      if (cell.empty()) continue;
-      auto value = is_utf8(cell) ? value_of_cell(column.field, cell) : std::unexpected(not_utf8_error(column.key));
-      std::optional<Error> fault = value ? code_fault(column, cell) : std::optional(value.error());
-      if (value) line.fields[column.key] = std::move(*value);
-      if (fault && !line.fault) line.fault = std::move(fault);
-    }
+    const bool has_printed = printed_rows_ && !printed_rows_->missing_columns();
+    ImportLine printed;
+    std::set<std::string> filled;
+    const auto read = [&](const ReadColumn& column, const std::string& cell) {
+      if (cell.empty() || !filled.insert(column.key).second) return;
+      if (!is_printed_key(event_.name, column.key))
+        read_cell(column, cell, event_, line);
+      else if (has_printed)
+        read_cell(column, cell, *event_kind_named(kRecordEvent), printed);
+    };
+    for (std::size_t at = 0; at < columns_.all().size(); ++at)
+      if (is_value_key(columns_.all()[at].key)) read(columns_.all()[at], columns_.value_or_above(row, at));
     for (const auto& [key, value] : reading_.map.defaults) {
-      auto parsed = line.fields.contains(key) ? std::nullopt
-                                              : std::optional(value_of_cell(field_named(*event_.type, key), value));
-      if (parsed) line.fields[key] = *parsed ? std::move(**parsed) : boost::json::value(value);
+      if (is_printed_key(event_.name, key) || takes_origin_list(event_, key, reading_.rules_version)) {
+        read({key, key, column_field(event_, key)}, value);
+      } else if (!line.fields.contains(key)) {
+        auto parsed = value_of_cell(column_field(event_, key), value);
+        line.fields[key] = parsed ? *std::move(parsed) : boost::json::value(value);
+      }
     }
     if (!line.fault && !line.fields.contains(kNumberKey) && !continues)
       line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
                          "the row has no certificate number. Enter the number, such as BW-0002601."};
     read_line_metadata(line);
+    if (has_printed) {
+      printed_rows_->share_fields(line, printed);
+      if (!printed.fault) read_event(printed);
+      line.printed = std::make_shared<ImportLine>(std::move(printed));
+    } else if (printed_rows_) {
+      line.printed = printed_rows_->missing_columns();
+    }
     if (!line.fault) read_event(line);
     return line;
+  }
+
+  /// Adds the cell's value to the fields of `line`, whose event is `event`. Keeps the line's first error.
+  void read_cell(const ReadColumn& column, const std::string& cell, const EventKind& event, ImportLine& line) {
+    std::optional<Error> fault;
+    if (is_utf8(cell) && takes_origin_list(event, column.key, reading_.rules_version)) {
+      fault = read_origin_cell(cell, event, participants_, reading_, line.fields);
+    } else {
+      auto value = is_utf8(cell) ? value_of_cell(column.field, cell) : std::unexpected(not_utf8_error(column.key));
+      fault = value ? code_fault(column, cell) : std::optional(value.error());
+      if (value) line.fields[column.field == nullptr ? column.key : json_name(*column.field)] = std::move(*value);
+    }
+    if (fault && !line.fault) line.fault = std::move(fault);
   }
 
   void read_event(ImportLine& line) {
@@ -251,7 +303,8 @@ class RegisterReader {
   std::optional<Error> code_fault(const ReadColumn& column, const std::string& cell) {
     if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
     const v1::FieldOption& option = field_option(*column.field);
-    if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && !is_certificate_number(cell)) {
+    if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER &&
+        !(option.as_printed() ? is_certificate_number(cell) : is_certificate_id(cell))) {
       const std::string_view words = words_before_number(cell);
       return Error{Reason::MALFORMED_NUMBER, column.key,
                    words.empty() ? invalid_number_message(cell)
@@ -272,6 +325,7 @@ class RegisterReader {
   RegisterSums sums_;
   SideText side_text_;
   std::size_t problem_column_;
+  std::optional<PrintedRows> printed_rows_;  ///< set if the rows can record printed certificates
   FilledFieldSets field_sets_;
   std::vector<ImportLine> lines_;
   std::vector<bool> has_values_;  ///< for each column, whether a certificate so far had a value in it

@@ -1,14 +1,17 @@
 #include "node/registers/rows/same_certificate.h"
 
 #include <google/protobuf/message.h>
+#include <google/protobuf/reflection.h>
 
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/registers/mapping/column_fields.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
 
@@ -34,8 +37,9 @@ const FieldDescriptor* goods_of(const EventKind& event) {
 
 class RowJoiner {
  public:
-  RowJoiner(Message& into, const Message& more, const FieldDescriptor* goods)
-      : into_(into), more_(more), goods_(goods) {}
+  /// `is_split` is true for a receipt whose rows are known to hold different goods.
+  RowJoiner(Message& into, const Message& more, const FieldDescriptor* goods, bool is_split)
+      : into_(into), more_(more), goods_(goods), is_split_(is_split) {}
 
   /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
   std::optional<std::pair<std::string, std::string>> run() {
@@ -48,6 +52,10 @@ class RowJoiner {
                                    "code. Put all goods in one row, each as CODE:CARATS:USD."));
     for (int index = 0; index < type.field_count(); ++index) {
       const FieldDescriptor* field = type.field(index);
+      if (is_split_ && is_amount(*field) && has(into_, *field) != has(more_, *field))
+        return std::pair(json_name(*field),
+                         std::string("states this received amount and the first does not, or the reverse. Enter it in "
+                                     "every row of the certificate, or in none."));
       if (field->is_repeated() || !has(more_, *field)) continue;
       if (!has(into_, *field)) continue;
       const bool same = number(into_, *field) == number(more_, *field) &&
@@ -78,13 +86,13 @@ class RowJoiner {
     return message.GetReflection()->FieldSize(message, goods_);
   }
   [[nodiscard]] bool is_count(const FieldDescriptor& field) const {
-    return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
+    return (goods_ != nullptr || is_split_) && field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
   }
   /// Returns true if the field is the event's total carats or dollars. Each entry in the list of goods has a field of
   /// the same name.
   [[nodiscard]] bool is_amount(const FieldDescriptor& field) const {
-    return goods_ != nullptr && field.cpp_type() == FieldDescriptor::CPPTYPE_INT64 &&
-           goods_->message_type()->FindFieldByName(field.name()) != nullptr;
+    return field.cpp_type() == FieldDescriptor::CPPTYPE_INT64 &&
+           (is_split_ || (goods_ != nullptr && goods_->message_type()->FindFieldByName(field.name()) != nullptr));
   }
 
   [[nodiscard]] bool has_same_amounts() const {
@@ -124,6 +132,12 @@ class RowJoiner {
     Message* const into = &into_;
     into->MergeFrom(more_);
     if (goods_ != nullptr) join_equal_goods();
+    if (const FieldDescriptor* origins = type.FindFieldByName("origins")) {
+      const auto list = into->GetReflection()->GetRepeatedFieldRef<std::string>(*into, origins);
+      const std::set<std::string> distinct(list.begin(), list.end());
+      into->GetReflection()->ClearField(into, origins);
+      for (const std::string& origin : distinct) into->GetReflection()->AddString(into, origins, origin);
+    }
     for (const auto& [field, sum] : sums)
       if (field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32)
         into->GetReflection()->SetUInt32(into, field, static_cast<std::uint32_t>(sum));
@@ -134,6 +148,7 @@ class RowJoiner {
   Message& into_;
   const Message& more_;
   const FieldDescriptor* goods_;
+  bool is_split_;
 };
 
 }  // namespace
@@ -146,11 +161,16 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, Fille
         "line " + std::to_string(next.number) + " (part of the same certificate): " + next.fault->message;
     return reject_line(first, *std::move(next.fault));
   }
+  // The received figures of two rows add up only if the printed certificate's goods do.
+  const bool has_printed = first.printed && first.printed->event;
+  const bool has_own_weight = has_printed && next.printed->event && next.printed->filled_fields->contains("carats");
+  if (has_printed) join_rows(*first.printed, *next.printed, *event_kind_named(kRecordEvent), field_sets);
+  const bool is_split = has_own_weight && first.printed->event;
   const auto content = open_event(*first.event);
   const auto more = open_event(*next.event);
   const std::unique_ptr<Message> joined(content->message->New());
   joined->CopyFrom(*content->message);
-  if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event)).run()) {
+  if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event), is_split).run()) {
     return reject_line(first,
                        {Reason::BAD_REQUEST, contradiction->first,
                         lines_of(first, next) + " belong to one certificate, but the second " + contradiction->second});

@@ -1,0 +1,118 @@
+#include "node/registers/rows/origin_cells.h"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "node/registers/mapping/column_fields.h"
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/row_marks.h"
+#include "proto/base/formats.h"
+#include "proto/rules_features.h"
+#include "proto/text/message_json.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::registers {
+namespace {
+
+/// The signs between origins, including the Chinese and Arabic ones. A hyphen separates only between spaces.
+constexpr std::array<std::string_view, 22> kOriginSeparators{
+    ",",   ";",      "/",      "|",      "+",      "&",      "\n",     "\r",     "(",      ")",      ":",
+    " - ", "\u2013", "\u3001", "\uFF0C", "\uFF1B", "\uFF0F", "\uFF08", "\uFF09", "\uFF1A", "\u060C", "\u061B"};
+/// The most parts into which the separators split one country's name.
+constexpr std::size_t kNamePartsMax = 4;
+/// A longer cell is not split. Sixty names fit.
+constexpr std::size_t kOriginCellBytesMax = 2'000;
+
+/// Appends the parts of `text`, which has no separating sign. It is split at words for "and", or between codes.
+void add_origin_parts(std::string_view text, std::vector<std::string_view>& parts) {
+  std::vector<std::string_view> words;
+  for (text = trimmed(text); !text.empty(); text = trimmed(text.substr(words.back().size())))
+    words.push_back(text.substr(0, std::max<std::size_t>(text.find_first_of(" \t"), 1)));
+  const bool has_only_codes = std::ranges::all_of(words, is_participant_code);
+  bool begins_part = true;
+  for (const std::string_view word : words) {
+    const bool is_and = !has_only_codes && words.size() > 1 && is_word(Word::kAnd, word);
+    if (!is_and && begins_part)
+      parts.push_back(word);
+    else if (!is_and)
+      parts.back() = {parts.back().begin(), word.end()};
+    begins_part = is_and || has_only_codes;
+  }
+}
+
+/// Returns the parts of the cell between separators, as views into it.
+std::vector<std::string_view> origin_parts(std::string_view cell) {
+  if (cell.size() > kOriginCellBytesMax) return {cell};
+  std::vector<std::string_view> parts;
+  std::size_t begin = 0;
+  for (std::size_t at = 0; at < cell.size(); at = std::max(at + 1, begin)) {
+    const auto is_here = [&](std::string_view sign) { return cell.substr(at).starts_with(sign); };
+    const auto* const sign = std::ranges::find_if(kOriginSeparators, is_here);
+    if (sign == kOriginSeparators.end()) continue;
+    add_origin_parts(cell.substr(begin, at - begin), parts);
+    begin = at + sign->size();
+  }
+  add_origin_parts(cell.substr(begin), parts);
+  return parts;
+}
+
+/// Adds the origin that `name` stands for. Returns false if there is none.
+bool add_origin(std::string_view name, const ParticipantNames& participants, OriginCell& origins) {
+  // The words come first, because "N/A" would otherwise be Namibia.
+  if (is_word(Word::kMixed, name)) return true;
+  if (is_word(Word::kUnknown, name)) {
+    origins.has_unknown = true;
+    return true;
+  }
+  const auto country = country_of(name, participants);
+  if (!country) return false;
+  // Any two letters pass as a code, but "Eq." in "Guinea, Eq." is none.
+  if (!participants.contains(country->code) && !is_known_country(country->code) && name != country->code) return false;
+  origins.codes.insert(country->member_state.empty() ? country->code : country->member_state);
+  return true;
+}
+
+}  // namespace
+
+OriginCell parse_origin_cell(std::string_view cell, const ParticipantNames& participants,
+                             const RegisterMap::Answers& own_codes) {
+  OriginCell origins;
+  const std::vector<std::string_view> parts = origin_parts(cell);
+  if (parts.empty()) origins.unreadable = cell;
+  for (std::size_t first = 0; first < parts.size() && origins.unreadable.empty();) {
+    std::size_t count = std::min(kNamePartsMax, parts.size() - first);
+    for (; count > 0; --count) {
+      const std::string_view name(parts[first].begin(), parts[first + count - 1].end());
+      const std::string_view translation = answer_in(own_codes, name);
+      if (add_origin(translation.empty() ? name : translation, participants, origins)) break;
+    }
+    if (count == 0) origins.unreadable = parts[first];
+    first += count;
+  }
+  return origins;
+}
+
+bool takes_origin_list(const EventKind& event, std::string_view key, std::uint32_t rules_version) {
+  return (key == kOriginKey || key == "origins") && has_feature(rules_version, RulesFeature::kOriginSets) &&
+         field_named(*event.type, "origins") != nullptr;
+}
+
+std::optional<Error> read_origin_cell(const std::string& cell, const EventKind& event,
+                                      const ParticipantNames& participants, SheetReading& reading,
+                                      boost::json::object& fields) {
+  const OriginCell origins = parse_origin_cell(cell, participants, reading.map.values);
+  if (!origins.unreadable.empty()) {
+    fields[kOriginKey] = cell;
+    return unknown_value({.label = {}, .key = std::string(kOriginKey)}, origins.unreadable, "unknown_country", reading);
+  }
+  const bool is_issue = field_named(*event.type, kOriginKey) != nullptr;
+  if (is_issue && origins.codes.size() == 1 && !origins.has_unknown)
+    fields[kOriginKey] = *origins.codes.begin();
+  else if (!origins.codes.empty())
+    fields["origins"] = boost::json::value_from(origins.codes);
+  if (origins.has_unknown || (!is_issue && origins.codes.empty())) fields["unknown_origin"] = true;
+  return std::nullopt;
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,31 @@
+// Builds the cert.record of a row in a register of imports. Only the ledger knows whether the exporter is connected, so
+// every row gets one (ImportLine::printed), and its errors count only if the certificate must be recorded. Not
+// thread-safe.
+#pragma once
+
+#include <memory>
+
+#include "node/registers/import_line.h"
+#include "node/registers/mapping/register_map.h"
+
+namespace kimberlite::registers {
+
+class PrintedRows {
+ public:
+  /// REQUIRES: `map` outlives this object.
+  explicit PrintedRows(const RegisterMap& map);
+
+  /// Returns the line that all rows share if the register lacks a necessary column, or null. Its fault names them.
+  [[nodiscard]] const std::shared_ptr<ImportLine>& missing_columns() const { return missing_columns_; }
+  /// Copies the fields that the record shares with the receipt, such as the number. A received figure is also the
+  /// printed one, unless the register has a column for that. REQUIRES: neither line is parsed yet.
+  void share_fields(const ImportLine& receipt, ImportLine& printed) const;
+  /// Rejects the line if its rows leave a necessary cell empty. Call it after all rows of a certificate are joined.
+  void check_filled(ImportLine& printed) const;
+
+ private:
+  const RegisterMap& map_;
+  std::shared_ptr<ImportLine> missing_columns_;
+};
+
+}  // namespace kimberlite::registers
