@@ -4,7 +4,7 @@
     summary.py height NODE < STATUS   print the final height of NODE; fail if the node did not respond
     summary.py compare FOLDER         succeed if all nodes agree in FOLDER/status.json and FOLDER/checkpoint-*.txt
     summary.py all FOLDER SCENARIO LAST VICTIM KILL_AFTER RESTART_AFTER
-                                      summarize the whole run; the arguments are the variables of the same names in `run`
+                                      summarize the whole run; the arguments are variables of `run`
 """
 
 import collections
@@ -112,8 +112,10 @@ def print_all(folder, scenario, last, victim, kill_after, restart_after):
     rows = [
         ("certificates issued", "cert.issue"),
         ("parcels shipped", "cert.ship"),
+        ("printed certificates recorded on arrival", "cert.record"),
         ("parcels arrived", "cert.arrive"),
         ("receipts confirmed by the importing office", "receipt.confirm"),
+        ("import confirmations recorded from paper", "receipt.record"),
         ("parcels refused by the importing office", "receipt.refuse"),
         ("certificates voided", "cert.void"),
         ("co-approvals of certificates", "cert.coapprove"),
