@@ -44,9 +44,9 @@ Result<TimeMs> requested_time(const Context& context, const ClientConfig& config
   return TimeMs{status.ledger_time_ms()};
 }
 
-std::string powers_of(ledger::MembershipStatus membership_status, bool is_chair) {
+std::string powers_of(ledger::MembershipStatus membership_status, bool is_connected, bool is_chair) {
   std::string powers = ledger::may_trade(membership_status) ? "trades" : "";
-  if (membership_status < ledger::MembershipStatus::kWithdrawn &&
+  if (is_connected && membership_status < ledger::MembershipStatus::kWithdrawn &&
       membership_status != ledger::MembershipStatus::kNotAdmitted)
     powers += powers.empty() ? "decides" : ", decides";
   return is_chair ? powers + ", presides" : powers;
@@ -70,13 +70,18 @@ ExitCode show_membership(const Context& context, const std::string& day) {
 
   Table table({"code", "name", "status", "powers"});
   std::uint64_t member_count = 0;
+  std::uint64_t unconnected_count = 0;
   read = for_each_parsed_record<v1::ParticipantRecord>(
       context, *config, "participant/", [&](const v1::ParticipantRecord& one) {
         const ledger::MembershipStatus membership_status =
             ledger::membership_status_at(one, measures[one.code()], *time);
         if (membership_status == ledger::MembershipStatus::kNotAdmitted) return;
-        member_count += membership_status < ledger::MembershipStatus::kWithdrawn ? 1 : 0;
-        const std::string powers = powers_of(membership_status, ledger::chair_at(chair, *time) == one.code());
+        const bool is_member = membership_status < ledger::MembershipStatus::kWithdrawn;
+        const bool is_connected = !one.unconnected() && one.connected_ms() <= time->value;
+        member_count += is_member ? 1 : 0;
+        unconnected_count += is_member && !is_connected ? 1 : 0;
+        const std::string powers =
+            powers_of(membership_status, is_connected, ledger::chair_at(chair, *time) == one.code());
         const std::string name(ledger::membership_status_name(membership_status));
         // A participant whose withdrawal is pending is still a member. The record does not state since when the
         // withdrawal has been pending, so the list for another day omits it.
@@ -86,15 +91,19 @@ ExitCode show_membership(const Context& context, const std::string& day) {
         if (context.options.json) {
           json::object row{{"code", one.code()}, {"name", one.name()}, {"standing", name}, {"powers", powers}};
           if (withdraws) row["withdraws"] = end;
+          if (!is_connected) row["unconnected"] = true;
           context.out << row << '\n';
         } else {
-          table.add({one.code(), one.name(), withdraws ? name + ", withdraws at " + end : name, powers});
+          const std::string status = is_connected ? name : name + ", not connected";
+          table.add({one.code(), one.name(), withdraws ? status + ", withdraws at " + end : status, powers});
         }
       });
   if (!read) return context.report(read.error());
   if (context.options.json) return ExitCode::kOk;
   table.print(context.out);
-  context.out << '\n' << format_count(member_count) << " participants at " << format_time(*time) << '\n';
+  context.out << '\n' << format_count(member_count) << " participants at " << format_time(*time);
+  if (unconnected_count > 0) context.out << ", " << format_count(unconnected_count) << " not connected";
+  context.out << '\n';
   return ExitCode::kOk;
 }
 

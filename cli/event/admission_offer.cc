@@ -1,10 +1,13 @@
 #include "cli/event/admission_offer.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <utility>
 #include <vector>
 
 #include "cli/home/files.h"
 #include "cli/network/founding.h"
+#include "cli/network/participant_list.h"
 #include "cli/nodes/any_node.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/decimal.h"
@@ -26,6 +29,12 @@ Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arg
   TRY_ASSIGN(const auto offer_text, read_file(file, kOfferFileBytesMax));
   TRY_ASSIGN(const auto offer, read_offer(offer_text, file));
   const v1::GenesisParticipant& own = offer.participants(0);
+  if (const ShippedParticipant* shipped = find_shipped_participant(own.code());
+      shipped != nullptr && shipped->code == arguments.first && own.code() != arguments.first)
+    return fail(Reason::BAD_REQUEST, file,
+                absl::StrCat("this offer uses the code ", own.code(), ", but a motion admits the ", shipped->name,
+                             " as ", shipped->code, ". Ask for a new offer with the code ", shipped->code,
+                             " and --prefix ", shipped->prefix, "."));
   if (own.code() != arguments.first)
     return fail(Reason::BAD_REQUEST, file,
                 "this offer is from " + own.code() + ", not from " + arguments.first +
@@ -49,8 +58,14 @@ Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arg
   fill_list("--first-office", keys_of(own.bodies()));
   fill_list("--first-trader", keys_of(own.traders()));
   std::vector<std::string> stock;
-  for (const v1::GenesisLot& lot : offer.lots())
-    stock.push_back(lot.lot() + ":" + lot.origin() + ":" + format_hundredths(lot.weight_centicarats()));
+  std::vector<std::string> stock_origins;
+  for (const v1::GenesisLot& lot : offer.lots()) {
+    stock.push_back(absl::StrCat(lot.lot(), ":", lot.origin(), ":", format_hundredths(lot.weight_centicarats())));
+    for (const std::string& origin : lot.origins()) stock_origins.push_back(absl::StrCat(lot.lot(), ":", origin));
+    if (lot.unknown_origin()) stock_origins.push_back(lot.lot() + ":");
+  }
+  // Typed lots replace the offer's lots, and so their origins too.
+  if (arguments.lists["--stock"].empty()) fill_list("--stock-origin", std::move(stock_origins));
   fill_list("--stock", std::move(stock));
   return proofs_in_offer(offer_text, offer);
 }

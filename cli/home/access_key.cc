@@ -61,7 +61,8 @@ std::optional<int> key_preference(const std::filesystem::path& file) {
 
 bool is_founder(const v1::Genesis& genesis, const std::string& party) {
   return std::ranges::any_of(genesis.participants(), [&](const auto& participant) {
-    return participant.code() == party && participant.admitted_ms() <= genesis.genesis_time_ms();
+    return participant.code() == party && !participant.unconnected() &&
+           participant.admitted_ms() <= genesis.genesis_time_ms();
   });
 }
 

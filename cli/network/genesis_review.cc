@@ -242,6 +242,7 @@ std::string old_rules_warning(const v1::Genesis& genesis) {
 }
 
 std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis) {
+  if (genesis.clock() == v1::CLOCK_REPLAY) return {};
   std::vector<std::string> warnings;
   for (const auto& participant : genesis.participants()) {
     if (!participant.unconnected() ||

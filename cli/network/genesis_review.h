@@ -31,6 +31,7 @@ Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis
 std::string old_rules_warning(const v1::Genesis& genesis);
 
 /// Returns a warning for each unconnected participant whose trade may be restricted although no measure names it.
+/// Returns none for a replay network, which carries no real trade and may be set in another year.
 std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis);
 
 /// Prints every field of the document, a summary, the differences from the defaults and the fingerprint. Each

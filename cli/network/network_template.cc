@@ -347,7 +347,7 @@ void add_shipped_participants(v1::Genesis& genesis) {
     participant.set_role(shipped.role);
     participant.set_admitted_ms(shipped.admitted_day * kDayMs);
     participant.set_unconnected(true);
-    if (!has_prefix(genesis, shipped.code)) add_prefix(genesis, shipped.code, participant);
+    if (!has_prefix(genesis, shipped.code)) add_prefix(genesis, shipped.prefix, participant);
     for (const std::string& code : shipped.territories) {
       auto& territory = *genesis.add_territories();
       territory.set_territory(code);

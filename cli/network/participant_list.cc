@@ -25,7 +25,8 @@ std::vector<ShippedParticipant> parse_participant_list() {
     const toml::table& entry = *value.as_table();
     ShippedParticipant& participant = list.emplace_back();
     participant.code = code.str();
-    participant.former_code = entry["former_code"].value_or("");
+    participant.other_code = entry["other_code"].value_or("");
+    participant.prefix = entry["prefix"].value_or(participant.code);
     participant.name = entry["name"].value_or("");
     participant.role = entry["role"].value_or("");
     participant.member_states = entry["member_states"].value_or(1U);
@@ -46,7 +47,7 @@ const std::vector<ShippedParticipant>& shipped_participants() {
 
 const ShippedParticipant* find_shipped_participant(std::string_view code) {
   const auto found = std::ranges::find_if(shipped_participants(), [&](const ShippedParticipant& one) {
-    return one.code == code || (!code.empty() && one.former_code == code);
+    return one.code == code || (!code.empty() && one.other_code == code);
   });
   return found == shipped_participants().end() ? nullptr : &*found;
 }
@@ -54,7 +55,7 @@ const ShippedParticipant* find_shipped_participant(std::string_view code) {
 std::vector<ShippedParticipant> shipped_participants_except(const std::set<std::string>& taken, TimeMs time) {
   std::vector<ShippedParticipant> others;
   for (const ShippedParticipant& one : shipped_participants()) {
-    if (taken.contains(one.code) || (!one.former_code.empty() && taken.contains(one.former_code)) ||
+    if (taken.contains(one.code) || (!one.other_code.empty() && taken.contains(one.other_code)) ||
         one.admitted_day > day_of(time))
       continue;
     std::erase_if(others.emplace_back(one).territories, [&](const std::string& code) { return taken.contains(code); });

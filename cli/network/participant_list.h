@@ -19,8 +19,9 @@ inline constexpr std::string_view kParticipantListYear = "2026";
 extern const std::string_view kParticipantListFile;
 
 struct ShippedParticipant {
-  std::string code;  ///< also the prefix of its certificate numbers
-  std::string former_code;
+  std::string code;
+  std::string other_code;  ///< another code under which a network may know it; usually empty
+  std::string prefix;
   std::string name;
   std::string role;
   std::uint32_t member_states = 1;
@@ -32,7 +33,7 @@ struct ShippedParticipant {
 /// Returns the list, ordered by code.
 const std::vector<ShippedParticipant>& shipped_participants();
 
-/// Returns the list's entry with this code or former code, or null.
+/// Returns the list's entry with this code or other code, or null.
 const ShippedParticipant* find_shipped_participant(std::string_view code);
 
 /// Returns the participants that had been admitted by `time` and whose codes are not `taken`. Their territories omit

@@ -1,14 +1,19 @@
 #include "cli/terminal/message_fields.h"
 
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 #include <google/protobuf/unknown_field_set.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/roll.pb.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/event.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
@@ -26,11 +31,40 @@ constexpr std::string_view kUnreadableText =
 constexpr std::string_view kNotSetText = "(not set)";
 constexpr std::string_view kNoEntryText = "(none)";
 
+/// Returns every field of a listed participant on one line, with the defaults that the rules apply.
+std::string listed_participant_text(const v1::UnconnectedParticipant& listed) {
+  return absl::StrCat(listed.name(), "; ", listed.role(), "; ", listed.member_states(),
+                      listed.member_states() == 1 ? " state" : " states", "; admitted ",
+                      listed.admitted_day() == 0 ? "when listed" : format_date(listed.admitted_day()), "; prefix ",
+                      listed.prefix().empty() ? listed.code() : listed.prefix(), " with ",
+                      listed.digits() == 0 ? kNumberDigits : listed.digits(), " digits");
+}
+
+/// Gives each participant, and each participant's territories, one line, because a listing can have 100 of each. An
+/// entry with data that this release cannot decode keeps all its fields, so that the signer sees the warning.
+void shorten_listing(const v1::ParticipantAddUnconnected& listing, json::object& fields) {
+  json::array& participants = fields.at("participants").as_array();
+  for (int index = 0; index < listing.participants_size(); ++index) {
+    json::object& entry = participants.at(static_cast<std::size_t>(index)).as_object();
+    if (entry.contains(kUnreadableKey)) continue;
+    entry.clear();
+    entry[listing.participants(index).code()] = listed_participant_text(listing.participants(index));
+  }
+  const auto is_unreadable = [](const json::value& entry) { return entry.as_object().contains(kUnreadableKey); };
+  if (listing.territories().empty() || std::ranges::any_of(fields.at("territories").as_array(), is_unreadable)) return;
+  std::map<std::string, std::vector<std::string>> held;
+  for (const v1::HeldTerritory& one : listing.territories()) held[one.participant()].push_back(one.territory());
+  json::object& territories = fields.at("territories").emplace_object();
+  for (const auto& [code, codes] : held) territories[code] = absl::StrJoin(codes, " ");
+}
+
 json::object all_event_fields(const v1::Event& event) {
   const auto content = open_event(event);
   if (!content) return {{kUnreadableKey, kUnreadableText}};
   json::object fields{{"action", content->kind->name}};
   for (const auto& [name, value] : all_fields(*content->message)) fields[name] = value;
+  if (const auto* listing = dynamic_cast<const v1::ParticipantAddUnconnected*>(content->message))
+    shorten_listing(*listing, fields);
   return fields;
 }
 

@@ -1,0 +1,212 @@
+#include "cli/event/membership_fields.h"
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "cli/network/participant_list.h"
+#include "cli/nodes/any_node.h"
+#include "cli/nodes/record_pages.h"
+#include "kimberlite/v1/roll.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+#include "proto/base/printable.h"
+#include "proto/text/message_json.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr const char* kListingArgument = "PARTICIPANTS";
+constexpr const char* kListAllFlag = "--all";
+constexpr const char* kListingEntryForm = "CODE:NAME:STATES:ROLE:ADMITTED:PREFIX:DIGITS";
+constexpr std::array<std::string_view, 7> kListingEntryKeys{"code",          "name",   "member_states", "role",
+                                                            "admitted_date", "prefix", "digits"};
+
+json::object shipped_entry(const ShippedParticipant& shipped) {
+  return {{"code", shipped.code},
+          {"name", shipped.name},
+          {"member_states", shipped.member_states},
+          {"role", shipped.role},
+          {"admitted_date", format_date(shipped.admitted_day)},
+          {"prefix", shipped.prefix}};
+}
+
+/// Parses one typed entry, and fills its omitted parts from the shipped list.
+Result<json::object> typed_listing_entry(const std::string& typed, TimeMs ledger_time) {
+  std::vector<std::string> parts = absl::StrSplit(typed, ':');
+  for (std::string& part : parts) absl::StripAsciiWhitespace(&part);
+  if (parts.size() > kListingEntryKeys.size() || parts.front().empty())
+    return fail(Reason::BAD_REQUEST, kListingArgument,
+                absl::StrCat(quoted_excerpt(typed), " does not have the form ", kListingEntryForm,
+                             ". Begin with the code, and omit the parts that you do not need."));
+  parts.front() = normalize_code(field_option(*v1::UnconnectedParticipant::descriptor()->field(0)), parts.front());
+  json::object entry{{"member_states", 1}, {"role", "both"}};
+  if (const ShippedParticipant* shipped = find_shipped_participant(parts.front())) {
+    entry = shipped_entry(*shipped);
+    if (shipped->admitted_day > day_of(ledger_time)) entry.erase("admitted_date");
+  }
+  for (std::size_t index = 0; index < parts.size(); ++index)
+    if (!parts[index].empty()) entry[kListingEntryKeys.at(index)] = parts[index];
+  if (!entry.contains("name"))
+    return fail(Reason::BAD_REQUEST, kListingArgument,
+                absl::StrCat(quoted_excerpt(parts.front()), " is not the code of a participant of ",
+                             std::string(kParticipantListYear), ". Check the code, or add a name, as in CODE:NAME."));
+  return entry;
+}
+
+/// Fails if the ledger knows the participant under its other code, as it may know the European Union as EU.
+Result<void> check_no_other_code(const std::string& code, const std::set<std::string>& taken) {
+  const ShippedParticipant* shipped = find_shipped_participant(code);
+  if (shipped == nullptr || shipped->other_code.empty() || !taken.contains(shipped->other_code)) return {};
+  return fail(
+      Reason::BAD_REQUEST, kListingArgument,
+      absl::StrCat(shipped->name, " is already on the ledger as ", shipped->other_code, ". Remove it from the list."));
+}
+
+/// Calls `visit` with the id and the parsed value of each record under `prefix`.
+template <typename Record, typename Visit>
+Result<void> visit_ledger_records(const LedgerConnection& ledger, const std::string& prefix, const Visit& visit) {
+  return for_each_record(ledger.config, ledger.context.timeout_ms(), prefix,
+                         [&](const std::string& key, const std::string& value) {
+                           if (Record record; record.ParseFromString(value)) visit(key.substr(prefix.size()), record);
+                           return true;
+                         });
+}
+
+/// Returns the participant that holds a prefix or territory at `time`, or "".
+std::string holder_at_time(const v1::DatedRegister& dated, TimeMs time) {
+  for (const v1::DatedHolder& holder : dated.holders())
+    if (holder.from_ms() <= time.value && (holder.to_ms() == 0 || holder.to_ms() > time.value))
+      return holder.participant();
+  return "";
+}
+
+/// Returns the codes that --all must not list. They include former participants and the targets of removals, because
+/// listing one would make it a member again.
+Result<std::set<std::string>> codes_on_ledger(const LedgerConnection& ledger) {
+  std::set<std::string> taken;
+  const auto take = [&](const std::string& code, const auto&) { taken.insert(code); };
+  TRY(visit_ledger_records<v1::ParticipantRecord>(ledger, "participant/", take));
+  TRY(visit_ledger_records<v1::ObserverRecord>(ledger, "observer/", take));
+  const auto take_if_held = [&](const std::string& code, const v1::DatedRegister& dated) {
+    if (!holder_at_time(dated, ledger.ledger_time).empty()) taken.insert(code);
+  };
+  TRY(visit_ledger_records<v1::DatedRegister>(ledger, "territory/", take_if_held));
+  const auto take_if_removed = [&](const std::string&, const v1::MeasureRecord& measure) {
+    if (measure.kind() == v1::MEASURE_KIND_REMOVAL && measure.to_ms() == 0) taken.insert(measure.target());
+  };
+  TRY(visit_ledger_records<v1::MeasureRecord>(ledger, "measure/", take_if_removed));
+  return taken;
+}
+
+Result<void> complete_listing(const LedgerConnection& ledger, const EventArguments& arguments, json::object& fields) {
+  ListingRequest request{.entries = arguments.lists.at(kListingArgument),
+                         .all = arguments.switches.at(kListAllFlag),
+                         .taken = {},
+                         .ledger_time = ledger.ledger_time};
+  if (ledger.is_online) {
+    TRY_ASSIGN(auto taken, codes_on_ledger(ledger));
+    request.taken = std::move(taken);
+  } else if (request.all) {
+    return fail(Reason::UNAVAILABLE, kListAllFlag,
+                "no node responded, so the participants that the ledger lacks are unknown. Try again, or name each "
+                "participant.");
+  }
+  TRY(fill_listing(request, fields));
+  for (const json::value& entry : fields.at("participants").get_array())
+    if (const std::string caution = listing_caution(text_at(entry.get_object(), "code")); !caution.empty())
+      ledger.context.err << "warning: " << caution << '\n';
+  return {};
+}
+
+/// If the admission connects a listed participant, keeps its prefix and tells the signer.
+Result<void> complete_connection(const LedgerConnection& ledger, json::object& fields) {
+  const std::string code = text_at(fields, "code");
+  TRY_ASSIGN(const auto value, call_any_node(ledger.config, ledger.context.timeout_ms(),
+                                             [&](NodeClient& node) { return node.value("participant/" + code); }));
+  v1::ParticipantRecord listed;
+  if (!value || !listed.ParseFromString(*value) || !listed.unconnected() || listed.withdrawn_ms() != 0) return {};
+  std::set<std::string> prefixes;
+  const auto note_own = [&](const std::string& prefix, const v1::DatedRegister& dated) {
+    if (holder_at_time(dated, ledger.ledger_time) == code) prefixes.insert(prefix);
+  };
+  TRY(visit_ledger_records<v1::DatedRegister>(ledger, "prefix/", note_own));
+  if (!fields.contains("prefix") && !prefixes.empty() && !prefixes.contains(code)) fields["prefix"] = *prefixes.begin();
+  std::ostream& err = ledger.context.err;
+  err << code << " is listed as not connected, so this admission connects it. It keeps its admission date, its "
+      << "territories and its prefix " << absl::StrJoin(prefixes, ", ") << ".\n";
+  if (const std::string stated = text_at(fields, "member_states");
+      !stated.empty() && stated != std::to_string(listed.member_states()))
+    err << "warning: the number of member states of " << code << " changes from " << listed.member_states() << " to "
+        << printable(stated) << ". To keep it, add --member-states " << listed.member_states() << ".\n";
+  return {};
+}
+
+}  // namespace
+
+void add_listing_arguments(CLI::App& command, EventArguments& arguments) {
+  command.remove_option(command.get_option(kListingArgument));
+  command.add_option(kListingArgument, arguments.lists[kListingArgument],
+                     absl::StrCat("Participants to list, each as ", kListingEntryForm, ". For a participant of ",
+                                  std::string(kParticipantListYear),
+                                  ", the code is enough. Any other also needs a name, and by default is one state with "
+                                  "the role both, admitted today, whose numbers have its code and 7 digits"));
+  command.add_flag(kListAllFlag, arguments.switches[kListAllFlag],
+                   absl::StrCat("Also list every participant of ", std::string(kParticipantListYear),
+                                " that the ledger has never had"));
+}
+
+Result<void> fill_listing(const ListingRequest& request, json::object& fields) {
+  json::array participants;
+  json::array territories = fields.contains("territories") ? fields.at("territories").get_array() : json::array();
+  std::set<std::string> taken = request.taken;
+  for (const json::value& held : territories) taken.insert(text_at(held.get_object(), "territory"));
+  std::set<std::string> typed_codes;
+  for (const std::string& typed : request.entries) {
+    TRY_ASSIGN(auto entry, typed_listing_entry(typed, request.ledger_time));
+    if (const auto [code, is_new] = typed_codes.insert(text_at(entry, "code")); !is_new)
+      return fail(Reason::BAD_REQUEST, kListingArgument, *code + " appears twice. Remove one of its entries.");
+    TRY(check_no_other_code(text_at(entry, "code"), request.taken));
+    participants.push_back(std::move(entry));
+  }
+  taken.insert(typed_codes.begin(), typed_codes.end());
+  if (request.all)
+    for (const ShippedParticipant& shipped : shipped_participants_except(taken, request.ledger_time))
+      participants.push_back(shipped_entry(shipped));
+  if (participants.empty())
+    return fail(Reason::BAD_REQUEST, kListingArgument,
+                request.all ? "the ledger already has every participant that --all would list. To add another or to "
+                              "correct one, name it."
+                            : "no participant was given. Name each one, such as AO, or add --all.");
+  for (const json::value& entry : participants) {
+    const std::string code = text_at(entry.get_object(), "code");
+    const ShippedParticipant* shipped = find_shipped_participant(code);
+    if (shipped == nullptr) continue;
+    for (const std::string& territory : shipped->territories)
+      if (!taken.contains(territory))
+        territories.push_back(json::object{{"territory", territory}, {"participant", code}});
+  }
+  fields["participants"] = std::move(participants);
+  fields["territories"] = std::move(territories);
+  return {};
+}
+
+Result<void> complete_membership_fields(const LedgerConnection& ledger, const EventVerb& verb,
+                                        const EventArguments& arguments, json::object& fields) {
+  if (verb.event->name == "participant.add_unconnected") return complete_listing(ledger, arguments, fields);
+  if (verb.event->name == "participant.admit" && ledger.is_online) return complete_connection(ledger, fields);
+  return {};
+}
+
+}  // namespace kimberlite::cli
