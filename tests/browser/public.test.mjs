@@ -1,12 +1,13 @@
 // Tests the public page on a slow connection and offline: what an anonymous user learns from a certificate's QR code.
 import assert from 'node:assert/strict';
-import {createPrivateKey, createPublicKey, generateKeyPairSync, sign} from 'node:crypto';
+import {createPrivateKey, generateKeyPairSync, sign} from 'node:crypto';
 import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
 import {FaultProxy} from './fault_proxy.mjs';
 import {issue, keyFile, nodes, send} from './office.mjs';
+import {rawPublicKey, signedBy} from './qr_code.mjs';
 
 const number = 'IN-0000021';
 const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
@@ -30,26 +31,10 @@ after(async () => {
   await proxy?.stop().catch(() => undefined);
 });
 
-const rawPublicKey = (key) => createPublicKey(key).export({format: 'der', type: 'spki'}).subarray(-32);
-
 function privateKey(file) {
   const [, seed] = /^kimberlite-key-v1 (\S+)/m.exec(readFileSync(file, 'utf8'));
   const pkcs8 = Buffer.concat([Buffer.from('302e020100300506032b657004220420', 'hex'), Buffer.from(seed, 'base64')]);
   return createPrivateKey({key: pkcs8, format: 'der', type: 'pkcs8'});
-}
-
-/// Re-signs a QR code's envelope with `key`, after applying `change` to its payload. The key and signature follow the
-/// payload.
-function signedBy(key, seal, change = (payload) => payload) {
-  const envelope = Buffer.from(seal, 'base64url');
-  const tail = 2 + 32 + 2 + 64;
-  const payload = change(Buffer.from(envelope.subarray(3, -tail)));
-  const signature = sign(null, Buffer.concat([Buffer.from('kimberlite/v1/envelope-signature\n'), payload]), key);
-  return Buffer
-      .concat([
-        envelope.subarray(0, 3), payload, Buffer.from([0x12, 32]), rawPublicKey(key), Buffer.from([0x1a, 64]), signature
-      ])
-      .toString('base64url');
 }
 
 /// Registers a new exporting office of India, and returns its key.

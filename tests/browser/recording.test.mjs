@@ -1,0 +1,311 @@
+// Tests trade with participants that are not connected: the border check, recording and confirming a printed
+// certificate, duplicates, re-exports with their origins, steps on the other side's behalf, and a contest. The network
+// replays time, so that a motion can connect Angola.
+import assert from 'node:assert/strict';
+import {generateKeyPairSync} from 'node:crypto';
+import {writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {after, before, test} from 'node:test';
+
+import {Browser} from './browser.mjs';
+import {startNetwork} from './own_network.mjs';
+import {signedBy} from './qr_code.mjs';
+
+const number = 'AO-0000123';
+const [ours, theirs] = [`${number}-IN`, `${number}-AE`];
+const manyOrigins = 'AO AU BR CA CD CF CG CM GN GY LR LS ML NA RU SL TG TZ VE ZA'.split(' ');
+let browser, network, office;
+
+const unconnected = (code, name) =>
+    `\n[[participants]]\ncode = "${code}"\nname = "${name}"\nrole = "producer"\nconnected = false\n`;
+
+before(async () => {
+  network = startNetwork(
+      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
+          unconnected('AO', 'Angola') + unconnected('NA', 'Namibia'));
+  office = await import('./office.mjs');
+  browser = await Browser.open();
+});
+after(async () => {
+  await browser?.close();
+  network?.bash('stop_network "$1"');
+});
+
+const open = (path) => browser.go(`http://${network.nodes.IN}/${path}`);
+const signIn = (code, key = `body-${code}-AUTHORITY`) => browser.signIn(network.nodes.IN, office.keyFile(code, key));
+const certificate = async (id) => (await office.rowsAt(network.nodes.IN, `certificates?number=${id}`))[0];
+const valueOf = (name) => browser.run('return document.querySelector(`[name="${arguments[0]}"]`).value', name);
+const goods = (carats) => ({carats, usd: '9000.00', parcels: 1, hs: [{hs: '710231', carats, usd: '9000.00'}]});
+
+async function textOf(selector) {
+  await browser.find(selector);
+  return browser.run('return document.querySelector(arguments[0]).innerText', selector);
+}
+async function fill(fields) {
+  for (const [name, value] of Object.entries(fields)) await browser.type(`main [name="${name}"]`, value);
+}
+async function preview() {
+  await browser.press('Go on');
+  await browser.see('This is what you sign');
+  return textOf('.preview');
+}
+/// Returns the suggestions of a field, each as "value label".
+async function suggestions(name) {
+  await browser.click(`[name=${name}]`);
+  await browser.find(`[name=${name}][list]`);
+  return browser.run(
+      'return [...document.querySelector(arguments[0]).list.options].map((one) => `${one.value} ${one.text}`)',
+      `[name=${name}]`);
+}
+async function fillRecord() {
+  await fill({weight_centicarats: '300', value_cents: '27000', parcels: '1', origins: 'Angola, NA'});
+  await browser.choose('hs_lines[0].code', '710231');
+  await browser.choose('issue_day', '2007-03-01');
+}
+
+test('the public check is neutral about an unconnected exporter', async () => {
+  await open(`#${number}`);
+  assert.match(await textOf('.verdict.grey'), /NOT ON THIS LEDGER[^]*Angola/);
+  assert.doesNotMatch(await browser.text(), /Record printed certificate/);
+  await browser.click('#unconnected summary');
+  assert.match(await textOf('#unconnected'), /Angola · Namibia/);
+  await browser.press('Angola');
+  await browser.see('This participant is not connected to this ledger.');
+});
+
+test('an importing officer goes from the check to the record, and on to the receipt', async () => {
+  await signIn('IN');
+  await open('#ao 0000123');
+  await browser.press('Record printed certificate');
+  await browser.find('form.event');
+  assert.deepEqual([await valueOf('number'), await valueOf('exporter')], [number, 'AO']);
+  assert.deepEqual(await suggestions('exporter'), ['AO Angola: not connected', 'NA Namibia: not connected']);
+  await fillRecord();
+  assert.match(await preview(), /Record printed certificate → arrived/);
+  await browser.press('Sign');
+  await browser.find('[name=receipt_day]');
+  assert.match(await preview(), /Confirm receipt → received and confirmed/);
+  await browser.press('Sign');
+  await browser.see('The importer vouches for the receipt.');
+  await browser.see('Checked in this browser');
+  assert.match(await textOf('#vouching'), /Only the importer vouches for this certificate/);
+  assert.match(await textOf('.steps li'), /on behalf of another participant \(Angola\)/);
+  assert.match(await browser.text(), /mixed: Angola, Namibia/);
+});
+
+test('the printed number finds the record, of which only the receipt can be printed', async () => {
+  await open(`certificate/${number}`);
+  await browser.see(ours);
+  await browser.press('The importing authority’s part');
+  assert.equal(await textOf('.sheet .number-large'), number);
+  await open(`paper/${ours}`);
+  await browser.see('This certificate cannot be printed');
+  assert.equal(await browser.run('return document.querySelector(".sheet")'), null);
+  await browser.type('[role=search] input', 'ao 0000123 in');
+  await browser.press('Find');
+  await browser.see(`Recorded from the printed certificate ${number}.`);
+});
+
+test('a second record of the number is held, and its receipt needs a cause', async () => {
+  await signIn('AE');
+  await open(`import/${number}`);
+  await fillRecord();
+  assert.match(await preview(), new RegExp(`→ held[^]*already been presented: ${ours}`));
+  await browser.press('Sign');
+  assert.match(await textOf('#presented-twice'), new RegExp(`${ours}[^]*${theirs}`));
+  await browser.press('Confirm receipt');
+  await browser.press('Go on');
+  await browser.see('“cause” was left empty.');
+  await fill({cause: 'Angola says that ours is genuine'});
+  assert.match(await preview(), /received and confirmed/);
+  await open(`certificate/${number}`);
+  assert.match(await textOf('.verdict.red'), /PRESENTED TWICE/);
+  assert.match(await textOf('#records'), new RegExp(`${ours}[^]*${theirs}`));
+  await browser.press(theirs);
+  await browser.press('Correct the record');
+  await fill({weight_centicarats: '301', cause: 'misread'});
+  assert.match(await preview(), /not industrial · 301\.00 carats/);
+  await browser.press('Void the record');
+  await fill({cause: 'a typing error'});
+  await preview();
+  await browser.click('.final input');
+  await browser.press('Sign');
+  await browser.see('record voided');
+});
+
+test('a register records and confirms, but never confirms goods on hold', async () => {
+  office.send('BW', {action: 'cert.record', number: 'NA-0000002', issue_date: '2007-03-01', ...goods('50.00')});
+  const file = join(network.home, 'imports.csv');
+  writeFileSync(file, [
+    'Certificate number,Exporter,Date of issue,Date of receipt,Country of origin,Carats,Value in US dollars,Parcels,HS code',
+    'NA-0000001,Namibia,2007-03-01,2007-03-05,NA,100.00,9000.00,1,710231',
+    'NA-0000002,Namibia,2007-03-01,2007-03-05,NA,50.00,4500.00,1,710231'
+  ].join('\n'));
+  await signIn('IN');
+  await browser.press('Record printed certificate');
+  await browser.type('#register', file);
+  await browser.see('This row first records the printed certificate.');
+  await browser.press('Sign the certificates (2)');
+  await browser.see('The certificate is recorded, but the goods are held.');
+  assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
+  assert.equal((await certificate('NA-0000002-IN')).state, 'held');
+  await browser.type('#register', file);
+  await browser.see('On the ledger already: 1.');
+  assert.doesNotMatch(await browser.text(), /Sign the certificates/);
+});
+
+test('a re-export shows the origins of its sources, the importer’s ban, and the shares', async () => {
+  await signIn('EC', 'root');
+  await open('events/ban.impose/AO');
+  await fill({instrument: 'Regulation 7', hs_codes: '7102.31'});
+  await browser.click('[name=covers_exports]');
+  assert.match(await preview(), /7102\.31 not industrial\s+Also its exports\s+yes/);
+  await browser.press('Sign');
+  await browser.see('Signed and on the ledger');
+  await signIn('IN');
+  await open('new');
+  await fill({importer: 'EC', weight_centicarats: '100', value_cents: '9000', parcels: '1'});
+  await browser.choose('basis', 'reexport');
+  await browser.choose('hs_lines[0].code', '710231');
+  for (const [at, [source, carats]] of [[number, '75'], ['OPEN-IN-01', '25']].entries()) {
+    await browser.click('fieldset[data-field=sources] > button');
+    await fill({[`sources[${at}].number`]: source, [`sources[${at}].weight_centicarats`]: carats});
+  }
+  await browser.see('Origin, from these sources: mixed: Angola, Namibia, unknown origin');
+  assert.match(await textOf('#source-origins'), /bans these goods.*AO: Regulation 7/);
+  await fill({importer: 'Namibia', importer_trader: 'Côte & Fils'});
+  assert.match(await preview(), new RegExp(`${ours}[^]*COTE-FILS[^]*Angola\\s+Namibia`));
+  await browser.press('Sign');
+  const shares = await textOf('#shares');
+  assert.match(shares, /in proportion to weight[^]*Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00/);
+  assert.match(shares, /importer only\s+75\.00[^]*opening stock\s+25\.00/);
+  await browser.see('Checked in this browser');
+});
+
+test('the exporter records what an unconnected importer did', async () => {
+  office.send('IN', {action: 'cert.ship', number: 'IN-0000001', seals: ['S-1']});
+  await open('today');
+  await browser.see('import confirmations to request');
+  await browser.press('IN-0000001');
+  await browser.press('Record that the importer held the goods');
+  await fill({cause: 'a broken seal'});
+  assert.match(await preview(), /Record that the importer held the goods → held/);
+  await browser.press('Sign');
+  await browser.see('on behalf of another participant (Namibia)');
+  await browser.press('Record the import confirmation');
+  await browser.find('[name=receipt_day]');
+  await browser.choose('receipt_day', '2007-03-05');
+  await preview();
+  await browser.press('Sign');
+  await browser.see('Only the exporter vouches for the receipt.');
+  await open('paper/IN-0000001?receipt');
+  await browser.see('This receipt cannot be printed');
+});
+
+test('a certificate with twenty origins and an unknown part fits on one page', async () => {
+  const source = 'NA-0000020';
+  const record = {number: source, issue_date: '2007-03-01', origins: manyOrigins, unknown_origin: true};
+  office.send('IN', {action: 'cert.record', ...record, ...goods('80.00')});
+  office.send('IN', {action: 'receipt.confirm', number: source});
+  const sources = [{number: source, carats: '80.00'}];
+  office.send(
+      'IN',
+      {action: 'cert.issue', number: 'IN-0000002', importer: 'BW', basis: 'reexport', sources, ...goods('80.00')});
+  await certificate('IN-0000002');
+  await open('paper/IN-0000002');
+  const origins = (await textOf('.sheet .origins dd')).split(', ');
+  assert.deepEqual([origins.length, origins[0], origins[20]], [21, 'mixed: Angola', 'unknown origin']);
+  assert.equal((await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
+});
+
+test('the neutral verdict does not hide a forged QR code', async () => {
+  const code = await browser.run('return new URL(document.querySelector("img.code").src).searchParams.get("text")');
+  const renumber = (payload) => {
+    payload.write('AO-0000999', payload.indexOf('IN-0000002'));
+    return payload;
+  };
+  await open(`#AO-0000999.${signedBy(generateKeyPairSync('ed25519').privateKey, code.split('.').pop(), renumber)}`);
+  assert.match(await textOf('.verdict.red'), /FORGED[^]*never took the certificate/);
+});
+
+test('production is traced back to the licence', async () => {
+  const mined = {number: 'BW-0000001', importer: 'IN', basis: 'production', origin: 'BW', zone: 'BW-ORAPA'};
+  for (const event
+           of [{
+             action: 'licence.grant',
+             id: 'BW-L-1',
+             kind: 'mine',
+             holder: 'MINE-1',
+             area: 'BW-ORAPA',
+             until_date: '2007-12-31'
+           },
+               {action: 'production.note', id: 'BW-P-1', licence: 'BW-L-1', carats: '90.00', mined_date: '2007-03-01'},
+               {action: 'cert.issue', ...mined, ...goods('60.00')},
+               {action: 'export.note', number: mined.number, sources: [{note: 'BW-P-1', carats: '60.00'}]},
+  ])
+    office.send('BW', event);
+  await certificate(mined.number);
+  await open(`certificate/${mined.number}`);
+  assert.match(await textOf('#mining'), /Production note\s+BW-P-1\s+60\.00 carats.*licence BW-L-1 · MINE-1/);
+  assert.match(await textOf('#shares'), /BW-ORAPA\s+60\.00\s+100\.00%/);
+});
+
+test('totals of an unconnected participant are partial, and roles need a connected one', async () => {
+  await open('figures?participant=AO');
+  await browser.see('Exported: 300 carats (partial)');
+  await browser.see('Imported: not known');
+  await signIn('EC', 'root');
+  await open('events/indication.raise');
+  assert.deepEqual((await suggestions('about')).map((one) => one.slice(0, 2)), ['AE', 'BW', 'EC', 'GH', 'IN']);
+});
+
+test('a participant proposes to list one that is not connected', async () => {
+  await browser.run(`
+    const list = [...document.querySelectorAll('section')].find((one) => /^Propose to all/.test(one.innerText));
+    [...list.querySelectorAll('li')].find((one) => /add_unconnected/.test(one.innerText)).firstChild.click();`);
+  const entry = (name) => `participants[0].${name}`;
+  await fill({[entry('code')]: 'ZA', [entry('name')]: 'South Africa', [entry('member_states')]: '1', decision: 'D-2'});
+  await browser.choose(entry('role'), 'both');
+  await browser.press('Go on');
+  await fill({id: 'MO-2'});
+  assert.match(await preview(), /ZA · South Africa · 1 · both/);
+});
+
+test('an exporter that has connected contests a record, and later attests it', async () => {
+  office.send('BW', {action: 'cert.record', number: 'AO-0000124', issue_date: '2007-03-01', ...goods('5.00')});
+  const offer = join(network.home, 'AO.offer');
+  office.kimberlite('offer', 'AO', '--name', 'Angola', '--role', 'producer', '--out', offer);
+  office.kimberlite(
+      'participant', 'admit', 'AO', '--offer', offer, '--decision', 'D-1', '--propose', 'MO-1', '--as', 'BW');
+  for (const code of ['BW', 'EC', 'IN']) office.kimberlite('motion', 'support', 'MO-1', '--as', code);
+  office.kimberlite('clock', 'advance', '2007-03-20T08:00:00Z');
+  office.kimberlite('motion', 'close', 'MO-1', '--result', 'adopted', '--as', 'EC');
+  office.kimberlite('motion', 'carry-out', 'MO-1', '--as', 'EC');
+  office.send('AO', {action: 'cert.contest', number: ours, cause: 'We issued 30 carats'});
+  await certificate(ours);
+
+  await signIn('IN');
+  await browser.see('We issued 30 carats');
+  await open(`#${number}`);
+  assert.match(await textOf('.verdict.red'), /CONTESTED/);
+  await open(`certificate/${ours}`);
+  await browser.press('Respond to the exporter');
+  await fill({text: 'The original states 300'});
+  await preview();
+  await browser.press('Sign');
+  await browser.see('The importer responded on');
+  await browser.see('Checked in this browser');
+  await open('new');
+  await browser.find('[name=basis]');
+  await browser.choose('basis', 'reexport');
+  await browser.until(
+      'the balance is frozen', async () => /AO-0000123-IN.*frozen/.test(await textOf('fieldset .rows')));
+
+  await signIn('AO');
+  assert.match(await textOf('main details'), /recorded certificates to attest[^]*AO-0000124-BW/);
+  await open(`certificate/${ours}`);
+  await browser.press('Attest the certificate');
+  await preview();
+  await browser.press('Sign');
+  await browser.see('The exporter vouches for this certificate.');
+});
