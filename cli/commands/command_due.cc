@@ -51,13 +51,13 @@ Result<std::vector<Row>> overdue_duties(const Context& context, const std::strin
 /// Returns the kind of an overdue duty, for the "report" key of the JSON output. The first matching case applies:
 /// - The duty concerns a record such as a motion: the record's kind.
 /// - The duty is to file a periodic report: the name of the event that files it.
-/// - The importer must record an arrival or confirm a receipt: "receipt".
+/// - The importer must record an arrival or confirm a receipt, or the exporter must record one: "receipt".
 /// - Any other duty: "certificate".
 std::string report_kind(const Row& duty) {
   if (!duty.at("record").empty()) return duty.at("record");
   const std::string& event = duty.at("event");
   if (duty.at("duty").starts_with("report of ")) return event;
-  return event == "cert.arrive" || event == "receipt.confirm" ? "receipt" : "certificate";
+  return event == "cert.arrive" || event == "receipt.confirm" || event == "receipt.record" ? "receipt" : "certificate";
 }
 
 void print_overdue(const Context& context, const std::vector<Row>& all, const std::string& day) {

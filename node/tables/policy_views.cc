@@ -25,11 +25,16 @@ constexpr TablePolicy kViewPolicies[] = {
     {"draws", kDerivedView, "number source centicarats"},
     {"duties", kPublic, "duty event next state side"},
     {"exports", kDerivedView,
-     "number exporter importer origin basis at quarter weight_centicarats state unconfirmed days_since", "value_cents"},
-    {"flows", kDerivedView, "participant flow year quarter partner certificates centicarats", "cents price_cents"},
-    {"goods", kDerivedView, "participant year hs partner certificates centicarats", "cents"},
-    {"history", kDerivedView, "number step at event by holder centicarats cause log_index public_key", "cents"},
-    {"imports", kDerivedView, "number exporter importer origin at quarter certificates weight_centicarats",
+     "number exporter importer origin basis at quarter weight_centicarats state unconfirmed days_since origins "
+     "vouched_by overdue",
+     "value_cents"},
+    {"flows", kDerivedView, "participant flow year quarter partner certificates centicarats coverage",
+     "cents price_cents"},
+    {"goods", kDerivedView, "participant year hs partner certificates centicarats coverage", "cents"},
+    {"history", kDerivedView, "number step at event by holder centicarats cause log_index public_key on_behalf_of",
+     "cents"},
+    {"imports", kDerivedView,
+     "number exporter importer origin at quarter certificates weight_centicarats origins vouched_by receipt_vouched_by",
      "value_cents"},
     {"indicators", kPublic, "indicator name unit watch ask urgent minimum benign_cause not_here"},
     {"issuing_keys", kPublic, "participant body public_key from to revoked"},
@@ -43,7 +48,8 @@ constexpr TablePolicy kViewPolicies[] = {
      "late_entry_days rule_notice_days daily_kilobytes meeting_notice_days motion_valid_days"},
     {"parcels", kDerivedView,
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
-     "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels",
+     "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
+     "origins vouched_by receipt_vouched_by printed_number",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
     {"published", kPublic,
@@ -54,9 +60,9 @@ constexpr TablePolicy kViewPolicies[] = {
     {"review_terms", kPublic, "kind report_days comment_days"},
     {"root_key_uses", kDerivedView, "participant at action public_key envelope_id"},
     {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks"},
-    {"stock", kDerivedView, "participant source partner origin since left_centicarats"},
+    {"stock", kDerivedView, "participant source partner origin since left_centicarats origins vouched_by frozen"},
     {"summary", kDerivedView,
-     "year participant mined_centicarats exports exported_centicarats imports imported_centicarats incomplete",
+     "year participant mined_centicarats exports exported_centicarats imports imported_centicarats incomplete coverage",
      "mined_cents exported_cents imported_cents"},
     {"sums_counted", kDerivedView, "what participant partner period kind certificates centicarats", "cents"},
     {"supplements", kDerivedView, "number at weight_centicarats", "value_cents"},
@@ -64,14 +70,14 @@ constexpr TablePolicy kViewPolicies[] = {
     {"today", kToday, "participant duty about due partner record event days_late next remarks"},
     {"trade", kDerivedView,
      "exporter importer quarter export_certs export_centicarats import_certs import_centicarats unconfirmed_certs "
-     "unconfirmed_centicarats overdue_certs",
+     "unconfirmed_centicarats overdue_certs export_coverage import_coverage",
      "export_cents import_cents"},
     {"usual", kAssessment, "exporter weight_centicarats", "carat_cents"},
     {"vintages", kDerivedView,
      "participant period version since until exported_certificates exported_centicarats imported_certificates "
      "imported_centicarats produced_centicarats cause log_index",
      "exported_cents imported_cents produced_cents"},
-    {"visits", kAssessment, "participant name visited planned round outstanding"},
+    {"visits", kAssessment, "participant name visited planned round outstanding connected"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
 
     // Anomalies, and one view for each indicator.
@@ -103,6 +109,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"a31", kAssessment, "indicator subject period quantity value detail"},
     {"a32", kAssessment, "indicator subject period quantity value detail"},
     {"a33", kAssessment, "indicator subject period quantity value detail observed baseline"},
+    {"a34", kAssessment, "indicator subject period quantity value detail observed baseline"},
+    {"a35", kAssessment, "indicator subject period quantity value detail first_number last_number"},
     {"anomalies", kAnomalies,
      "indicator subject period quantity value detail level observed baseline sample_size missing_carats "
      "first_number last_number"},
@@ -115,11 +123,16 @@ constexpr TablePolicy kViewPolicies[] = {
     {"search", kDerivedView,
      "found_by number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals "
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
-     "received_parcels",
+     "received_parcels origins vouched_by receipt_vouched_by printed_number",
      "value_cents received_value_cents"},
     {"trace", kDerivedView,
      "way depth number drawn_centicarats state exporter importer origin weight_centicarats received_centicarats "
-     "drawn_since_centicarats"},
+     "drawn_since_centicarats printed_number origins vouched_by receipt_vouched_by contested "
+     "presented_twice replaces continues"},
+    {"shares", kDerivedView, "number kind name origins centicarats basis_points method"},
+    {"mining_trace", kDerivedView,
+     "depth kind record drawn_by drawn_centicarats share_centicarats licence licence_kind holder zone mined "
+     "licence_revoked"},
 
     // Temporary views over the node's own refusals (refusals.cc).
     {"refusals", kLocalRefusals, "at party public_key action number reason envelope_id"},
@@ -130,8 +143,11 @@ constexpr TablePolicy kViewPolicies[] = {
     {"acting_participants", kInternalView},
     {"asked_indications", kInternalView},
     {"case_handlers", kInternalView},
+    {"connected_participants", kInternalView},
+    {"contested_certificates", kInternalView},
     {"current_offices", kOfficeView},
-    {"current_participants", kInternalView},
+    {"described_certificates", kInternalView},
+    {"duplicate_certificates", kInternalView},
     {"duty_accept_offer", kInternalView},
     {"duty_act_on_recommendation", kInternalView},
     {"duty_agree_to_merger", kInternalView},
@@ -189,6 +205,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_issues", kInternalTable, "exporter issuing_body quarter certificates voided carats tens hundreds"},
     {"odd_issues_counted", kInternalView},
     {"odd_middle_waits", kInternalView},
+    {"odd_origin", kInternalView},
     {"odd_origins", kInternalTable, "exporter importer origin year first last"},
     {"odd_origins_counted", kInternalView},
     {"odd_price", kInternalView},
@@ -213,6 +230,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_waits_counted", kInternalView},
     {"office_today", kOfficeView},
     {"open_incident_reports", kInternalView},
+    {"partial_coverage", kInternalView},
     {"presidency", kInternalView},
     {"recording_events", kUnfilteredInternalView},
     {"review_team_members", kInternalView},

@@ -61,6 +61,9 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"to replace", "cert.replace"},
     {"discrepancy", "receipt.confirm"},
     {"dispute", "receipt.close_dispute"},
+    {"confirmation to request", "receipt.record"},
+    {"contest to answer", "cert.answer_contest"},
+    {"to attest", "cert.attest"},
 };
 
 /// The duties and notices that no fixed event ends, each with advice on what to do.
@@ -71,6 +74,7 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"key assigned", "If the new key is not yours, revoke it with your recovery key before it takes effect"},
     {"withdrawal", "If you did not sign the withdrawal, replace your root key with your recovery key"},
     {"recovery key change", "If you did not sign this change, have your root key replaced before it takes effect"},
+    {"presented twice", "Ask the exporter which certificate is genuine"},
     {"write quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 

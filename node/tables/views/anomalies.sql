@@ -67,37 +67,45 @@ WHERE likelihood(f.n > 0, 0.0001) AND c.exporter = f.exporter AND c.basis = f.ba
 
 -- A09: for each importer, the shipments whose receipt was not confirmed within the network's deadline.
 CREATE VIEW a09 AS
-SELECT 'A09' AS indicator, importer AS subject, substr(shipped, 1, 4) AS period, 'unconfirmed_over_clock' AS quantity,
+SELECT 'A09' AS indicator, e.importer AS subject, substr(at, 1, 4) AS period, 'unconfirmed_over_clock' AS quantity,
        CAST(count(*) AS TEXT) AS value, 'importer side' AS detail
-FROM certificates INDEXED BY certificates_by_state
-WHERE state IN ('pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held')
-  AND CAST(julianday((SELECT clock FROM tables)) - julianday(shipped) AS INTEGER) >
-      (SELECT confirmation_clock_days FROM parameters_now)
-GROUP BY importer, substr(shipped, 1, 4);
+FROM certificates c INDEXED BY certificates_by_state CROSS JOIN exports e ON e.number = c.key
+WHERE c.state IN ('shipped', 'arrived', 'held') AND overdue
+GROUP BY e.importer, substr(at, 1, 4);
 
--- A10: gaps in a series of certificate numbers. The exporter should be asked for the unused blank forms.
+-- A10: gaps in a series of certificate numbers. The exporter should be asked for the unused blank forms. A number
+-- that an importer recorded from paper is not missing, unless the exporter contests it.
 CREATE VIEW a10 AS
 SELECT 'A10' AS indicator, substr(number, 1, 2) AS subject, substr(issued, 1, 4) AS period, 'missing_numbers' AS quantity,
-       CAST(serial - before - 1 AS TEXT) AS value,
+       CAST(missing AS TEXT) AS value,
        printf('%s%0*d to %s%0*d', substr(number, 1, 3), length(number) - 3, before + 1, substr(number, 1, 3),
               length(number) - 3, serial - 1) AS detail,
        printf('%s%0*d', substr(number, 1, 3), length(number) - 3, before + 1) AS first_number,
        printf('%s%0*d', substr(number, 1, 3), length(number) - 3, serial - 1) AS last_number
 FROM (
-  SELECT c.number, c.issued, CAST(substr(c.number, 4) AS INTEGER) AS serial,
-         (SELECT CAST(substr(p.key, 4) AS INTEGER) FROM certificates p
-          WHERE p.key < c.key AND p.key > substr(c.key, 1, 3) AND length(p.key) = length(c.key) ORDER BY p.key DESC LIMIT 1) AS before
-  FROM certificates c WHERE c.key IN (SELECT number FROM odd_gaps)
+  SELECT *, serial - before - 1 - (
+           SELECT count(DISTINCT r.printed_number) FROM certificates r
+           WHERE r.printed_number > previous AND r.printed_number < gap.number AND length(r.printed_number) = length(previous)
+             AND r.state <> 'voided' AND r.contest_at IS NULL) AS missing
+  FROM (
+    SELECT *, CAST(substr(number, 4) AS INTEGER) AS serial, CAST(substr(previous, 4) AS INTEGER) AS before
+    FROM (SELECT c.number, c.issued,
+                 (SELECT p.key FROM certificates p WHERE p.key < c.key AND p.key > substr(c.key, 1, 3)
+                    AND length(p.key) = length(c.key) ORDER BY p.key DESC LIMIT 1) AS previous
+          FROM certificates c WHERE c.key IN (SELECT number FROM odd_gaps))
+  ) gap
 )
-WHERE serial - before > 1;
+WHERE missing > 0;
 
--- A13: shipments that took 20 days or more to arrive.
+-- A13: shipments that took 20 days or more to arrive. The transit time is known only if both sides were connected.
 CREATE VIEW a13 AS
 SELECT 'A13' AS indicator, number AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
        'transit_days' AS quantity, CAST(CAST(julianday(arrived) - julianday(shipped) AS INTEGER) AS TEXT) AS value, '' AS detail
 FROM certificates
-WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20;
+WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
+  AND printed_number IS NULL
+  AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = importer AND (unconnected OR connected > shipped));
 
 -- A14: weights that are multiples of 1, 10 or 100 carats more often than chance explains.
 CREATE VIEW a14 AS

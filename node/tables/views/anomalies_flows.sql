@@ -2,6 +2,7 @@
 -- indicators.sql describes the columns.
 
 -- A01: the difference between declared and received carats in a quarter. Goods that are still in transit are excluded.
+-- So are the quarters in which the totals of either side are partial.
 CREATE VIEW a01 AS
 SELECT 'A01' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'mirror_carats_pct' AS quantity,
        printf('%d.%02d', pct / 100, pct % 100) AS value,
@@ -23,7 +24,8 @@ FROM (
   )
   GROUP BY exporter, importer, quarter HAVING sum(declared) + sum(received) > 0
 )
-WHERE pct >= 500;
+WHERE pct >= 500
+  AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code IN (exporter, importer) AND quarter <= last_quarter);
 
 -- A02: the change in price per carat from export to import, for the goods received in a quarter.
 CREATE VIEW a02 AS
@@ -69,20 +71,22 @@ SELECT 'A17' AS indicator, exporter || '/' || importer AS subject, quarter AS pe
 FROM odd_arrivals WHERE (certificates >= 20 AND short * 50 >= certificates) OR missing_centicarats >= 50000;
 
 -- A18: goods of an origin that this exporter has not sent to this importer for two years. The indicator needs two years
--- of ledger history.
+-- of the exporter's history on the ledger. For mixed goods, the value is the weight of the whole certificate.
 CREATE VIEW a18 AS
 SELECT 'A18' AS indicator, exporter || '/' || importer AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
        'new_origin_carats' AS quantity,
-       printf('%.2f', weight_centicarats / 100.0) AS value, origin || ' on ' || number AS detail,
+       printf('%.2f', weight_centicarats / 100.0) AS value, new_origin || ' on ' || number AS detail,
        number AS first_number
 FROM (
   SELECT (SELECT c.key FROM certificates c INDEXED BY certificates_by_state
           WHERE c.state IN (SELECT DISTINCT kind FROM sums WHERE what = 'issued' AND kind <> 'replaced')
-            AND c.exporter = o.exporter AND c.importer = o.importer AND c.shipped = o.first AND c.origin = o.origin
-          ORDER BY c.key LIMIT 1) AS number
+            AND c.exporter = o.exporter AND c.importer = o.importer AND c.shipped = o.first
+            AND EXISTS (SELECT 1 FROM odd_origin s WHERE s.number = c.key AND s.origin = o.origin)
+          ORDER BY c.key LIMIT 1) AS number, o.origin AS new_origin
   FROM (SELECT *, lag(last) OVER (PARTITION BY exporter, importer, origin ORDER BY year) AS before FROM odd_origins) o
   WHERE (SELECT min(first) FROM odd_origins) < date(first, '-2 years') AND (before IS NULL OR before < date(first, '-2 years'))
+    AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = exporter AND connected >= date(first, '-2 years'))
 ) JOIN certificates USING (number);
 
 -- A19: trade between two participants that a few pairs of traders dominate. It is measured as the sum of the squares of

@@ -42,6 +42,7 @@ WITH newest AS (
   WHERE w.certificates IS NULL AND c.receiving_body = w.receiving_body
     AND substr(c.received, 1, 7) BETWEEN w.month || '' AND w.month || ''
     AND c.received IS NOT NULL AND c.arrived IS NOT NULL
+    AND c.printed_number IS NULL AND c.receipt_vouched_by IS NOT 'exporter_only'
 ), months AS (
   SELECT receiving_body AS body, month, days FROM odd_waits WHERE certificates >= 10
   UNION ALL
@@ -71,7 +72,7 @@ SELECT 'A23' AS indicator, exporter AS subject, year AS period, 'unsorted_pct' A
        unsorted / 100.0 AS observed, total / 100.0 AS baseline
 FROM (
   SELECT participant AS exporter, year, total(centicarats) AS total, total((hs = '710210') * centicarats) AS unsorted
-  FROM goods WHERE participant IN ('AE', 'EC', 'IL', 'IN') GROUP BY participant, year
+  FROM goods WHERE participant IN ('AE', 'EC', 'IL', 'IN') AND coverage IS NULL GROUP BY participant, year
 )
 WHERE unsorted * 100 >= total * 40;
 
@@ -97,7 +98,7 @@ SELECT 'A24' AS indicator, reporter AS subject, month AS period, 'incidents_by_c
 FROM chances WHERE k = n - 1 AND 1 - below < 0.001;
 
 -- A26: missing or late trade reports. It lists participants that have not filed two or more of the last four reports
--- due, and reports that were filed more than 30 days late.
+-- due, and reports that were filed more than 30 days late. A founder may have no admission date.
 CREATE VIEW a26 AS
 WITH newest AS (
   SELECT period, ended, r.due FROM periods r, tables WHERE kind = 'trade' AND r.due < substr(clock, 1, 10)
@@ -105,15 +106,15 @@ WITH newest AS (
 )
 SELECT 'A26' AS indicator, p.code AS subject, max(d.period) AS period, 'missing_reports' AS quantity,
        CAST(count(*) AS TEXT) AS value, group_concat(d.period, ' ') AS detail
-FROM participants p JOIN newest d ON d.ended > coalesce(p.admitted, '')  -- A founder may have no admission date.
-WHERE p.key IN current_participants
+FROM participants p JOIN newest d ON d.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
+WHERE p.key IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM statistics s WHERE s.participant = p.code AND s.period = d.period AND s.version > 0)
 GROUP BY p.code HAVING count(*) >= 2
 UNION ALL
 SELECT 'A26', s.participant, s.period, 'report_days_late',
        CAST(CAST(julianday(s.reported) - julianday(d.due) AS INTEGER) AS TEXT), 'due ' || d.due
 FROM statistics s JOIN newest d USING (period)
-JOIN participants p ON p.key = s.participant AND d.ended > coalesce(p.admitted, '')
+JOIN participants p ON p.key = s.participant AND d.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
 WHERE s.version > 0 AND julianday(s.reported) - julianday(d.due) > 30;
 
 -- A27: the share of an office's certificates from one quarter that were voided.

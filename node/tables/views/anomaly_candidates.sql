@@ -2,35 +2,40 @@
 -- scan all certificates. anomaly_counters.sql has the running totals.
 CREATE INDEX certificates_overdrawn ON certificates (key) WHERE drawn_centicarats > received_centicarats;
 CREATE INDEX certificates_slow ON certificates (key)
-  WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20;
+  WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
+    AND printed_number IS NULL;
 
 -- The certificate numbers whose predecessor in the series was never issued.
 CREATE VIEW odd_gaps_counted AS
 SELECT c.key AS number FROM certificates c
-WHERE NOT EXISTS (SELECT 1 FROM certificates p
+WHERE c.printed_number IS NULL
+  AND NOT EXISTS (SELECT 1 FROM certificates p
                   WHERE p.key = substr(c.key, 1, 3) || printf('%0*d', length(c.key) - 3, CAST(substr(c.key, 4) AS INTEGER) - 1));
 CREATE TABLE odd_gaps (number TEXT PRIMARY KEY) WITHOUT ROWID;
-CREATE TRIGGER odd_gaps_with AFTER INSERT ON certificates BEGIN
+CREATE TRIGGER odd_gaps_with AFTER INSERT ON certificates WHEN NEW.printed_number IS NULL BEGIN
   INSERT INTO odd_gaps SELECT number FROM odd_gaps_counted WHERE number = NEW.key;
   DELETE FROM odd_gaps WHERE number = substr(NEW.key, 1, 3) || printf('%0*d', length(NEW.key) - 3, CAST(substr(NEW.key, 4) AS INTEGER) + 1);
 END;
 
 -- Each office's median number of days from arrival to receipt, by month. The median of the office's latest month is
--- NULL, and is stored only when the office confirms a receipt in a later month.
+-- NULL, and is stored only when the office confirms a receipt in a later month. Certificates and receipts that were
+-- recorded from paper are excluded, because their times are those of the data entry.
 CREATE INDEX certificates_by_wait ON certificates (receiving_body, substr(received, 1, 7))
-  WHERE received IS NOT NULL AND arrived IS NOT NULL;
+  WHERE received IS NOT NULL AND arrived IS NOT NULL AND printed_number IS NULL AND receipt_vouched_by IS NOT 'exporter_only';
 CREATE VIEW odd_waits_counted AS
 SELECT receiving_body, month, iif(month = last, NULL, n) AS certificates,
        iif(month = last, NULL, iif(n % 2, days, (days + next) / 2)) AS days
 FROM (
   SELECT *, (SELECT substr(received, 1, 7) FROM certificates c
              WHERE c.receiving_body = w.receiving_body AND received IS NOT NULL AND arrived IS NOT NULL
+               AND printed_number IS NULL AND receipt_vouched_by IS NOT 'exporter_only'
              ORDER BY substr(received, 1, 7) DESC LIMIT 1) AS last
   FROM (
     SELECT receiving_body, substr(received, 1, 7) AS month, julianday(received) - julianday(arrived) AS days,
            row_number() OVER ranked AS place, lead(julianday(received) - julianday(arrived)) OVER ranked AS next,
            count(*) OVER (PARTITION BY receiving_body, substr(received, 1, 7)) AS n
     FROM certificates WHERE received IS NOT NULL AND arrived IS NOT NULL AND receiving_body IS NOT NULL
+      AND printed_number IS NULL AND receipt_vouched_by IS NOT 'exporter_only'
     WINDOW ranked AS (PARTITION BY receiving_body, substr(received, 1, 7) ORDER BY julianday(received) - julianday(arrived))
   ) w
   WHERE place = (n + 1) / 2
@@ -75,7 +80,7 @@ CREATE TRIGGER odd_wait_counts INSTEAD OF INSERT ON odd_wait BEGIN
   WHERE receiving_body = NEW.receiving_body AND year_to >= NEW.month
     AND year_to <= (CAST(NEW.month AS INTEGER) + 1) || substr(NEW.month, 5);
 END;
-CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS NOT NULL BEGIN
+CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS NOT NULL AND NEW.printed_number IS NULL BEGIN
   INSERT INTO odd_wait
   SELECT NEW.receiving_body, substr(NEW.received, 1, 7)
   UNION ALL
@@ -86,7 +91,7 @@ END;
 -- month's median is not stored yet. A withdrawn receipt is never skipped, because it may have been the only one in its
 -- month.
 CREATE TRIGGER odd_waits_after AFTER UPDATE ON certificates
-WHEN OLD.received IS NOT NEW.received AND NOT EXISTS (
+WHEN OLD.received IS NOT NEW.received AND NEW.printed_number IS NULL AND NOT EXISTS (
   SELECT 1 FROM odd_waits
   WHERE receiving_body = NEW.receiving_body AND month = substr(NEW.received, 1, 7) AND certificates IS NULL)
 BEGIN

@@ -1,6 +1,9 @@
 -- Running totals for the anomaly indicators. Triggers maintain them, as they do the table `sums`, so that no indicator
 -- scans all certificates. The tables are internal. For each table `odd_X`, the view `odd_X_counted` computes the same
 -- rows from scratch.
+--
+-- Recorded certificates count only in `odd_arrivals`. They are a part of their exporter's trade, so they would give a
+-- false picture of its habits.
 
 -- Issued certificates by office and quarter. `carats`, `tens` and `hundreds` count the weights that are multiples of 1,
 -- 10 and 100 carats.
@@ -8,7 +11,7 @@ CREATE VIEW odd_issue AS
 SELECT key AS number, exporter, coalesce(issuing_body, '') AS issuing_body,
        substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS quarter, state = 'voided' AS voided,
        weight_centicarats % 100 = 0 AS carats, weight_centicarats % 1000 = 0 AS tens, weight_centicarats % 10000 = 0 AS hundreds
-FROM certificates;
+FROM certificates WHERE printed_number IS NULL;
 CREATE VIEW odd_issues_counted AS
 SELECT exporter, issuing_body, quarter, count(*) AS certificates, sum(voided) AS voided, sum(carats) AS carats, sum(tens) AS tens,
        sum(hundreds) AS hundreds
@@ -19,7 +22,7 @@ CREATE TABLE odd_issues (exporter TEXT, issuing_body TEXT, quarter TEXT, certifi
 -- The first digits of certificate values, counted by exporter and year.
 CREATE VIEW odd_digit AS
 SELECT key AS number, exporter, substr(issued, 1, 4) AS year, CAST(substr(value_cents, 1, 1) AS INTEGER) AS first_of_cents
-FROM certificates WHERE value_cents > 0;
+FROM certificates WHERE value_cents > 0 AND printed_number IS NULL;
 CREATE VIEW odd_digits_counted AS
 SELECT exporter, year, first_of_cents, count(*) AS certificates FROM odd_digit GROUP BY exporter, year, first_of_cents;
 CREATE TABLE odd_digits (exporter TEXT, year TEXT, first_of_cents INTEGER, certificates INTEGER,
@@ -28,7 +31,7 @@ CREATE TABLE odd_digits (exporter TEXT, year TEXT, first_of_cents INTEGER, certi
 -- A histogram of prices per carat, in buckets of a tenth of a dollar.
 CREATE VIEW odd_price AS
 SELECT key AS number, exporter, coalesce(basis, '') AS basis, value_cents * 10 / weight_centicarats * 10 AS carat_cents
-FROM certificates WHERE weight_centicarats > 0 AND state NOT IN ('voided', 'replaced');
+FROM certificates WHERE weight_centicarats > 0 AND state NOT IN ('voided', 'replaced') AND printed_number IS NULL;
 CREATE VIEW odd_prices_counted AS
 SELECT exporter, basis, carat_cents, count(*) AS certificates FROM odd_price GROUP BY exporter, basis, carat_cents;
 CREATE TABLE odd_prices (exporter TEXT, basis TEXT, carat_cents INTEGER, certificates INTEGER,
@@ -40,7 +43,7 @@ CREATE INDEX certificates_by_price ON certificates (exporter, basis, value_cents
 CREATE VIEW odd_departure AS
 SELECT key AS number, exporter, importer, substr(coalesce(ship_date, shipped), 1, 7) AS month,
        coalesce(basis, '') AS basis, min(weight_centicarats, 1000000000000) AS centicarats
-FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced';
+FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced' AND printed_number IS NULL;
 CREATE VIEW odd_departures_counted AS
 SELECT exporter, importer, month, basis, count(*) AS certificates, sum(centicarats) AS centicarats
 FROM odd_departure GROUP BY exporter, importer, month, basis;
@@ -48,10 +51,14 @@ CREATE TABLE odd_departures (exporter TEXT, importer TEXT, month TEXT, basis TEX
                              PRIMARY KEY (exporter, importer, month, basis)) WITHOUT ROWID;
 
 -- The first and last shipment of each origin, by exporter, importer and year. Entries never need removing, because a
--- replacement certificate keeps the origin and the shipping time.
+-- replacement certificate keeps the origins and the shipping time. A mixed certificate counts for each of its origins.
+CREATE VIEW odd_origin AS
+SELECT c.key AS number, exporter, importer, coalesce(o.value, origin) AS origin, shipped AS at
+FROM certificates c LEFT JOIN certificates_origins o ON o.key = c.key
+WHERE shipped IS NOT NULL AND state <> 'replaced' AND printed_number IS NULL AND coalesce(o.value, origin) IS NOT NULL;
 CREATE VIEW odd_origins_counted AS
 SELECT exporter, importer, origin, substr(at, 1, 4) AS year, min(at) AS first, max(at) AS last
-FROM exports WHERE origin IS NOT NULL GROUP BY exporter, importer, origin, substr(at, 1, 4);
+FROM odd_origin GROUP BY exporter, importer, origin, substr(at, 1, 4);
 CREATE TABLE odd_origins (exporter TEXT, importer TEXT, origin TEXT, year TEXT, first TEXT, last TEXT,
                           PRIMARY KEY (exporter, importer, origin, year)) WITHOUT ROWID;
 
@@ -60,7 +67,7 @@ CREATE VIEW odd_sale AS
 SELECT key AS number, exporter, importer, substr(coalesce(ship_date, shipped), 1, 4) AS year,
        coalesce(exporter_trader, '') AS exporter_trader, coalesce(importer_trader, '') AS importer_trader,
        min(weight_centicarats, 1000000000000) AS centicarats
-FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced';
+FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced' AND printed_number IS NULL;
 CREATE VIEW odd_sales_counted AS
 SELECT exporter, importer, year, exporter_trader, importer_trader, count(*) AS certificates, sum(centicarats) AS centicarats
 FROM odd_sale GROUP BY exporter, importer, year, exporter_trader, importer_trader;
@@ -97,9 +104,9 @@ CREATE TABLE odd_arrivals (exporter TEXT, importer TEXT, quarter TEXT, certifica
                            PRIMARY KEY (exporter, importer, quarter)) WITHOUT ROWID;
 
 -- Inserting into one of the three `_tally` views acts as a procedure call. It adds a certificate to a group of running
--- totals if the column `times` is 1, and subtracts it if that column is -1. No event changes a certificate's parties,
--- offices or origin, so most events need only `odd_tally`. Its column `departure` is true if the export totals change
--- too.
+-- totals if the column `times` is 1, and subtracts it if that column is -1. No event changes an issued certificate's
+-- parties, offices or origins, so most events need only `odd_tally`. Its column `departure` is true if the export totals
+-- change too.
 CREATE VIEW odd_tally AS SELECT key AS number, 1 AS times, 1 AS departure FROM certificates;
 CREATE TRIGGER odd_tally_counts INSTEAD OF INSERT ON odd_tally BEGIN
   INSERT INTO sums
@@ -146,7 +153,7 @@ CREATE TRIGGER odd_departure_counts INSTEAD OF INSERT ON odd_departure_tally BEG
   SET certificates = certificates + excluded.certificates, centicarats = centicarats + excluded.centicarats;
   INSERT INTO odd_origins
   SELECT exporter, importer, origin, substr(at, 1, 4), at, at
-  FROM exports WHERE number = NEW.number AND origin IS NOT NULL
+  FROM odd_origin WHERE number = NEW.number
   ON CONFLICT (exporter, importer, origin, year) DO UPDATE
   SET first = min(first, excluded.first), last = max(last, excluded.last);
   INSERT INTO odd_sales
@@ -163,13 +170,13 @@ CREATE TRIGGER odd_with AFTER INSERT ON certificates BEGIN
 END;
 CREATE TRIGGER odd_before BEFORE UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,
-      OLD.received_value_cents, OLD.receipt_date) IS NOT
+      OLD.received_value_cents, OLD.receipt_date, OLD.ship_date) IS NOT
      (NEW.state, NEW.shipped, NEW.received, NEW.weight_centicarats, NEW.value_cents, NEW.received_centicarats,
-      NEW.received_value_cents, NEW.receipt_date)
+      NEW.received_value_cents, NEW.receipt_date, NEW.ship_date)
 BEGIN
   INSERT INTO odd_tally VALUES (
-    OLD.key, -1, (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents) IS NOT
-    (NEW.state = 'replaced', NEW.shipped, NEW.weight_centicarats, NEW.value_cents));
+    OLD.key, -1, (OLD.state = 'replaced', OLD.shipped, OLD.ship_date, OLD.weight_centicarats, OLD.value_cents) IS NOT
+    (NEW.state = 'replaced', NEW.shipped, NEW.ship_date, NEW.weight_centicarats, NEW.value_cents));
 END;
 CREATE TRIGGER odd_issue_before BEFORE UPDATE ON certificates
 WHEN (OLD.state IN ('voided', 'replaced'), OLD.weight_centicarats, OLD.value_cents) IS NOT
@@ -185,13 +192,13 @@ BEGIN
 END;
 CREATE TRIGGER odd_after AFTER UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,
-      OLD.received_value_cents, OLD.receipt_date) IS NOT
+      OLD.received_value_cents, OLD.receipt_date, OLD.ship_date) IS NOT
      (NEW.state, NEW.shipped, NEW.received, NEW.weight_centicarats, NEW.value_cents, NEW.received_centicarats,
-      NEW.received_value_cents, NEW.receipt_date)
+      NEW.received_value_cents, NEW.receipt_date, NEW.ship_date)
 BEGIN
   INSERT INTO odd_tally VALUES (
-    NEW.key, 1, (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents) IS NOT
-    (NEW.state = 'replaced', NEW.shipped, NEW.weight_centicarats, NEW.value_cents));
+    NEW.key, 1, (OLD.state = 'replaced', OLD.shipped, OLD.ship_date, OLD.weight_centicarats, OLD.value_cents) IS NOT
+    (NEW.state = 'replaced', NEW.shipped, NEW.ship_date, NEW.weight_centicarats, NEW.value_cents));
 END;
 CREATE TRIGGER odd_issue_after AFTER UPDATE ON certificates
 WHEN (OLD.state IN ('voided', 'replaced'), OLD.weight_centicarats, OLD.value_cents) IS NOT

@@ -6,7 +6,8 @@
 -- certificates besides those of the largest trading partner, which could subtract its own. The next span starts after
 -- it, so spans do not overlap. On a public log, a span is one quarter with at least three certificates. Later
 -- corrections never change a row, because a reader who queries twice would see the difference. For the same reason, a
--- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended.
+-- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended. A
+-- receipt still counts if its record was amended or voided that late. Partial quarters have no row.
 CREATE VIEW dollars AS
 WITH RECURSIVE backdated AS (
   SELECT * FROM certificates INDEXED BY certificates_backdated
@@ -39,15 +40,35 @@ WITH RECURSIVE backdated AS (
   SELECT participant, quarter, CAST(total(cents) AS INTEGER) AS cents FROM corrections
   WHERE at >= date(substr(quarter, 1, 4) || '-01-01', '+' || (3 * substr(quarter, 6) + 3) || ' months')
   GROUP BY participant, quarter
+), undone AS (  -- The confirmations and supplements that were counted, and whose record was changed too late.
+  SELECT * FROM (
+    SELECT c.importer AS participant, c.exporter AS partner, e.action = 'receipt.confirm' AS certificates,
+           coalesce(r.receipt_date, e.at) AS day, e.at AS entered,
+           min(coalesce(r.value_cents, s.value_cents), 1000000000000) AS cents,
+           (SELECT iif(u.action = 'receipt.withdraw', NULL, u.at) FROM events u
+            WHERE u.number = e.number AND u.action IN ('cert.amend_record', 'cert.void_record', 'receipt.withdraw')
+              AND (u.log_index, u.position) > (e.log_index, e.position)
+            ORDER BY u.log_index, u.position LIMIT 1) AS changed
+    FROM (SELECT number FROM event_cert_amend_record UNION SELECT number FROM event_cert_void_record) n
+    CROSS JOIN certificates c ON c.key = n.number
+    CROSS JOIN events e ON e.number = n.number AND e.action IN ('receipt.confirm', 'receipt.supplement')
+    LEFT JOIN event_receipt_confirm r USING (log_index, position)
+    LEFT JOIN event_receipt_supplement s USING (log_index, position))
+  WHERE date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') BETWEEN entered AND changed
 ), bounds(first, last) AS (
   VALUES (1, 1), (1, 2), (1, 3), (1, 4), (2, 2), (2, 3), (2, 4), (3, 3), (3, 4), (4, 4)
 ), by_partner AS (
   SELECT participant, flow, year, first, last, sum(certificates) AS certificates, sum(cents) AS cents
   FROM (SELECT participant, flow, year, quarter, partner, certificates, cents FROM flows
         UNION ALL
-        SELECT participant, flow, substr(quarter, 1, 4), quarter, partner, -1, -cents FROM omitted)
+        SELECT participant, flow, substr(quarter, 1, 4), quarter, partner, -1, -cents FROM omitted
+        UNION ALL
+        SELECT participant, 'import', substr(day, 1, 4), substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3), partner,
+               certificates, cents
+        FROM undone)
   JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last
   WHERE (SELECT clock FROM tables) >= date(year || '-01-01', '+' || (3 * last + 3) || ' months')
+    AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = participant AND year || 'Q' || first <= last_quarter)
   GROUP BY participant, flow, year, first, last, partner
 ), privacy(is_public) AS (
   SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
@@ -59,7 +80,8 @@ WITH RECURSIVE backdated AS (
         HAVING sum(certificates) - iif(is_public, 0, max(certificates)) >= 3)
   GROUP BY participant, flow, year, first
 ), spans AS (
-  SELECT shortest.* FROM shortest, privacy WHERE first = 1 OR is_public
+  SELECT shortest.* FROM shortest, privacy
+  WHERE first = 1 OR is_public OR (participant, year || 'Q' || (first - 1)) IN (SELECT code, last_quarter FROM partial_coverage)
   UNION
   SELECT n.* FROM spans s JOIN shortest n USING (participant, flow, year) WHERE n.first = s.last + 1
 )

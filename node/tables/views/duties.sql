@@ -4,15 +4,17 @@
 -- view, add the view to `scheme_duties` and to policy_views.cc, and name the event that ends the duty in
 -- schema_views.cc.
 
--- The participants that have been admitted and have not left. A participant whose withdrawal is pending is still one.
-CREATE VIEW current_participants AS
-SELECT key FROM participants, tables WHERE coalesce(withdrawn, '9') > clock AND coalesce(admitted, '') <= clock;
+-- The participants that have been admitted, are connected and have not left. Only they have duties and count for a
+-- quorum. A participant whose withdrawal is pending is still one.
+CREATE VIEW connected_participants AS
+SELECT key FROM participants, tables WHERE coalesce(withdrawn, '9') > clock AND coalesce(admitted, '') <= clock
+  AND unconnected IS NOT 1;
 
 -- A single row that shows who acts as Chair. The column `presides` holds the Chair, or the Vice-Chair if the Chair has
 -- withdrawn, or NULL if both have withdrawn.
 CREATE VIEW presidency AS
 SELECT chair, vice_chair,
-       iif(chair IN current_participants, chair, iif(vice_chair IN current_participants, vice_chair, NULL)) AS presides
+       iif(chair IN connected_participants, chair, iif(vice_chair IN connected_participants, vice_chair, NULL)) AS presides
 FROM chair;
 
 -- For each party (column `concerned`), the participants that handle a case about it. A party never handles its own
@@ -53,7 +55,7 @@ FROM indications i WHERE state = 'asked';
 -- Every participant that has neither supported nor objected to an open motion may still do so.
 CREATE VIEW duty_vote_on_motion(participant, duty, about, due, partner, record, remarks) AS
 SELECT p.key, 'motion', id, substr(closes, 1, 10), opened_by, 'motion', given || ' of ' || needed || ' supports'
-FROM motions m JOIN supports USING (id), tables, current_participants p
+FROM motions m JOIN supports USING (id), tables, connected_participants p
 WHERE state = 'open' AND closes > clock
   AND p.key NOT IN (SELECT value FROM motions_supporters s WHERE s.key = m.key
                     UNION ALL SELECT value FROM motions_objectors o WHERE o.key = m.key);
@@ -64,7 +66,7 @@ WHERE state = 'open' AND closes > clock
 CREATE VIEW duty_close_motion(participant, duty, about, due, partner, record, remarks) AS
 SELECT p.key, 'motion to close', id, substr(closes, 1, 10), opened_by, 'motion', NULL
 FROM motions, tables, presidency
-JOIN current_participants p ON supports_needed IS NOT NULL OR p.key = coalesce(presides, p.key)
+JOIN connected_participants p ON supports_needed IS NOT NULL OR p.key = coalesce(presides, p.key)
 WHERE state = 'open' AND closes <= clock;
 
 -- Every participant may send the event that an adopted motion allows, but only the motion's author is reminded.
@@ -79,15 +81,15 @@ SELECT p.key, 'meeting', id, substr(session_ends, 1, 10), NULL, 'meeting', 'from
 FROM tables, (SELECT key, id, begins,
                      iif(meeting_notice, min(ends, strftime('%Y-%m-%dT%H:%M:%SZ', begins, '7 days')), ends) AS session_ends
               FROM meetings, rules_features WHERE begins IS NOT NULL) m,
-     (SELECT key FROM current_participants UNION SELECT key FROM observers WHERE "left" IS NULL) p
+     (SELECT key FROM connected_participants UNION SELECT key FROM observers WHERE "left" IS NULL) p
 WHERE session_ends > clock AND p.key NOT IN (SELECT value FROM meetings_signed_in s WHERE s.key = m.key);
 
 -- The Chair and the Vice-Chair are reminded of the handover from the last month of the term. The rules set no deadline.
 CREATE VIEW duty_hand_over_chair(participant, duty, about, due, partner, record, remarks) AS
 SELECT p.key, 'handover', vice_chair, NULL, iif(p.key = c.chair, vice_chair, c.chair), 'participant',
        'possible from ' || (term + 1) || '-01-01'
-FROM tables, chair c JOIN current_participants p ON p.key IN (c.chair, vice_chair)
-WHERE clock >= printf('%04d-12-01', term) AND vice_chair IN current_participants;
+FROM tables, chair c JOIN connected_participants p ON p.key IN (c.chair, vice_chair)
+WHERE clock >= printf('%04d-12-01', term) AND vice_chair IN connected_participants;
 
 -- The owner of a recommendation must carry it out. If the owner is a working group, the duty falls to the group's
 -- chair.
@@ -127,7 +129,7 @@ WHERE state = 'reported' AND member NOT IN (SELECT party FROM reviews_signatures
 CREATE VIEW duty_comment_on_review_report(participant, duty, about, due, partner, record, remarks) AS
 SELECT participant, 'report to comment on', id, date(reported, comment_days || ' days'), leader, 'review', NULL
 FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported' AND NOT commented
-  AND (participant IN current_participants
+  AND (participant IN connected_participants
        OR participant IN (SELECT key FROM applications WHERE admitted IS NULL AND root_key IS NOT NULL));
 
 -- The leader of a review team must publish the report when the comment period ends.
@@ -137,7 +139,7 @@ FROM reviews JOIN review_terms USING (kind) WHERE state = 'reported';
 
 -- A past review must be confirmed by its leader. The Chair may confirm it too, and is reminded if the leader cannot.
 CREATE VIEW duty_confirm_review(participant, duty, about, due, partner, record, remarks) AS
-SELECT iif(leader IN current_participants, leader, decides), 'review to confirm', id, NULL, participant, 'review', NULL
+SELECT iif(leader IN connected_participants, leader, decides), 'review to confirm', id, NULL, participant, 'review', NULL
 FROM reviews JOIN case_handlers ON concerned = participant WHERE state = 'unconfirmed';
 
 -- An indication of non-compliance must be assessed within 14 days after it was raised, and again after the participant
@@ -181,21 +183,22 @@ SELECT coalesce(g.chair, addressee), 'question on statistics', id, date(at, '30 
        'statistics-query', NULL
 FROM statistics_queries q LEFT JOIN groups g ON g.key = q.addressee WHERE answered IS NULL;
 
--- The participant named as the exporter of a forged certificate must answer within 14 days.
+-- The participant named as the exporter of a forged certificate must answer within 14 days, counted at the
+-- earliest from its connection.
 CREATE VIEW duty_answer_incident(participant, duty, about, due, partner, record, remarks) AS
-SELECT exporter, 'incident to answer', key, date(min(at), '14 days'), reporter, 'incident', NULL
-FROM open_incident_reports p
-WHERE exporter IN current_participants
+SELECT exporter, 'incident to answer', key, date(min(max(at, coalesce(connected, ''))), '14 days'), reporter, 'incident', NULL
+FROM open_incident_reports p LEFT JOIN partial_coverage ON code = exporter
+WHERE exporter IN connected_participants
   AND exporter NOT IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at)
 GROUP BY key, exporter;
 
 -- The reporter closes an incident after the claimed exporter has answered, or at once if that exporter is not a
--- participant.
+-- connected participant.
 CREATE VIEW duty_close_incident(participant, duty, about, due, partner, record, remarks) AS
 SELECT reporter, 'incident to close', key, NULL, exporter, 'incident', NULL
 FROM open_incident_reports p
 WHERE reporter NOT IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at)
-  AND (exporter IS NULL OR exporter NOT IN current_participants
+  AND (exporter IS NULL OR exporter NOT IN connected_participants
        OR exporter IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at))
 GROUP BY key, reporter;
 
@@ -203,7 +206,8 @@ GROUP BY key, reporter;
 CREATE VIEW duty_renew_measure(participant, duty, about, due, partner, record, remarks) AS
 SELECT CASE WHEN imposed_by = 'UNSC' THEN imposed_by WHEN kind = 'self_suspension' THEN target ELSE presides END,
        'measure', id, substr(until, 1, 10), target, 'measure', 'on ' || target
-FROM measures, presidency WHERE "to" IS NULL AND until IS NOT NULL;
+FROM measures, presidency WHERE "to" IS NULL AND until IS NOT NULL
+  AND NOT (kind = 'self_suspension' AND target IN (SELECT code FROM partial_coverage WHERE unconnected));
 
 -- The chair of the Participation Committee, or else the presiding participant, must assess an application within 90
 -- days.
@@ -221,8 +225,8 @@ WHERE until_date >= substr(clock, 1, 10);
 -- Both merging participants and the presiding participant must agree to a merger.
 CREATE VIEW duty_agree_to_merger(participant, duty, about, due, partner, record, remarks) AS
 SELECT p.key, 'merger to agree', code, NULL, iif(p.key = code, "into", code), 'merger', NULL
-FROM mergers m, presidency JOIN current_participants p ON p.key IN (code, "into", presides)
-WHERE done IS NULL AND code IN current_participants AND "into" IN current_participants
+FROM mergers m, presidency JOIN connected_participants p ON p.key IN (code, "into", presides)
+WHERE done IS NULL AND code IN connected_participants AND "into" IN connected_participants
   AND p.key NOT IN (SELECT value FROM mergers_agreed a WHERE a.key = m.key);
 
 -- A key of an office or trader must be renewed if it expires within 30 days and its holder has no key that lasts
@@ -231,14 +235,14 @@ CREATE VIEW duty_renew_key(participant, duty, about, due, partner, record, remar
 SELECT party, 'key to renew', public_key, substr("to", 1, 10), NULL, 'key', holder
 FROM tables, keys k
 WHERE kind IN ('body', 'trader') AND revoked IS NULL AND "to" > clock AND substr("to", 1, 10) <= date(clock, '30 days')
-  AND NOT awaits_approval AND party IN current_participants
+  AND NOT awaits_approval AND party IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM keys n WHERE n.party = k.party AND n.holder = k.holder AND n.kind = k.kind
                     AND n.revoked IS NULL AND NOT n.awaits_approval AND coalesce(n."to", '9') > k."to");
 
 -- A further key of a trader needs a second approval. It cannot get one if the key that registered it has been revoked.
 CREATE VIEW duty_approve_key(participant, duty, about, due, partner, record, remarks) AS
 SELECT party, 'key to approve', public_key, NULL, NULL, 'key', holder FROM tables, keys k
-WHERE awaits_approval AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN current_participants
+WHERE awaits_approval AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM keys r WHERE r.key = k.registered_by AND r.revoked IS NOT NULL);
 
 -- All duties of this file, and the notices of notices.sql. The view `today` includes them.

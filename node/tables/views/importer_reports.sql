@@ -21,7 +21,7 @@ FROM (
   FROM certificates INDEXED BY certificates_with_discrepancy
   WHERE (NOT acknowledgement_seals_intact OR acknowledgement_weight_centicarats <> weight_centicarats
          OR (received IS NOT NULL AND acknowledgement_weight_centicarats <> received_centicarats))
-    AND state <> 'replaced'  -- The replacement certificate has a copy of the acknowledgement.
+    AND state NOT IN ('replaced', 'voided')  -- A replacement certificate has a copy of the acknowledgement.
 );
 
 -- A32: the importing trader reports broken seals.

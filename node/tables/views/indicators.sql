@@ -63,7 +63,10 @@ CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benig
  'the donor is waiting for a response', NULL),
 ('A32', 'the importing trader reports broken seals', 'certificates', 1, 1, NULL, '', 'customs opened the parcel', NULL),
 ('A33', 'the importing trader reports a weight that differs from the declared or the confirmed one', '%', 0, 5, NULL, '',
- 'a typing error, or parcels that arrived later', NULL);
+ 'a typing error, or parcels that arrived later', NULL),
+('A34', 'the exporter contests a recorded certificate', 'carats', 0, 0, NULL, '', 'a typing error in the record', NULL),
+('A35', 'a certificate number was presented more than once', 'certificates', 2, 2, 2, '', 'a typing error in the number',
+ NULL);
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
@@ -141,4 +144,8 @@ FROM (
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a32
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a33
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a34
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, last_number FROM a35
 ) JOIN indicators USING (indicator);

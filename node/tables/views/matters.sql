@@ -1,10 +1,10 @@
 -- The open business between participants, such as motions, reviews and plans. The console's page /scheme shows it.
 
 -- The number of supporters that each open motion has and needs. If the motion's record does not store the number
--- needed, the parameter `written_quorum` applies, or else a majority of the current participants.
+-- needed, the parameter `written_quorum` applies, or else a majority of the connected participants.
 CREATE VIEW supports AS
 SELECT id, (SELECT count(*) FROM motions_supporters s WHERE s.key = m.key) AS given,
-       coalesce(supports_needed, written_quorum, (SELECT count(*) FROM current_participants) / 2 + 1) AS needed
+       coalesce(supports_needed, written_quorum, (SELECT count(*) FROM connected_participants) / 2 + 1) AS needed
 FROM motions m, parameters_now WHERE state = 'open';
 
 -- The adopted motions that can still authorize an event, each with the time at which that power lapses, if it does.

@@ -13,7 +13,7 @@ FROM tables, (
           UNION ALL SELECT 'decision about you', id, subject, opened_by, lapses FROM usable_decisions)
   )
 )
-WHERE kind <> '' AND (concerned IN current_participants OR concerned IN (SELECT key FROM observers WHERE "left" IS NULL)
+WHERE kind <> '' AND (concerned IN connected_participants OR concerned IN (SELECT key FROM observers WHERE "left" IS NULL)
                       OR concerned IN ('UNSC', 'CLOCK'));
 
 -- A key that a motion has assigned can be refused until it takes effect.

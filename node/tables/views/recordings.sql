@@ -1,4 +1,5 @@
--- Certificates that importers recorded from paper. The key of such a certificate is its id, such as AO-0000123-IN.
+-- Trade with participants that are not connected. The key of a certificate that its importer recorded from paper is its
+-- id, such as AO-0000123-IN. Only such a certificate has a `printed_number`.
 CREATE INDEX certificates_by_printed_number ON certificates (printed_number) WHERE printed_number IS NOT NULL;
 
 -- The event `cert.record` of each recorded certificate. The event names only the printed number, so its place among the
@@ -10,3 +11,56 @@ WHERE c.key = e.number || '-' || e.party || (
   SELECT iif(count(*) = 1, '', count(*)) FROM events p
   WHERE p.number = e.number AND p.party = e.party AND p.action = e.action
     AND (p.log_index, p.position) <= (e.log_index, e.position));
+
+-- The participants that are not connected, or that connected after they were listed. Up to and including
+-- `last_quarter`, the ledger has only the part of their trade that connected participants recorded.
+CREATE VIEW partial_coverage AS
+SELECT key AS code, unconnected, connected,
+       iif(unconnected, '9999Q4', substr(connected, 1, 4) || 'Q' || ((CAST(substr(connected, 6, 2) AS INTEGER) + 2) / 3))
+         AS last_quarter
+FROM participants WHERE unconnected OR connected IS NOT NULL;
+
+-- The certificates with the following columns, which are the same for all rules versions:
+-- - `origins` lists the mining territories, and ends with 'unknown' if some of the goods have no known origin.
+-- - `voucher` and `receipt_voucher` state who vouches for the certificate and for its receipt.
+-- - `awaited_since` is the start of the time limit for confirming the receipt. The limit cannot start before the
+--   certificate was recorded, or before its importer connected.
+CREATE VIEW described_certificates AS
+SELECT *, coalesce((SELECT group_concat(value, '; ') FROM certificates_origins o WHERE o.key = c.key) ||
+                     iif(unknown_origin, '; unknown', ''), origin, 'unknown') AS origins,
+       coalesce(vouched_by, 'exporter') AS voucher,
+       iif(received IS NULL, NULL, coalesce(receipt_vouched_by, 'importer')) AS receipt_voucher,
+       max(iif(printed_number IS NULL, shipped, issued),
+           coalesce((SELECT connected FROM participants p WHERE p.key = c.importer), '')) AS awaited_since
+FROM certificates c;
+
+-- These indexes hold only the certificates that an exporter can attest, that it contests, or whose number is in use
+-- more than once.
+CREATE INDEX certificates_to_attest ON certificates (exporter)
+  WHERE vouched_by = 'importer_only' AND contest_at IS NULL AND state <> 'voided';
+CREATE INDEX certificates_contested ON certificates (key) WHERE contest_at IS NOT NULL AND state <> 'voided';
+CREATE INDEX certificates_presented_twice ON certificates (coalesce(printed_number, key)) WHERE presented_twice;
+
+CREATE VIEW contested_certificates AS
+SELECT * FROM certificates INDEXED BY certificates_contested WHERE contest_at IS NOT NULL AND state <> 'voided';
+
+CREATE VIEW duplicate_certificates AS
+SELECT key, coalesce(printed_number, key) AS printed, state, exporter, importer, issued
+FROM certificates INDEXED BY certificates_presented_twice WHERE presented_twice;
+
+-- A34: a recorded certificate that its exporter contests.
+CREATE VIEW a34 AS
+SELECT 'A34' AS indicator, key AS subject,
+       substr(contest_at, 1, 4) || 'Q' || ((CAST(substr(contest_at, 6, 2) AS INTEGER) + 2) / 3) AS period,
+       'contested_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,
+       printf('%.2f of %.2f carats already re-exported', drawn_centicarats / 100.0, weight_centicarats / 100.0) AS detail,
+       drawn_centicarats / 100.0 AS observed, weight_centicarats / 100.0 AS baseline
+FROM contested_certificates;
+
+-- A35: a printed number that is in use more than once. The period is that of the latest use.
+CREATE VIEW a35 AS
+SELECT 'A35' AS indicator, printed AS subject,
+       substr(max(issued), 1, 4) || 'Q' || ((CAST(substr(max(issued), 6, 2) AS INTEGER) + 2) / 3) AS period,
+       'times_presented' AS quantity, CAST(count(*) AS TEXT) AS value, min(key) || ' and ' || max(key) AS detail,
+       min(key) AS first_number, max(key) AS last_number
+FROM duplicate_certificates GROUP BY printed;

@@ -68,6 +68,7 @@ SELECT id, subject, closed AS decided, opened_by AS proposed_by, used_for FROM m
 -- Each participant's last and next review visit, and whether its visit in the current round is outstanding. A past
 -- visit counts only after it has been confirmed. The Chair opens the current round. Under old rules versions, it is the
 -- newest round in which a visit was arranged on the ledger. While there is no current round, no visit is outstanding.
+-- Neither is that of a participant that is not connected.
 CREATE VIEW visits AS
 WITH current(round) AS (
   SELECT iif(review_rounds, (SELECT round FROM review_round),
@@ -76,8 +77,9 @@ WITH current(round) AS (
 )
 SELECT p.code AS participant, p.name, max(iif(r.state IN ('reported', 'published'), r.to_date, NULL)) AS visited,
        max(iif(r.state IN ('invited', 'team_named'), r.from_date, NULL)) AS planned, max(r.round) AS round,
-       iif(current.round IS NULL OR max(r.round = current.round) OR julianday(p.admitted) > julianday(clock), 'no', 'yes')
-         AS outstanding
+       iif(current.round IS NULL OR max(r.round = current.round) OR julianday(p.admitted) > julianday(clock)
+             OR p.unconnected, 'no', 'yes') AS outstanding,
+       iif(p.unconnected, 'no', 'yes') AS connected
 FROM tables, current, participants p
 LEFT JOIN reviews r ON r.participant = p.code AND r.kind = 'visit' AND r.state <> 'unconfirmed'
 WHERE p.withdrawn IS NULL OR julianday(p.withdrawn) > julianday(clock) GROUP BY p.code;
@@ -85,30 +87,30 @@ WHERE p.withdrawn IS NULL OR julianday(p.withdrawn) > julianday(clock) GROUP BY 
 -- A participant's printable yearly report, in sections. It has a row for each trading partner, kind of goods,
 -- certificate state and measure, and for each reported figure that differs from the ledger.
 CREATE VIEW yearbook AS
-WITH totals(participant, year, place, item, certificates, centicarats, cents, is_partial) AS (
-  SELECT participant, year, 1, 'Mined, as reported', NULL, mined_centicarats, mined_cents, incomplete LIKE 'production%'
+WITH totals(participant, year, place, item, certificates, centicarats, cents, is_incomplete, coverage) AS (
+  SELECT participant, year, 1, 'Mined, as reported', NULL, mined_centicarats, mined_cents, incomplete LIKE 'production%', NULL
   FROM summary
   UNION ALL
-  SELECT participant, year, 2, 'Exported', exports, exported_centicarats, exported_cents, incomplete LIKE '%trade'
+  SELECT participant, year, 2, 'Exported', exports, exported_centicarats, exported_cents, incomplete LIKE '%trade', coverage
   FROM summary
   UNION ALL
-  SELECT participant, year, 3, 'Imported', imports, imported_centicarats, imported_cents, incomplete LIKE '%trade'
+  SELECT participant, year, 3, 'Imported', imports, imported_centicarats, imported_cents, incomplete LIKE '%trade', coverage
   FROM summary
 ), lines(participant, year, part, place, section, item, certificates, centicarats, cents, note) AS (
   SELECT participant, year, 1, place, 'The year', item, certificates, centicarats, cents,
-         CASE WHEN centicarats IS NULL THEN 'not known' WHEN is_partial THEN 'incomplete' END
+         coalesce(coverage, CASE WHEN centicarats IS NULL THEN 'not known' WHEN is_incomplete THEN 'incomplete' END)
   FROM totals
   UNION ALL
   SELECT participant, year, iif(flow = 'export', 2, 3), -sum(centicarats),
          iif(flow = 'export', 'Exports by destination', 'Imports by provenance'), coalesce(p.name, partner),
-         sum(certificates), sum(centicarats), sum(cents), NULL
+         sum(certificates), sum(centicarats), sum(cents), max(coverage)
   FROM flows LEFT JOIN participants p ON p.key = partner GROUP BY participant, year, flow, partner
   UNION ALL
   SELECT participant, year, 4, hs, 'Exports by kind of goods',
          'HS ' || substr(hs, 1, 4) || '.' || substr(hs, 5) || CASE hs WHEN '710210' THEN ', unsorted'
                                                                      WHEN '710221' THEN ', industrial'
                                                                      WHEN '710231' THEN ', not industrial' ELSE '' END,
-         sum(certificates), sum(centicarats), sum(cents), NULL
+         sum(certificates), sum(centicarats), sum(cents), max(coverage)
   FROM goods GROUP BY participant, year, hs
   UNION ALL
   SELECT participant, period, 5, -certificates, 'Certificates issued, by what became of them', replace(kind, '_', ' '),
@@ -140,7 +142,8 @@ SELECT indicator, subject, period, quantity, iif(is_shown OR indicator IN ('A02'
        iif(is_shown, first_number, NULL) AS first_number, iif(is_shown, last_number, NULL) AS last_number
 FROM (
   SELECT *, indicator IN ('A01', 'A04', 'A05', 'A08', 'A09', 'A10', 'A13', 'A14', 'A15', 'A16', 'A17', 'A18',
-                          'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31', 'A32', 'A33')
+                          'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31', 'A32', 'A33',
+                          'A34', 'A35')
             OR quantity IN ('reported_export_certs_vs_ledger_pct', 'reported_export_carats_vs_ledger_pct',
                             'reported_import_certs_vs_ledger_pct', 'reported_import_carats_vs_ledger_pct') AS is_shown
   FROM anomalies

@@ -2,7 +2,9 @@
 -- the certificates.
 --
 -- The view `counted` lists what each certificate contributes: an export when it is shipped, an import when it is
--- received, its kinds of goods, and its current state. The periods are those of the views `exports` and `imports`.
+-- received, its kinds of goods, and its current state unless it was recorded from paper. The periods are those of the
+-- views `exports` and `imports`.
+--
 -- Amounts are in centicarats and cents. They are capped at ten billion carats or dollars, because a few hundred
 -- certificates with the maximum amount would overflow the sums.
 CREATE VIEW counted AS
@@ -20,7 +22,7 @@ FROM certificates WHERE received IS NOT NULL
 UNION ALL
 SELECT key, NULL, 'issued', exporter, '', substr(issued, 1, 4), state, min(weight_centicarats, 1000000000000),
        min(value_cents, 1000000000000)
-FROM certificates
+FROM certificates WHERE printed_number IS NULL
 UNION ALL
 SELECT h.key, h.entry, 'goods', c.exporter, c.importer, substr(coalesce(c.ship_date, c.shipped), 1, 4), h.hs,
        min(h.weight_centicarats, 1000000000000), min(h.value_cents, 1000000000000)

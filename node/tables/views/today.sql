@@ -1,5 +1,5 @@
--- Indexes for certificate lists and duties. `certificates_by_state` covers all columns that the duties need, so
--- computing them reads only the index entries of the few open certificates.
+-- Indexes for certificate lists and duties. With `certificates_by_state`, computing the duties reads only the few open
+-- certificates.
 CREATE INDEX certificates_by_number ON certificates (number);
 CREATE INDEX certificates_by_state ON certificates (state, exporter, importer, shipped, expiry_date);
 CREATE INDEX certificates_by_day ON certificates (issued);
@@ -32,20 +32,24 @@ WHERE ended <= clock AND ended > (SELECT began FROM ledger);
 CREATE VIEW report_duties AS
 SELECT p.code AS participant, 'report of ' || r.kind AS duty, r.period AS about, r.due,
        iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks
-FROM participants p JOIN periods r ON r.ended > coalesce(p.admitted, '')
+FROM participants p JOIN periods r ON r.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
 LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
-WHERE p.key IN current_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
+WHERE p.key IN connected_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
 
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
 -- and to who must act: the exporter, the importer or an expert.
+--
+-- The connected side takes over the steps of a side that is not connected. In place of such an importer's duties to
+-- receive the goods, the exporter must ask for the import confirmation.
 CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
-), open(party, duty, about, due, partner, remarks) AS (
-  SELECT iif(side = 'exporter', exporter, importer), duty, c.key,
-         CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held') THEN date(shipped, time) END,
-         iif(side = 'exporter', importer, exporter), NULL
+), steps AS (
+  SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner, duty,
+         event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
+         CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held')
+              THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
     -- Skip the duty to correct for re-exports, whose carats are fixed by their sources, and after a correction, when
@@ -53,6 +57,10 @@ WITH now AS (
     AND (event <> 'cert.correct' OR EXISTS (
            SELECT 1 FROM certificates o WHERE o.key = c.key AND basis = 'production'
              AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = o.key AND h.event = 'cert.correct')))
+), open(party, duty, about, due, partner, remarks) AS (
+  SELECT iif(unconnected, partner, party), iif(unconnected AND is_receipt, 'confirmation to request', duty), steps.key, due,
+         iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
+  FROM steps LEFT JOIN participants p ON p.key = party
   UNION ALL
   SELECT a.value, duty, c.key, expiry_date, exporter, NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
@@ -78,10 +86,29 @@ WITH now AS (
     AND (seals_broken OR off_declared)
   UNION ALL
   SELECT importer, 'dispute', key, NULL, exporter, dispute_cause FROM certificates INDEXED BY certificates_in_dispute
-  WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL
+  WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL AND state <> 'voided'
+  UNION ALL
+  SELECT importer, 'contest to answer', key, NULL, exporter, contest_cause FROM contested_certificates
+  WHERE contest_responded IS NULL
+  UNION ALL
+  SELECT exporter, 'to attest', c.key, NULL, importer, 'optional'
+  FROM partial_coverage CROSS JOIN certificates c INDEXED BY certificates_to_attest ON exporter = code
+  WHERE connected IS NOT NULL AND vouched_by = 'importer_only' AND contest_at IS NULL AND state <> 'voided'
+  -- Each importer is told of a duplicate while any of the shipments is undecided, and at least for as long as it would
+  -- have to confirm the latest one.
+  UNION ALL
+  SELECT importer, 'presented twice', key, NULL, exporter, 'also presented as ' || others
+  FROM now, (SELECT *, group_concat(key, ', ') OVER others_of_number AS others, max(issued) OVER same AS latest,
+                    max(state IN ('pending_coapproval', 'issued', 'shipped', 'arrived', 'held')) OVER same AS is_undecided
+             FROM duplicate_certificates
+             WINDOW same AS (PARTITION BY printed),
+                    others_of_number AS (same ORDER BY key ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING
+                                         EXCLUDE CURRENT ROW))
+  WHERE is_undecided OR date(latest, time) >= day
 )
 SELECT coalesce(acting, party) AS participant, duty, about, due, partner, remarks
-FROM open LEFT JOIN acting_participants ON code = party;
+FROM open LEFT JOIN acting_participants ON code = party
+WHERE party NOT IN (SELECT code FROM partial_coverage WHERE unconnected);
 
 -- All open duties. The main columns are:
 -- - `participant`: the party that must act.

@@ -4,43 +4,56 @@
 --
 -- The column `at` is the time of entry. The quarter is that of the local date of shipment or receipt, if the
 -- certificate has one. Trade counts for the participants that the certificate names, even after one of them has merged.
+--
+-- A recorded certificate counts as an export on its issue date. The label 'partial' in a column `coverage` marks the
+-- totals of a participant that was not connected for the whole period.
 CREATE VIEW exports AS
 SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
        substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
          ((CAST(substr(coalesce(ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
        weight_centicarats, value_cents, state,
        state IN ('pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held') AS unconfirmed,
-       CAST(julianday((SELECT clock FROM tables)) - julianday(shipped) AS INTEGER) AS days_since
-FROM certificates
+       CAST(julianday((SELECT clock FROM tables)) - julianday(shipped) AS INTEGER) AS days_since, origins,
+       voucher AS vouched_by,
+       state IN ('shipped', 'arrived', 'held') AND importer NOT IN (SELECT code FROM partial_coverage WHERE unconnected)
+         AND CAST(julianday((SELECT clock FROM tables)) - julianday(awaited_since) AS INTEGER) >
+             (SELECT confirmation_clock_days FROM parameters_now) AS overdue
+FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
--- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a withdrawn
--- receipt are excluded. Amounts are capped as in the view `counted`, to prevent overflow.
+-- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a receipt
+-- that was withdrawn, or whose record was amended or voided, are excluded. Amounts are capped as in the view `counted`,
+-- to prevent overflow.
 CREATE VIEW supplements AS
 SELECT s.number, e.at, min(s.weight_centicarats, 1000000000000) AS weight_centicarats,
        min(s.value_cents, 1000000000000) AS value_cents
 FROM event_receipt_supplement s JOIN events e USING (log_index, position)
-WHERE s.log_index > coalesce((SELECT max(w.log_index) FROM event_receipt_withdraw w WHERE w.number = s.number), -1);
+WHERE s.log_index > coalesce((SELECT max(w.log_index) FROM event_receipt_withdraw w WHERE w.number = s.number), -1)
+  AND NOT EXISTS (SELECT 1 FROM events u WHERE u.number = s.number AND u.action IN ('cert.amend_record', 'cert.void_record')
+                    AND (u.log_index, u.position) > (s.log_index, s.position));
 
 CREATE VIEW imports AS
 SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at,
        substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
          ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
        1 AS certificates, c.received_centicarats - coalesce(later.weight_centicarats, 0) AS weight_centicarats,
-       c.received_value_cents - coalesce(later.value_cents, 0) AS value_cents
-FROM certificates c
+       c.received_value_cents - coalesce(later.value_cents, 0) AS value_cents, c.origins, c.voucher AS vouched_by,
+       c.receipt_voucher AS receipt_vouched_by
+FROM described_certificates c
 LEFT JOIN (SELECT number, sum(weight_centicarats) AS weight_centicarats, sum(value_cents) AS value_cents
            FROM supplements GROUP BY number) later ON later.number = c.key
 WHERE c.received IS NOT NULL
 UNION ALL
 SELECT c.key, c.exporter, c.importer, c.origin, s.at,
-       substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0, s.weight_centicarats, s.value_cents
-FROM supplements s JOIN certificates c ON c.key = s.number;
+       substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0, s.weight_centicarats, s.value_cents,
+       c.origins, c.voucher, c.receipt_voucher
+FROM supplements s JOIN described_certificates c ON c.key = s.number;
 
 -- Each participant's exports and imports by quarter and partner, as its statistical report should state them.
 CREATE VIEW flows AS
 SELECT participant, what AS flow, substr(period, 1, 4) AS year, period AS quarter, partner, sum(certificates) AS certificates,
-       sum(centicarats) AS centicarats, sum(cents) AS cents, sum(cents) * 100 / sum(centicarats) AS price_cents
+       sum(centicarats) AS centicarats, sum(cents) AS cents, sum(cents) * 100 / sum(centicarats) AS price_cents,
+       (SELECT 'partial' FROM partial_coverage WHERE code = participant AND period <= last_quarter) AS coverage
 FROM (
   SELECT what, participant, partner, period, certificates, centicarats, cents
   FROM sums WHERE what IN ('export', 'import') AND certificates > 0
@@ -58,16 +71,22 @@ FROM (
 GROUP BY what, participant, period, partner;
 
 -- The day and quarter from which the ledger has all of each participant's trade: the start of the ledger or the
--- participant's first admission, whichever is later. The column `predates_ledger` is true if the participant was in the
--- scheme before that day. Old rules versions do not record the ledger's start, so the first event stands in for it.
+-- participant's first admission, whichever is later. For a participant that was listed as not connected, it is the
+-- start of the quarter after it connects. The column `predates_ledger` is true if the participant was in the scheme
+-- before that day. Old rules versions do not record the ledger's start, so the first event stands in for it.
 CREATE VIEW first_days AS
 SELECT participant, first_day, predates_ledger,
        iif(first_day = '', '', substr(first_day, 1, 4) || 'Q' || ((CAST(substr(first_day, 6, 2) AS INTEGER) + 2) / 3))
          AS first_quarter
 FROM (
-  SELECT participant, substr(max(began, admitted), 1, 10) AS first_day, admitted < began AS predates_ledger
+  SELECT participant,
+         CASE WHEN unconnected THEN '9999-12-31'
+              WHEN connected IS NULL THEN substr(max(began, admitted), 1, 10)
+              ELSE date(connected, 'start of year', (3 * substr(last_quarter, 6)) || ' months') END AS first_day,
+         admitted < began OR code IS NOT NULL AS predates_ledger
   FROM (SELECT p.key AS participant, coalesce(iif(e.key IS NULL, p.admitted, e."from"), '') AS admitted
-        FROM participants p LEFT JOIN participants_past e ON e.key = p.key AND e.entry = 0),
+        FROM participants p LEFT JOIN participants_past e ON e.key = p.key AND e.entry = 0)
+       LEFT JOIN partial_coverage ON code = participant,
        (SELECT coalesce((SELECT began FROM network), (SELECT at FROM events ORDER BY log_index LIMIT 1), '') AS began)
 );
 
@@ -82,7 +101,9 @@ SELECT exporter, importer, quarter,
        coalesce(sum(import_centicarats), no_imports) AS import_centicarats,
        coalesce(sum(import_cents), no_imports) AS import_cents,
        sum(unconfirmed_certs) AS unconfirmed_certs, sum(unconfirmed_centicarats) AS unconfirmed_centicarats,
-       sum(overdue_certs) AS overdue_certs
+       sum(overdue_certs) AS overdue_certs,
+       (SELECT 'partial' FROM partial_coverage WHERE code = exporter AND quarter <= last_quarter) AS export_coverage,
+       (SELECT 'partial' FROM partial_coverage WHERE code = importer AND quarter <= last_quarter) AS import_coverage
 FROM (
   SELECT *, iif(quarter < (SELECT first_quarter FROM first_days WHERE participant = exporter), NULL, 0) AS no_exports,
          iif(quarter < (SELECT first_quarter FROM first_days WHERE participant = importer), NULL, 0) AS no_imports
@@ -95,8 +116,7 @@ FROM (
     SELECT partner, participant, quarter, NULL, NULL, NULL, certificates, centicarats, cents, 0, 0, 0
     FROM flows WHERE flow = 'import'
     UNION ALL
-    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, min(weight_centicarats, 1000000000000),
-           days_since > (SELECT confirmation_clock_days FROM parameters_now)
+    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, min(weight_centicarats, 1000000000000), overdue
     FROM exports WHERE unconfirmed
   )
 )
@@ -138,7 +158,7 @@ FROM lines GROUP BY year, participant;
 
 -- Each participant's yearly totals as the Kimberley Process publishes them, plus a row 'all' with the sum of the known
 -- figures. Production without a report is unknown, unless the participant has no mines. Trade without certificates or
--- a report is unknown if the participant was not yet on the ledger.
+-- a report is unknown if the participant was not yet on the ledger. Partial totals are never 0.
 --
 -- The column `incomplete` names the figures that miss a part of the year. In the row 'all', it also considers that
 -- year's members without any figures.
@@ -151,8 +171,7 @@ WITH known AS (
   SELECT year, key FROM (SELECT DISTINCT year FROM known), participants
   WHERE coalesce(substr(admitted, 1, 4), '') <= year AND coalesce(withdrawn, '9') >= year || '-01-02'
 ), gaps AS (
-  SELECT *, reported_halves IS NOT NULL AS is_listed, iif(role = 'trader', 0, NULL) AS no_production,
-         iif(year < substr(first_day, 1, 4), NULL, 0) AS no_trade,
+  SELECT *, reported_halves IS NOT NULL AS is_listed,
          role IS NOT 'trader' AND coalesce(reported_halves, 0) < 2 AS lacks_production,
          CASE WHEN year < substr(first_day, 1, 4) THEN coalesce(reported_quarters, 0) < 4
               WHEN predates_ledger  -- The reported quarters must reach the first day on the ledger.
@@ -160,14 +179,18 @@ WITH known AS (
               ELSE 0 END AS lacks_trade
   FROM expected LEFT JOIN known USING (year, participant) LEFT JOIN first_days USING (participant)
   LEFT JOIN participants p ON p.key = participant
+), defaults AS (
+  SELECT *, iif(role = 'trader' AND NOT is_partial, 0, NULL) AS no_production,
+         iif(year < substr(first_day, 1, 4) OR is_partial, NULL, 0) AS no_trade
+  FROM (SELECT *, lacks_trade AND participant IN (SELECT code FROM partial_coverage) AS is_partial FROM gaps)
 ), totals AS (
   SELECT year, participant, coalesce(mined_centicarats, no_production) AS mined_centicarats,
          coalesce(mined_cents, no_production) AS mined_cents, coalesce(exports, no_trade) AS exports,
          coalesce(exported_centicarats, no_trade) AS exported_centicarats,
          coalesce(exported_cents, no_trade) AS exported_cents, coalesce(imports, no_trade) AS imports,
          coalesce(imported_centicarats, no_trade) AS imported_centicarats,
-         coalesce(imported_cents, no_trade) AS imported_cents, lacks_production, lacks_trade
-  FROM gaps WHERE is_listed
+         coalesce(imported_cents, no_trade) AS imported_cents, lacks_production, lacks_trade, is_partial
+  FROM defaults WHERE is_listed
   UNION ALL
   SELECT year, 'all', coalesce(sum(mined_centicarats), iif(max(lacks_production), NULL, 0)),
          coalesce(sum(mined_cents), iif(max(lacks_production), NULL, 0)),
@@ -176,13 +199,15 @@ WITH known AS (
          coalesce(sum(exported_cents), iif(max(lacks_trade), NULL, 0)),
          coalesce(sum(imports), iif(max(lacks_trade), NULL, 0)),
          coalesce(sum(imported_centicarats), iif(max(lacks_trade), NULL, 0)),
-         coalesce(sum(imported_cents), iif(max(lacks_trade), NULL, 0)), max(lacks_production), max(lacks_trade)
-  FROM gaps GROUP BY year
+         coalesce(sum(imported_cents), iif(max(lacks_trade), NULL, 0)), max(lacks_production), max(lacks_trade),
+         max(is_partial)
+  FROM defaults GROUP BY year
 )
 SELECT year, participant, mined_centicarats, mined_cents, exports, exported_centicarats, exported_cents, imports,
        imported_centicarats, imported_cents,
        CASE WHEN lacks_production AND lacks_trade THEN 'production and trade' WHEN lacks_production THEN 'production'
-            WHEN lacks_trade THEN 'trade' END AS incomplete
+            WHEN lacks_trade THEN 'trade' END AS incomplete,
+       iif(is_partial, 'partial', NULL) AS coverage
 FROM totals;
 
 -- Compares each figure of a quarterly trade report with the ledger. All figures are in hundredths, including counts.
@@ -215,5 +240,6 @@ FROM both;
 
 -- Exports by kind of goods.
 CREATE VIEW goods AS
-SELECT participant, period AS year, kind AS hs, partner, certificates, centicarats, cents
+SELECT participant, period AS year, kind AS hs, partner, certificates, centicarats, cents,
+       (SELECT 'partial' FROM partial_coverage WHERE code = participant AND period <= substr(last_quarter, 1, 4)) AS coverage
 FROM sums WHERE what = 'goods' AND certificates > 0;

@@ -19,13 +19,17 @@ void set_printed_amounts(Event& event, std::int64_t weight) {
 
 }  // namespace
 
+void add_unconnected_participants(v1::Genesis& genesis) {
+  for (const char* code : {"AO", "NA", "RU"}) {
+    test::fill(*genesis.add_participants(),
+               {{"code", code}, {"name", code}, {"member_states", 1}, {"role", "producer"}, {"unconnected", true}});
+    test::fill(*genesis.add_prefixes(), {{"prefix", code}, {"participant", code}});
+  }
+}
+
 test::World partial_world(const GenesisChange& change) {
   return world_under(4, [&](v1::Genesis& genesis) {
-    for (const char* code : {"AO", "NA", "RU"}) {
-      test::fill(*genesis.add_participants(),
-                 {{"code", code}, {"name", code}, {"member_states", 1}, {"role", "producer"}, {"unconnected", true}});
-      test::fill(*genesis.add_prefixes(), {{"prefix", code}, {"participant", code}});
-    }
+    add_unconnected_participants(genesis);
     if (change) change(genesis);
   });
 }

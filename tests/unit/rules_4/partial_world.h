@@ -9,6 +9,8 @@
 
 namespace kimberlite::ledger {
 
+/// Lists AO, NA and RU as participants that are not connected.
+void add_unconnected_participants(v1::Genesis& genesis);
 /// Returns world_under(4) with the further participants AO, NA and RU, which are not connected.
 test::World partial_world(const GenesisChange& change = {});
 

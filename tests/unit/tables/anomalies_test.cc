@@ -25,7 +25,7 @@ constexpr int kDays = 1'800;
 const std::string kParticipants[] = {"AE", "BW", "EC", "IN"};
 
 /// Generates years of random trade, with corrections, voided and replaced certificates, short and lost shipments,
-/// re-exports and round trips.
+/// re-exports, round trips, mixed origins, and certificates of AO that their importers record, amend and void.
 class RandomLedger {
  public:
   RandomLedger(const std::filesystem::path& file, unsigned seed)
@@ -49,7 +49,8 @@ class RandomLedger {
 
   void pass(int day) {
     now_ = TimeMs{parse_time("2003-01-01T08:00:00Z")->value + day * kDayMs + any(36'000'000)};
-    while (certificates_.size() < static_cast<std::size_t>(kCertificates) * (day + 1) / kDays) issue(day);
+    while (certificates_.size() < static_cast<std::size_t>(kCertificates) * (day + 1) / kDays)
+      once_in(15) ? record_printed(day) : issue(day);
     for (std::size_t i = 0; i < certificates_.size(); ++i)
       if (certificates_[i].day == day) {
         go_on(i, day);
@@ -64,6 +65,8 @@ class RandomLedger {
     int importer = (exporter + 1 + any(3)) % 4;
     record.set_exporter(kParticipants[exporter]);
     record.set_origin(once_in(100) ? kParticipants[any(4)] : exporter == 0 ? "" : "BW");
+    if (record.origin().empty() && once_in(40))
+      for (const char* origin : {"BW", once_in(2) ? "NA" : "ZA"}) record.add_origins(origin);
     record.set_basis(exporter == 1 || once_in(50) ? v1::BASIS_PRODUCTION : v1::BASIS_REEXPORT);
     record.set_weight_centicarats(day / 100 % 7 == 3 ? 900'000 + any(900'000) : 200'000 + any(200'000));
     if (exporter == 1 && once_in(6)) record.set_weight_centicarats(record.weight_centicarats() / 10'000 * 10'000);
@@ -83,6 +86,49 @@ class RandomLedger {
     if (once_in(3)) ship(life, day);
     certificates_.push_back(std::move(life));
     changed_.insert(certificates_.size() - 1);
+  }
+
+  /// Adds a record that would raise many anomalies if it counted as its exporter's habit.
+  void record_printed(int day) {
+    Life life{{}, day + 1};
+    v1::CertificateRecord& record = life.record;
+    record.set_exporter("AO");
+    record.set_importer(kParticipants[any(4)]);
+    record.set_printed_number(test::certificate_number("AO", 3 * certificates_.size()));
+    record.set_number(record.printed_number() + "-" + record.importer());
+    record.set_origin("AO");
+    record.set_state(v1::CERTIFICATE_STATE_ARRIVED);
+    record.set_issued_ms(now_.value);
+    record.set_arrived_ms(now_.value);
+    copy_printed_figures(record);
+    if (once_in(20)) life.day = -1;  // The receipt is never confirmed.
+    certificates_.push_back(std::move(life));
+    changed_.insert(certificates_.size() - 1);
+  }
+
+  void copy_printed_figures(v1::CertificateRecord& record) {
+    record.set_weight_centicarats(100'000 * (1 + any(3)));
+    record.set_value_cents(record.weight_centicarats() * 60);
+    record.set_ship_day(day_of(TimeMs{record.issued_ms()}) - 1 - any(50));
+    record.set_shipped_ms((record.ship_day() + 1) * kDayMs - 1);
+    sort_goods(record);
+  }
+
+  void amend_or_void(Life& life, int day) {
+    v1::CertificateRecord& record = life.record;
+    record.clear_received_ms();
+    record.clear_received_centicarats();
+    record.clear_received_value_cents();
+    record.clear_receiving_body();
+    if (once_in(3)) {
+      record.set_state(v1::CERTIFICATE_STATE_VOIDED);
+      record.clear_shipped_ms();
+      record.clear_ship_day();
+      return record.clear_arrived_ms();
+    }
+    record.set_state(v1::CERTIFICATE_STATE_ARRIVED);
+    copy_printed_figures(record);
+    life.day = day + 1;
   }
 
   static void sort_goods(v1::CertificateRecord& record) {
@@ -111,7 +157,8 @@ class RandomLedger {
       drawn.set_weight_centicarats(20'000);
       source.set_drawn_centicarats(source.drawn_centicarats() + (once_in(500) ? 10'000'000 : 20'000));
       changed_.insert(at);
-      if (once_in(5)) importer = static_cast<int>(std::ranges::find(kParticipants, source.exporter()) - kParticipants);
+      if (once_in(5) && source.printed_number().empty())
+        importer = static_cast<int>(std::ranges::find(kParticipants, source.exporter()) - kParticipants);
     }
     if (record.sources_size() == 0 || once_in(20)) {
       v1::Source& drawn = *record.add_sources();
@@ -167,7 +214,7 @@ class RandomLedger {
         record.set_receiving_body(record.importer() + "-OFFICE");
         record.set_received_centicarats(is_short ? record.weight_centicarats() / 2 : record.weight_centicarats());
         record.set_received_value_cents(record.received_centicarats() * (once_in(4) ? 120 : 60));
-        if (is_short || once_in(40)) life.day = day + 3;
+        if (is_short || once_in(record.printed_number().empty() ? 40 : 3)) life.day = day + 3;
         return;
       }
       case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:  // A supplement arrives, at a higher price.
@@ -175,6 +222,7 @@ class RandomLedger {
         return record.set_received_value_cents(record.received_value_cents() + 999'999);
       case v1::CERTIFICATE_STATE_CONFIRMED:
         if (record.drawn_centicarats() > 0) return;
+        if (!record.printed_number().empty()) return amend_or_void(life, day);
         record.set_state(v1::CERTIFICATE_STATE_HELD);
         record.clear_received_ms();
         record.clear_received_centicarats();
@@ -217,6 +265,7 @@ class AnomaliesTest : public testing::Test {
     database_ = std::make_unique<Database>(Database::open(file, Database::Mode::kWrite).value());
     run("INSERT INTO network(key, parameters_confirmation_clock_days) VALUES ('network', 30);"
         "INSERT INTO participants(key, code, role) VALUES ('AE', 'AE', 'trader'), ('BW', 'BW', 'producer');"
+        "INSERT INTO participants(key, code, role, unconnected) VALUES ('AO', 'AO', 'producer', 1);"
         "INSERT INTO statistics(key, participant, period, version, produced_centicarats) VALUES "
         "('BW-2004H1', 'BW', '2004H1', 1, 1000000), ('BW-2004H2', 'BW', '2004H2', 1, 1000000);"
         "INSERT INTO events(log_index, position, at) SELECT row_number() OVER (), 0, datetime(received, '+40 days') "

@@ -15,6 +15,7 @@
 #include "proto/event.h"
 #include "proto/rules_features.h"
 #include "proto/strict.h"
+#include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 
 namespace kimberlite::tables {
@@ -29,6 +30,7 @@ using Lines = std::vector<std::string>;
 v1::Genesis genesis(std::uint32_t rules = 2) {
   v1::Genesis genesis = small_genesis(rules);
   genesis.mutable_observers(1)->set_kind("civil society");
+  if (has_feature(rules, RulesFeature::kUnconnectedParticipants)) ledger::add_unconnected_participants(genesis);
   return genesis;
 }
 
@@ -321,6 +323,19 @@ void play_newest_rules(DutyScenarios& all) {
       with(R"({"action":"key.register","kind":"trader"})", {{"public_key", key}, {"holder", default_trader("EC")}});
   const ScenarioStep approved{root("EC"), with(R"({"action":"key.approve"})", {{"public_key", key}})};
   add("key to approve", {"EC", key, "key.register", {{office, further}, approved}});
+
+  const Signer bw = office_key("BW");
+  const ScenarioStep exported{bw, [](World& world) { return production(world, kNumber, "AO"); }};
+  const ScenarioStep paper{bw, [](World& world) { return ledger::record_receipt(world, kNumber); }};
+  add("confirmation to request", {"BW", kNumber, "cert.ship", {exported, {bw, ship(kNumber)}, paper}});
+  const std::string id = "AO-0000001-EC";
+  const ScenarioStep recorded{office, [](World& world) {
+                                ledger::connect(world, "AO");
+                                return ledger::record_printed(world, "AO-0000001", "EC");
+                              }};
+  add("to attest", {"AO", id, "cert.record", {recorded, {office_key("AO"), ledger::attest(id)}}});
+  const ScenarioStep answered{office, with(R"({"action":"cert.answer_contest","text":"seized"})", {{"number", id}})};
+  add("contest to answer", {"EC", id, "cert.contest", {recorded, {office_key("AO"), ledger::contest(id)}, answered}});
 }
 
 const DutyScenarios& duty_scenarios() {

@@ -4,12 +4,14 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "node/ledger/genesis_state.h"
 #include "node/tables/ledger_tables.h"
+#include "node/tables/row_filter.h"
 #include "tests/world/genesis.h"
 #include "tests/world/ledger.h"
 #include "tests/world/temporary_folder.h"
@@ -51,10 +53,26 @@ class LedgerWithTables {
     return all;
   }
 
+  /// Returns one column of a query's result, as a node would serve it to `reader`.
+  [[nodiscard]] std::vector<std::string> served_column(const access::Reader& reader, const std::string& target,
+                                                       const std::string& column) const {
+    Database database = Database::open(file(), Database::Mode::kRead).value();
+    EXPECT_TRUE(apply_row_filter(database, reader));
+    auto found = open_rows_as(database, reader, parse_query(target).value());
+    if (!found) return {found.error().to_string()};
+    const QueryResult result = found->page().value();
+    const auto place = std::ranges::find(result.columns, column) - result.columns.begin();
+    std::vector<std::string> cells;
+    cells.reserve(result.rows.size());
+    for (const auto& row : result.rows) cells.push_back(row.at(place).text);
+    return cells;
+  }
+
+  [[nodiscard]] std::filesystem::path file() const { return folder_.path() / "tables.sqlite"; }
+
   test::World world;
 
  private:
-  [[nodiscard]] std::filesystem::path file() const { return folder_.path() / "tables.sqlite"; }
   void add(std::vector<EnvelopePtr> envelopes, std::shared_ptr<const StateChanges> changes) {
     const Position& end = tables_.position();
     const Result<void> added = tables_.add({{Height{end.height.value + 1}, world.now(), LogIndex{end.log_size.value},

@@ -1,5 +1,6 @@
 -- Reference definitions of the anomaly indicators, computed directly from all certificates. anomalies_test.cc compares
--- them with the views in node/tables/views/, which read trigger-maintained tables.
+-- them with the views in node/tables/views/, which read trigger-maintained tables. AO is not connected, and
+-- all its certificates are recorded ones.
 CREATE TEMP VIEW a01 AS
 SELECT 'A01' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'mirror_carats_pct' AS quantity,
        printf('%d.%02d', pct / 100, pct % 100) AS value,
@@ -18,7 +19,7 @@ FROM (
   )
   GROUP BY exporter, importer, quarter HAVING sum(declared) + sum(received) > 0
 )
-WHERE pct >= 500;
+WHERE pct >= 500 AND exporter <> 'AO';
 CREATE TEMP VIEW a02 AS
 SELECT 'A02' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'import_over_export_price_pct' AS quantity,
        printf('%.2f', pct) AS value,
@@ -63,7 +64,7 @@ WHERE mined > 0 AND exported * 100 >= mined * 105;
 CREATE TEMP VIEW a07 AS
 WITH priced AS (
   SELECT number, exporter, basis, issued, value_cents * 1.0 / weight_centicarats AS price
-  FROM certificates WHERE weight_centicarats > 0 AND state NOT IN ('voided', 'replaced')
+  FROM certificates WHERE weight_centicarats > 0 AND state NOT IN ('voided', 'replaced') AND exporter <> 'AO'
 ), ranked AS (
   SELECT exporter, basis, price, row_number() OVER (PARTITION BY exporter, basis ORDER BY price) AS place,
          count(*) OVER (PARTITION BY exporter, basis) AS n
@@ -88,7 +89,7 @@ FROM (
     SELECT exporter, importer, month, carats, avg(carats) OVER before AS usual, sum(carats * carats) OVER before AS squares,
            count(*) OVER before AS n
     FROM (SELECT exporter, importer, substr(at, 1, 7) AS month, total(weight_centicarats) / 100 AS carats
-          FROM exports GROUP BY exporter, importer, substr(at, 1, 7))
+          FROM exports WHERE exporter <> 'AO' GROUP BY exporter, importer, substr(at, 1, 7))
     WINDOW before AS (PARTITION BY exporter, importer ORDER BY month ROWS BETWEEN 8 PRECEDING AND 1 PRECEDING)
   )
   WHERE n = 8 AND usual >= 1000 AND squares > n * usual * usual
@@ -97,8 +98,10 @@ WHERE abs(z) >= 3;
 CREATE TEMP VIEW a09 AS
 SELECT 'A09' AS indicator, importer AS subject, substr(at, 1, 4) AS period, 'unconfirmed_over_clock' AS quantity,
        CAST(count(*) AS TEXT) AS value, 'importer side' AS detail
-FROM exports
-WHERE unconfirmed AND days_since > (SELECT confirmation_clock_days FROM parameters_now)
+FROM exports JOIN certificates USING (number, exporter, importer)
+WHERE unconfirmed
+  AND iif(exporter = 'AO', CAST(julianday((SELECT clock FROM tables)) - julianday(issued) AS INTEGER), days_since) >
+      (SELECT confirmation_clock_days FROM parameters_now)
 GROUP BY importer, substr(at, 1, 4);
 CREATE TEMP VIEW a10 AS
 SELECT 'A10' AS indicator, prefix AS subject, substr(issued, 1, 4) AS period, 'missing_numbers' AS quantity,
@@ -107,7 +110,7 @@ SELECT 'A10' AS indicator, prefix AS subject, substr(issued, 1, 4) AS period, 'm
 FROM (
   SELECT substr(number, 1, 2) AS prefix, CAST(substr(number, 4) AS INTEGER) AS serial, issued,
          lag(CAST(substr(number, 4) AS INTEGER)) OVER (PARTITION BY substr(number, 1, 2) ORDER BY number) AS before
-  FROM certificates
+  FROM certificates WHERE exporter <> 'AO'
 )
 WHERE serial - before > 1;
 CREATE TEMP VIEW a13 AS
@@ -115,7 +118,8 @@ SELECT 'A13' AS indicator, number AS subject,
        substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
        'transit_days' AS quantity, CAST(CAST(julianday(arrived) - julianday(shipped) AS INTEGER) AS TEXT) AS value, '' AS detail
 FROM certificates
-WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20;
+WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
+  AND exporter <> 'AO';
 CREATE TEMP VIEW a14 AS
 SELECT 'A14' AS indicator, exporter AS subject, year AS period, 'round_' || name || '_share_pct' AS quantity,
        printf('%d.%02d', (k * 20000 + n) / (2 * n) / 100, (k * 20000 + n) / (2 * n) % 100) AS value,
@@ -124,7 +128,7 @@ FROM (
   SELECT *, (k - n * 1.0 / grid) / sqrt(n * 1.0 / grid * (1 - 1.0 / grid)) AS z
   FROM (SELECT exporter, substr(issued, 1, 4) AS year, grid, name, count(*) AS n, sum(weight_centicarats % grid = 0) AS k
         FROM certificates, (SELECT 100 AS grid, 'carat' AS name UNION ALL SELECT 1000, 'ten' UNION ALL SELECT 10000, 'hundred')
-        GROUP BY exporter, year, grid)
+        WHERE exporter <> 'AO' GROUP BY exporter, year, grid)
 )
 WHERE (n >= 20 AND k >= 5 AND z >= 5) OR (n >= 4 AND k * 2 > n);
 CREATE TEMP VIEW a15 AS
@@ -142,13 +146,13 @@ FROM (
   SELECT exporter, year, n, sum(abs(coalesce(k, 0) * 1.0 / n - share)) / 9 AS deviation,
          sum((coalesce(k, 0) - n * share) * (coalesce(k, 0) - n * share) / (n * share)) AS chi
   FROM totals JOIN digits LEFT JOIN seen USING (exporter, year, digit)
-  WHERE n >= 100 GROUP BY exporter, year
+  WHERE n >= 100 AND exporter <> 'AO' GROUP BY exporter, year
 )
 WHERE deviation >= 0.015 AND (chi >= 15.51 OR n >= 500);
 CREATE TEMP VIEW a16 AS
 WITH delays AS (
   SELECT receiving_body AS body, substr(received, 1, 7) AS month, julianday(received) - julianday(arrived) AS days
-  FROM certificates WHERE received IS NOT NULL AND arrived IS NOT NULL AND receiving_body IS NOT NULL
+  FROM certificates WHERE received IS NOT NULL AND arrived IS NOT NULL AND receiving_body IS NOT NULL AND exporter <> 'AO'
 ), months AS (
   SELECT body, month, avg(days) AS days
   FROM (SELECT *, row_number() OVER (PARTITION BY body, month ORDER BY days) AS place,
@@ -191,7 +195,11 @@ SELECT 'A18' AS indicator, exporter || '/' || importer AS subject, quarter AS pe
        printf('%.2f', weight_centicarats / 100.0) AS value, origin || ' on ' || number AS detail
 FROM (
   SELECT *, lag(at) OVER (PARTITION BY exporter, importer, origin ORDER BY at) AS before, min(at) OVER () AS begin
-  FROM exports WHERE origin IS NOT NULL
+  FROM (SELECT number, exporter, importer, at, quarter, weight_centicarats, origin FROM exports WHERE origin IS NOT NULL
+        UNION
+        SELECT number, exporter, importer, at, quarter, weight_centicarats, value FROM exports
+        JOIN certificates_origins ON key = number)
+  WHERE exporter <> 'AO'
 )
 WHERE begin < date(at, '-2 years') AND (before IS NULL OR before < date(at, '-2 years'));
 CREATE TEMP VIEW a19 AS
@@ -201,7 +209,7 @@ FROM (
   SELECT exporter, importer, year, count(*) AS pairs, sum(n) AS certificates,
          sum(carats * carats) / (sum(carats) * sum(carats)) AS hhi
   FROM (SELECT exporter, importer, substr(shipped, 1, 4) AS year, count(*) AS n, total(weight_centicarats) AS carats
-        FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced'
+        FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced' AND exporter <> 'AO'
         GROUP BY exporter, importer, substr(shipped, 1, 4), exporter_trader, importer_trader)
   GROUP BY exporter, importer, year
 )

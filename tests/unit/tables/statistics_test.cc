@@ -71,7 +71,7 @@ class StatisticsTest : public HandmadeTablesTest {
 
 TEST_F(StatisticsTest, TradeBeforeTheLedgerIsUnknown) {
   report_production("BW", "2005");
-  EXPECT_THAT(summary("2005"), ElementsAre("2005,BW,500,5000,,,,,,,trade", "2005,all,500,5000,,,,,,,trade"));
+  EXPECT_THAT(summary("2005"), ElementsAre("2005,BW,500,5000,,,,,,,trade,", "2005,all,500,5000,,,,,,,trade,"));
   EXPECT_THAT(table("SELECT item, centicarats, note FROM yearbook WHERE participant = 'BW'"),
               ElementsAre("Mined, as reported,500,", "Exported,,not known", "Imported,,not known"));
   const QueryResult result = result_of("summary?participant=BW");
@@ -85,7 +85,7 @@ TEST_F(StatisticsTest, TradeBeforeTheLedgerIsUnknown) {
 
 TEST_F(StatisticsTest, AYearOnTheLedgerWithoutTradeIsZero) {
   for (const char* period : {"2007H1", "2007H2"}) report_production("BW", period);
-  EXPECT_THAT(summary("2007"), ElementsAre("2007,BW,1000,10000,0,0,0,0,0,0,", "2007,all,1000,10000,0,0,0,0,0,0,"));
+  EXPECT_THAT(summary("2007"), ElementsAre("2007,BW,1000,10000,0,0,0,0,0,0,,", "2007,all,1000,10000,0,0,0,0,0,0,,"));
 }
 
 TEST_F(StatisticsTest, TradeBeforeTheAdmissionIsUnknown) {
@@ -99,8 +99,8 @@ TEST_F(StatisticsTest, TradeBeforeTheAdmissionIsUnknown) {
 
 TEST_F(StatisticsTest, ProductionWithoutAReportIsUnknownUnlessThereAreNoMines) {
   receipt(shipment("", "2008-02-01"), "2008-02-03", "2008-02-03");
-  EXPECT_THAT(summary("2008"), ElementsAre("2008,BW,,,1,100,1000,0,0,0,production", "2008,EC,0,0,0,0,0,1,100,1000,",
-                                           "2008,all,,,1,100,1000,1,100,1000,production"));
+  EXPECT_THAT(summary("2008"), ElementsAre("2008,BW,,,1,100,1000,0,0,0,production,", "2008,EC,0,0,0,0,0,1,100,1000,,",
+                                           "2008,all,,,1,100,1000,1,100,1000,production,"));
   for (const char* period : {"2008H1", "2008H2"}) report_production("BW", period);
   EXPECT_THAT(table("SELECT participant, mined_centicarats, incomplete FROM summary"),
               ElementsAre("BW,1000,", "EC,0,", "all,1000,production"))
