@@ -333,7 +333,9 @@ Result<AuditReport> Auditor::run() {
   report_.blocks = replay_->blocks();
   report_.state_root = replay_->state().root();
   report_.epoch = replay_->epoch();
-  report_.certificates = replay_->certificates();
+  CertificateCounts counts = replay_->certificates();
+  report_.certificates = std::move(counts.by_state);
+  report_.recorded = counts.recorded;
   report_.last_block_time_ms = replay_->last_block() ? replay_->last_block()->time_ms : TimeMs{};
   if (report_.finding_count > 0) return std::move(report_);
   if (sink_ != nullptr) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/audit/certificate_counts.h"
 #include "cli/audit/finding.h"
 #include "cli/audit/replay.h"
 #include "cli/nodes/tile_source.h"
@@ -35,6 +36,7 @@ struct AuditReport {
   TimeMs last_block_time_ms;
   std::uint64_t tiles{};                              ///< number of hash tiles and entry bundles read
   std::map<std::string, std::uint64_t> certificates;  ///< number of certificates in each state
+  RecordedCounts recorded;                            ///< what only one side entered from paper
   std::vector<Finding> findings;                      ///< empty if the log is valid
   std::uint64_t finding_count{};
   LogSize continued_from;         ///< number of leaves that an earlier audit verified; 0 for a full audit

@@ -262,18 +262,19 @@ Result<void> Replay::load(std::string last_leaf, ResumeFileReader& resume_file) 
   return {};
 }
 
-std::map<std::string, std::uint64_t> Replay::certificates() const {
+CertificateCounts Replay::certificates() const {
+  CertificateCounts counts;
   std::map<v1::CertificateState, std::uint64_t> by_state;
-  state_.committed().for_each([&by_state](std::string_view key, std::string_view value) {
+  state_.committed().for_each([&](std::string_view key, std::string_view value) {
     if (!key.starts_with(kCertificatePrefix)) return;
     v1::CertificateRecord record;
     KIMBERLITE_ASSERT(record.ParseFromArray(value.data(), static_cast<int>(value.size())),
                       "every record that the ledger rules write can be parsed");
     ++by_state[record.state()];
+    counts.recorded.add(record);
   });
-  std::map<std::string, std::uint64_t> counts;
   for (const auto& [state, count] : by_state)
-    counts[value_name(*v1::CertificateState_descriptor()->FindValueByNumber(state))] = count;
+    counts.by_state[value_name(*v1::CertificateState_descriptor()->FindValueByNumber(state))] = count;
   return counts;
 }
 

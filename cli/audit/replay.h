@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/audit/certificate_counts.h"
 #include "cli/audit/disk_state.h"
 #include "cli/audit/envelope_ids.h"
 #include "cli/audit/finding.h"
@@ -72,8 +73,8 @@ class Replay {
   [[nodiscard]] std::uint64_t blocks() const { return blocks_; }
   [[nodiscard]] std::uint64_t envelopes() const { return envelopes_; }
   [[nodiscard]] const std::optional<BlockHeader>& last_block() const { return last_; }
-  /// Returns the number of certificates in each state, such as "confirmed" -> 93.
-  [[nodiscard]] std::map<std::string, std::uint64_t> certificates() const;
+  /// Counts the certificate records in the state.
+  [[nodiscard]] CertificateCounts certificates() const;
 
  private:
   struct Pending {

@@ -10,6 +10,7 @@ namespace kimberlite {
 namespace v1 {
 class CertificateRecord;
 class Parameters;
+class ParticipantRecord;
 }  // namespace v1
 
 namespace cli {
@@ -17,7 +18,7 @@ namespace cli {
 /// Returns short notes on anything unusual, such as an overdue receipt, broken seals or a duplicate printed
 /// certificate. `parameters` are those in force at `now`.
 std::vector<std::string> certificate_notes(const v1::CertificateRecord& certificate, TimeMs now,
-                                           const v1::Parameters& parameters);
+                                           const v1::Parameters& parameters, const v1::ParticipantRecord& importer);
 
 }  // namespace cli
 }  // namespace kimberlite

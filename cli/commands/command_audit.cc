@@ -144,6 +144,7 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                               {"recoveries", recoveries_to_json(report.recoveries)},
                               {"certificate_count", total},
                               {"certificates", std::move(certificates)},
+                              {"recorded", to_json(report.recorded)},
                               {"continued_from", report.continued_from.value},
                               {"finding_count", report.finding_count},
                               {"findings", std::move(findings)},
@@ -206,6 +207,7 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   fields.add("state root", report.state_root.hex());
   fields.add("certificates",
              total == 0 ? "none" : format_count(total) + " (" + absl::StrJoin(certificates, ", ") + ")");
+  fields.add("from paper", describe(report.recorded));
   fields.add("speed", format_count(static_cast<std::uint64_t>(progress.rate())) + " log entries per second");
   fields.print(context.out);
   context.out << "\nAudit passed: the log is valid from the genesis document to the checkpoint.\n";

@@ -14,10 +14,13 @@
 #include "cli/event/event_submission.h"
 #include "cli/event/event_verbs.h"
 #include "cli/event/key_review.h"
+#include "cli/event/membership_fields.h"
 #include "cli/home/token_key.h"
 #include "cli/terminal/colour.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/recording.pb.h"
+#include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
@@ -55,6 +58,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
       object["height"] = verdict.height;
       object["log_index"] = verdict.log_index;
       if (const std::string id = dry_run ? "" : submission.created_id(); !id.empty()) object["created_id"] = id;
+      if (const std::string id = dry_run ? "" : submission.certificate_id(); is_recorded_id(id)) object["id"] = id;
     }
     object.insert(more.begin(), more.end());
     context.out << object << '\n';
@@ -179,6 +183,11 @@ std::string value_name_of(const FieldDescriptor& field) {
   return field.cpp_type() == FieldDescriptor::CPPTYPE_STRING ? "TEXT" : "NUMBER";
 }
 
+/// Returns whether the field is a single origin that also accepts a list, which the parser moves to `origins`.
+bool has_origin_list(const FieldDescriptor& field) {
+  return field.name() == "origin" && field.containing_type()->FindFieldByName("origins") != nullptr;
+}
+
 /// Returns the part of a field's help that applies only to the command line, where a file can stand for a key or a
 /// digest (file_values.h).
 std::string_view input_hint(const FieldDescriptor& field) {
@@ -187,6 +196,10 @@ std::string_view input_hint(const FieldDescriptor& field) {
     return "; give it in hexadecimal, or run that event's own command with --propose";
   if (option.form() == v1::FieldOption::PUBLIC_KEY || option.of_key())
     return "; give it in hexadecimal, or name the key file";
+  if (needs_connected_importer(field)) return "; required unless the importer does not use this ledger";
+  if (has_origin_list(field)) return "; separate several origins with commas, as in BW,NA";
+  if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && option.help().starts_with("the id "))
+    return "; the printed number is enough unless it has several records";
   // A digest of private details needs a salt, which hashing a file does not add.
   if (option.form() == v1::FieldOption::DIGEST && field.name() != "private_digest")
     return "; give it in hexadecimal, or name a file to hash";
@@ -225,6 +238,7 @@ void add_option(CLI::App& command, const EventOption& option, EventArguments& ar
     if (field.message_type() == nullptr) added->delimiter(',');
   } else {
     added = command.add_option(names, arguments.texts[option.flag], help);
+    if (has_origin_list(field)) added->join(',');
   }
   added->required(option.required && !is_motion(option));
   if (field.cpp_type() != FieldDescriptor::CPPTYPE_BOOL) added->type_name(value_name_of(field));
@@ -355,11 +369,24 @@ bool built_for_rules_version(const EventKind& event) {
   return !event.option->decides().empty() || event.type->FindFieldByName("proof") != nullptr;
 }
 
+/// Returns the sentence of a command's help that names the signer if the usual one is not connected, or "".
+std::string_view stand_in_note(const EventKind& event) {
+  if (event.name == "tech.close") return " If the exporter does not use this ledger, an importing office signs for it.";
+  if (event.name == "receipt.confirm")
+    return " If the importer does not use this ledger, the exporter runs `kimberlite receipt record` instead.";
+  // Only a connected importer has recorded certificates and traders.
+  const bool is_for_connected =
+      event.type->file() == v1::CertificateRecordPrinted::descriptor()->file() || event.name == "receipt.close_dispute";
+  if (event.option->signed_by() != v1::EventOption::IMPORTING_BODY || event.option->on().empty() || is_for_connected)
+    return "";
+  return " If the importer does not use this ledger, an exporting office signs for it.";
+}
+
 void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const v1::EventOption& event = *verb.event->option;
   auto* command = parent_of(app, verb).add_subcommand(verb.name, event.help());
   if (!verb.alias.empty()) command->alias(verb.alias);
-  command->footer("Signed by: " + signer_description(*verb.event) + ".");
+  command->footer("Signed by: " + signer_description(*verb.event) + "." + std::string(stand_in_note(*verb.event)));
   const auto arguments = std::make_shared<EventArguments>();
   command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, argument_help(*verb.first))
       ->required();
@@ -384,6 +411,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   if (std::ranges::count(event.also_signed_by(), v1::EventOption::SEALED_KEY) > 0)
     command->add_flag("--with-recovery-key", arguments->with_recovery_key,
                       "Sign with the recovery key, to refuse a root key that a motion has assigned to you");
+  if (verb.first->is_repeated()) add_listing_arguments(*command, *arguments);
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
   add_send_options(*command, *arguments, built_for_rules_version(*verb.event));
   if (verb.event->name == kReplaceEvent)
@@ -399,6 +427,16 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
     require_motion(verb, *arguments);
     context.action = [&context, &verb, arguments, others] { return submit_all(context, verb, *arguments, *others); };
   });
+}
+
+/// Returns `record` as `cert record`, so that it also appears beside the commands that amend and void its result.
+const EventVerb& grouped_record_verb() {
+  static const EventVerb kVerb = [] {
+    EventVerb verb = *std::ranges::find(event_verbs(), event_kind_named("cert.record"), &EventVerb::event);
+    verb.group = "cert";
+    return verb;
+  }();
+  return kVerb;
 }
 
 /// Adds `motion carry-out`. REQUIRES: the `motion` command exists.
@@ -443,6 +481,7 @@ void add_key_review(CLI::App& app, Context& context) {
 
 void add_event_commands(CLI::App& app, Context& context) {
   for (const EventVerb& verb : event_verbs()) add_verb(app, context, verb);
+  add_verb(app, context, grouped_record_verb());
   auto* send = app.add_subcommand("send", "Submit any event, written as JSON");
   send->footer(
       "Run `kimberlite help events` to list the events, and `kimberlite help EVENT` to list an event's fields.");

@@ -23,7 +23,7 @@ struct TaskCommands {
 constexpr std::array kTaskCommands{
     TaskCommands{"Get started", "sandbox console whoami", "help completion"},
     TaskCommands{"Export goods", "issue ship correct void", "coapprove expire lost replace close-return"},
-    TaskCommands{"Import goods", "arrive acknowledge confirm hold refuse",
+    TaskCommands{"Import goods", "arrive record acknowledge confirm hold refuse",
                  "supplement receipt return seize release forfeit incident cert"},
     TaskCommands{"Submit many events", "import send", ""},
     TaskCommands{"Look up", "today show search trace query", "history list tx due watch"},

@@ -4,8 +4,11 @@
 #include <filesystem>
 #include <memory>
 
+#include "cli/commands/certificate_display.h"
 #include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
+#include "cli/event/certificate_records.h"
+#include "cli/event/offline_completion.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
 #include "cli/recovery/recovery_report.h"
@@ -16,6 +19,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/binary_file.h"
 #include "proto/schema.h"
@@ -30,6 +34,9 @@ namespace {
 
 namespace json = boost::json;
 
+constexpr std::string_view kProvenCertificate = "certificate/";
+constexpr std::string_view kProvenRecordings = "recordings/";
+
 struct ProveOptions {
   std::string key;
   std::string out;
@@ -40,13 +47,32 @@ struct VerifyOptions {
   std::string genesis;
 };
 
+/// If the proof shows that a record is absent, but a genuine certificate with its number could exist on paper, returns
+/// sentences that state this. Otherwise returns "".
+std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& genesis) {
+  if (proven.value) return "";
+  const std::string number = proven.key.substr(proven.key.find('/') + 1);
+  const std::string caveat = " The proof does not show whether a printed certificate with this number is genuine.";
+  if (proven.key.starts_with(kProvenRecordings)) return "No importer had recorded " + number + " from paper." + caveat;
+  if (!proven.key.starts_with(kProvenCertificate)) return "";
+  if (is_recorded_id(number))
+    return "No importer's record had this id, but the number may have other records." + caveat;
+  const auto is_unconnected = genesis_records(genesis).read(
+      [&](const StateReader& state) { return is_listed_as_unconnected(state, prefix_holder_now(state, number)); });
+  if (!is_unconnected.value_or(false)) return "";
+  return "The exporter did not use this ledger when it was founded, and importers record its certificates under other "
+         "keys." +
+         caveat;
+}
+
 /// Returns the verdict on the certificate in the proof, as of the proof's block. Returns nullopt if the proof is about
-/// another kind of record.
+/// another kind of record, or is inconclusive.
 std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
                                                                          const GenesisDocument& genesis) {
   v1::CertificateRecord certificate;
   const RecordKind* kind = record_kind_of_key(proven.key);
   if (kind == nullptr || kind->type != v1::CertificateRecord::descriptor()) return std::nullopt;
+  if (!limits_of_absence(proven, genesis).empty()) return std::nullopt;
   if (!proven.value || !certificate.ParseFromString(*proven.value))
     return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
   // A replay network runs on simulated time, which block records do not contain. Use the time of the certificate's last
@@ -75,8 +101,12 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
                       {"recoveries", recoveries_to_json(proven.recoveries)}};
   if (const auto assessment = assess_proven_certificate(proven, genesis)) object["paper"] = to_json(*assessment);
   if (proven.value) {
-    if (const auto message = parse_state_value(proven.key, *proven.value)) object["record"] = record_to_json(**message);
+    if (const auto message = parse_state_value(proven.key, *proven.value)) {
+      object["record"] = record_to_json(**message);
+      add_vouching_and_origins(**message, object);
+    }
   }
+  if (const std::string limits = limits_of_absence(proven, genesis); !limits.empty()) object["caveat"] = limits;
   return object;
 }
 
@@ -106,15 +136,21 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   if (genesis.genesis->clock() == v1::CLOCK_REPLAY)
     context.out << "This is a replay network. Its clock shows simulated time, not the current time.\n";
   context.out << '\n';
-  if (const auto assessment = assess_proven_certificate(proven, genesis)) {
-    print_verdict(context.out, *assessment);
-    context.out << '\n';
-  }
+  const auto assessment = assess_proven_certificate(proven, genesis);
+  if (assessment) print_verdict(context.out, *assessment);
   if (!proven.value) {
+    if (assessment) context.out << '\n';
     context.out << "The ledger had no record " << printable(proven.key) << " at block " << proven.height.value << ".\n";
+    if (const std::string limits = limits_of_absence(proven, genesis); !limits.empty())
+      context.out << printable(limits) << '\n';
     return;
   }
-  if (const auto* record = all.if_contains("record")) record_fields(record->get_object()).print(context.out);
+  const auto message = parse_state_value(proven.key, *proven.value);
+  if (!message) return;
+  if (print_vouching(context.out, **message)) context.out << '\n';
+  const json::object& record = all.at("record").get_object();
+  record_fields(record).print(context.out);
+  if (assessment) print_history(context.out, record);
 }
 
 ExitCode check_proof(const Context& context, const Result<std::string>& bytes, const std::string& file,
@@ -145,9 +181,30 @@ ExitCode check_proof(const Context& context, const Result<std::string>& bytes, c
 }
 
 std::string default_file(const std::string& key) {
-  std::string name = key.starts_with("certificate/") ? key.substr(key.find('/') + 1) : key;
+  std::string name = key.starts_with(kProvenCertificate) ? key.substr(key.find('/') + 1) : key;
   for (char& c : name) c = c == '/' ? '-' : c;
   return name + ".kimberlite-proof";
+}
+
+/// Returns the key that proves most about a printed number: that of its record or, if an exporter that is not connected
+/// has the prefix and there is no record, that of the missing list of records. Returns other keys unchanged. Fails with
+/// BAD_REQUEST if the number has several records.
+Result<std::string> key_to_prove(const Context& context, const ClientConfig& config, const std::string& key) {
+  if (!key.starts_with(kProvenCertificate)) return key;
+  const std::string number = key.substr(kProvenCertificate.size());
+  if (is_recorded_id(number)) return key;
+  const auto found =
+      state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) -> Result<std::string> {
+        const std::vector<v1::CertificateRecord> records = certificates_named(state, number);
+        if (const v1::CertificateRecord* meant = obvious_record(records))
+          return std::string(kProvenCertificate) + meant->number();
+        if (!records.empty()) return std::unexpected(ambiguous_number(number, records));
+        return is_listed_as_unconnected(state, prefix_holder_now(state, number))
+                   ? std::string(kProvenRecordings) + number
+                   : key;
+      });
+  // If the lookup fails, the request for the proof reports the cause.
+  return found ? *found : key;
 }
 
 ExitCode prove(const Context& context, const ProveOptions& options) {
@@ -157,7 +214,8 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   config->chain_id.reset();
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto key = state_key_of(options.key);
+  const auto typed = state_key_of(options.key);
+  const auto key = typed ? key_to_prove(context, *config, *typed) : typed;
   if (!key) return context.report(key.error(), ExitCode::kUsage);
   const auto proof = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.prove(*key); });
   if (!proof) return context.report(proof.error());
@@ -192,8 +250,9 @@ void add_proof_commands(CLI::App& app, Context& context) {
       app.add_subcommand("prove", "Write a proof that a certificate or other record is, or is not, on the ledger");
   const auto prove_options = std::make_shared<ProveOptions>();
   prove_command
-      ->add_option("NUMBER", prove_options->key,
-                   "Certificate number, or the key of another record, such as participant/BW")
+      ->add_option(
+          "NUMBER", prove_options->key,
+          "Certificate number, id of a recorded certificate, or the key of another record, such as participant/BW")
       ->required();
   prove_command
       ->add_option("--out", prove_options->out,

@@ -1,5 +1,6 @@
 // The commands `show`, `list` and `tx`. They trust the node that responds; `prove` and `verify` do not.
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -11,9 +12,11 @@
 #include <optional>
 #include <utility>
 
+#include "cli/commands/certificate_display.h"
 #include "cli/commands/certificate_notes.h"
 #include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
+#include "cli/event/certificate_records.h"
 #include "cli/event/current_parameters.h"
 #include "cli/event/referenced_records.h"
 #include "cli/nodes/any_node.h"
@@ -27,8 +30,10 @@
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/transaction.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
+#include "proto/base/printable.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 
@@ -38,11 +43,12 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::string_view kCertificates = "certificates";
+constexpr std::string_view kCertificateList = "certificates";
 constexpr std::string_view kCertificateKey = "certificate/";
+constexpr std::string_view kTechnicalKey = "technical/";
 
 struct ListOptions {
-  std::string kind{kCertificates};
+  std::string kind{kCertificateList};
   std::string state;
   std::string exporter;
   std::string importer;
@@ -55,22 +61,6 @@ const RecordList& list_named(std::string_view plural) {
   return *found;
 }
 
-void print_record(const Context& context, const json::object& record) {
-  record_fields(record).print(context.out);
-  const auto* history = record.if_contains("history");
-  if (history == nullptr || !history->is_array()) return;
-  context.out << '\n';
-  Table table({"time", "event", "party", "signed by", "cause"});
-  for (const auto& line : history->get_array()) {
-    const auto at = [&](std::string_view key) {
-      const auto* value = line.get_object().if_contains(key);
-      return value == nullptr ? std::string() : json_text(*value);
-    };
-    table.add({at("at"), at("event"), at("by"), at("holder"), at("cause")});
-  }
-  table.print(context.out);
-}
-
 /// Returns certificate_notes() at the ledger's current time. Returns nothing for other records or if no node responds.
 std::vector<std::string> fetch_certificate_notes(const Context& context, const ClientConfig& config,
                                                  const std::string& key, const std::string& value) {
@@ -81,7 +71,10 @@ std::vector<std::string> fetch_certificate_notes(const Context& context, const C
   const TimeMs now{status->ledger_time_ms()};
   const auto parameters = current_parameters(context, config, now);
   if (!parameters) return {};
-  return certificate_notes(certificate, now, *parameters);
+  const auto importer = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) {
+    return ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer());
+  });
+  return certificate_notes(certificate, now, *parameters, importer && *importer ? **importer : v1::ParticipantRecord());
 }
 
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.
@@ -90,10 +83,7 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
                                                                          const std::string& number) {
   const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return std::nullopt;
-  RemoteState state([&](const std::string& key) {
-    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
-  });
-  const auto assessment = state.read([&](const StateReader& records) {
+  const auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
     return guidance::assess_printed_certificate(
         records, TimeMs{status->block_time_ms()},
         {.number = number, .stated_centicarats = {}, .is_state_current = status->progressing()});
@@ -102,42 +92,121 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
 }
 
 /// Returns the sentences to append to the error for a missing record. For a certificate, they include whether an
-/// incident was reported for its number.
-std::string unknown_certificate_advice(const Context& context, const ClientConfig& config, const std::string& key) {
+/// incident was reported for its number. `is_unconnected` is true if its exporter does not use the ledger.
+std::string unknown_certificate_advice(const Context& context, const ClientConfig& config, const std::string& key,
+                                       bool is_unconnected) {
   if (!key.starts_with(kCertificateKey)) return "Check the key, or find the record with `kimberlite list`.";
   const std::string number = key.substr(kCertificateKey.size());
+  if (is_recorded_id(number))
+    return "Check the id. To see all records of its number, run `kimberlite show " +
+           std::string(printed_number_of(number)) + "`.";
   const std::string incident = "incident/" + number;
   const auto value =
       call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(incident); });
   if (!value) return "Check the certificate number.";
   if (value->found())
-    return "This certificate was never issued, and it was REPORTED AS AN INCIDENT. See `kimberlite show " + incident +
-           "`.";
+    return std::string(is_unconnected ? "This number" : "This certificate was never issued, and it") +
+           " was REPORTED AS AN INCIDENT. See `kimberlite show " + incident + "`.";
+  if (is_unconnected) return "If its goods have arrived, enter the printed certificate with `kimberlite record`.";
   const std::string suggestion = parse_typed_number(number).suggestion;
   return (suggestion.empty() ? "Check the certificate number." : "Did you mean " + suggestion + "?") +
          " If a printed certificate has this number, report it with `kimberlite incident`.";
 }
 
+using Assessment = std::optional<guidance::CertificateAssessment>;
+
+Error missing_record_error(const Context& context, const ClientConfig& config, const std::string& key,
+                           std::uint64_t height, const Assessment& assessment) {
+  const v1::PaperVerdict verdict = assessment ? assessment->verdict : v1::PAPER_VERDICT_UNSPECIFIED;
+  const std::string explanation = assessment ? guidance::fill_placeholders(assessment->text, *assessment) : "";
+  if (verdict == v1::PAPER_VERDICT_CANNOT_TELL)
+    return {Reason::UNAVAILABLE, key,
+            explanation +
+                " The certificate may have been issued since then. Try again later, or choose another node with "
+                "--node."};
+  const bool is_unconnected = verdict == v1::PAPER_VERDICT_NOT_CONNECTED;
+  return {Reason::NOT_FOUND, key,
+          "the ledger has no such record as of block " + std::to_string(height) + ". " +
+              (is_unconnected || verdict == v1::PAPER_VERDICT_NOT_CLEARED ? explanation + " " : "") +
+              unknown_certificate_advice(context, config, key, is_unconnected)};
+}
+
+json::array records_to_json(const std::vector<v1::CertificateRecord>& records) {
+  json::array list;
+  for (const v1::CertificateRecord& record : records) {
+    json::object entry{{"key", std::string(kCertificateKey) + record.number()}, {"record", record_to_json(record)}};
+    add_vouching_and_origins(record, entry);
+    list.emplace_back(std::move(entry));
+  }
+  return list;
+}
+
+/// Shows a printed number that several importers have recorded, or one importer several times.
+ExitCode show_several(const Context& context, const std::string& key, std::uint64_t height,
+                      const Assessment& assessment, const std::vector<v1::CertificateRecord>& records) {
+  if (context.options.json) {
+    json::object response{{"key", key}, {"height", height}, {"records", records_to_json(records)}};
+    if (assessment) response["paper"] = to_json(*assessment);
+    context.out << response << '\n';
+    return ExitCode::kOk;
+  }
+  if (assessment) print_verdict(context.out, *assessment);
+  context.out << '\n';
+  print_records_of_number(context.out, records);
+  context.out << "\nThis number has " << records.size() << " records. To see one of them, run `kimberlite show "
+              << printable(records.front().number()) << "`.\n";
+  return ExitCode::kOk;
+}
+
+/// Returns the key of a technical certificate that an exporter recorded on the importer's behalf, which ends with the
+/// exporter's code. Returns `key` if there is none, and fails with BAD_REQUEST if there are several.
+Result<std::string> recorded_technical_key(const Context& context, const ClientConfig& config, const std::string& key) {
+  std::vector<std::string> keys;
+  // A reader that may not list the records is told that there is none.
+  (void)for_each_record(config, context.timeout_ms(), key + "-", [&keys](const std::string& found, const std::string&) {
+    keys.push_back(found);
+    return true;
+  });
+  if (keys.size() <= 1) return keys.empty() ? key : keys.front();
+  return fail(
+      Reason::BAD_REQUEST, key,
+      "several exporters have recorded this number (" + absl::StrJoin(keys, ", ") + "). Give one of these keys.");
+}
+
 ExitCode show(const Context& context, const std::string& typed) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  const auto key = state_key_of(typed);
+  auto key = state_key_of(typed);
   if (!key) return context.report(key.error(), ExitCode::kUsage);
-  const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(*key); });
+  const auto fetch = [&] {
+    return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(*key); });
+  };
+  auto value = fetch();
   if (!value) return context.report(value.error());
-  std::optional<guidance::CertificateAssessment> assessment;
-  if (key->starts_with(kCertificateKey))
-    assessment = fetch_certificate_verdict(context, *config, key->substr(kCertificateKey.size()));
-  if (!value->found()) {
-    if (assessment && assessment->verdict == v1::PAPER_VERDICT_CANNOT_TELL)
-      return context.report(Error{Reason::UNAVAILABLE, *key,
-                                  guidance::fill_placeholders(assessment->text, *assessment) +
-                                      " The certificate may have been issued since then. Try again later, or choose "
-                                      "another node with --node."});
-    return context.report(Error{Reason::NOT_FOUND, *key,
-                                "the ledger has no such record as of block " + std::to_string(value->height()) + ". " +
-                                    unknown_certificate_advice(context, *config, *key)});
+  const std::string typed_key = *key;
+  Assessment assessment;
+  std::vector<v1::CertificateRecord> records;
+  if (key->starts_with(kCertificateKey)) {
+    const std::string number = key->substr(kCertificateKey.size());
+    assessment = fetch_certificate_verdict(context, *config, number);
+    auto named = state_of_any_node(*config, context.timeout_ms()).read([&](const StateReader& state) {
+      return certificates_named(state, number);
+    });
+    if (!named && !value->found() && named.error().reason == Reason::UNAVAILABLE) return context.report(named.error());
+    if (named) records = *std::move(named);
+    const v1::CertificateRecord* meant = obvious_record(records);
+    if (meant == nullptr && !records.empty()) return show_several(context, *key, value->height(), assessment, records);
+    if (meant != nullptr) key = std::string(kCertificateKey) + meant->number();
+    // The verdict on a printed number ignores voided records.
+    if (meant != nullptr && is_recorded_id(meant->number()) && meant->state() == v1::CERTIFICATE_STATE_VOIDED)
+      assessment = guidance::assess_record(*meant, {});
+  } else if (!value->found() && key->starts_with(kTechnicalKey)) {
+    key = recorded_technical_key(context, *config, typed_key);
+    if (!key) return context.report(key.error());
   }
+  if (*key != typed_key) value = fetch();
+  if (!value) return context.report(value.error());
+  if (!value->found()) return context.report(missing_record_error(context, *config, *key, value->height(), assessment));
   const auto message = parse_state_value(*key, value->value());
   if (!message) return context.report(message.error());
   const auto behind = records_behind_motion(*key, [&](const std::string& other) {
@@ -151,13 +220,22 @@ ExitCode show(const Context& context, const std::string& typed) {
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
     if (!referenced.empty()) response["referenced"] = std::move(referenced);
     if (assessment) response["paper"] = to_json(*assessment);
+    add_vouching_and_origins(**message, response);
+    if (records.size() > 1) response["records"] = records_to_json(records);
     if (!notes.empty()) response["notes"] = json::array(notes.begin(), notes.end());
     context.out << response << '\n';
   } else {
     if (assessment) print_verdict(context.out, *assessment);
-    for (const std::string& note : notes) context.out << "NOTE: " << note << '\n';
-    if (assessment || !notes.empty()) context.out << '\n';
-    print_record(context, displayed_fields(**message));
+    const bool has_voucher = print_vouching(context.out, **message);
+    for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
+    if (has_voucher) context.out << '\n';
+    const json::object fields = displayed_fields(**message);
+    record_fields(fields).print(context.out);
+    print_history(context.out, fields);
+    if (records.size() > 1) {
+      context.out << "\nAll records with this number:\n\n";
+      print_records_of_number(context.out, records);
+    }
     if (!behind->empty()) context.out << '\n';
     for (const ReferencedRecord& other : *behind) print_referenced_record(other, context.out);
   }
@@ -203,7 +281,7 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
 std::optional<Result<void>> for_each_table_match(
     const Context& context, const ClientConfig& config, const ListOptions& options,
     const std::function<bool(const std::string&, const std::string&)>& each) {
-  tables::Query query{.table = std::string(kCertificates), .order = "key", .limit = options.limit};
+  tables::Query query{.table = std::string(kCertificateList), .order = "key", .limit = options.limit};
   for (const auto& [column, value] :
        {std::pair("state", &options.state), {"exporter", &options.exporter}, {"importer", &options.importer}})
     if (!value->empty()) query.conditions.push_back({column, *value});
@@ -227,7 +305,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const RecordList& wanted = list_named(options.kind);
-  if (options.kind != kCertificates &&
+  if (options.kind != kCertificateList &&
       !(options.state.empty() && options.exporter.empty() && options.importer.empty())) {
     return context.report(
         Error{Reason::BAD_REQUEST, options.kind,
@@ -239,15 +317,21 @@ ExitCode list(const Context& context, const ListOptions& options) {
   for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
   std::vector<std::vector<std::string>> rows;
   std::uint64_t shown = 0;
+  bool has_remarks = false;
   const auto handle_record = [&](const std::string& key, const std::string& value) {
     const auto message = parse_state_value(key, value);
     json::object record = message ? record_to_json(**message) : json::object{};
     if (!is_wanted(options, record)) return true;
     ++shown;
-    if (context.options.json)
+    if (context.options.json) {
       context.out << json::object{{"key", key}, {"record", std::move(record)}} << '\n';
-    else
+    } else {
       std::ranges::move(rows_of(wanted, key, record), std::back_inserter(rows));
+      if (std::string remarks = message ? list_remarks(**message) : ""; !remarks.empty()) {
+        rows.back().push_back(std::move(remarks));
+        has_remarks = true;
+      }
+    }
     return options.limit == 0 || shown < options.limit;
   };
   const auto named = for_each_table_match(context, *config, options, handle_record);
@@ -257,6 +341,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
   warn_if_stale(context, node_stale_reason(context, *config));
   if (!context.options.json) {
+    if (has_remarks) headers.emplace_back("remarks");
+    for (auto& row : rows) row.resize(headers.size());
     Table table(std::move(headers));
     std::ranges::sort(rows);  // Key order is unhelpful for records that are keyed by a hex string.
     const std::uint64_t entries = rows.size();
@@ -338,9 +424,9 @@ void add_query_commands(CLI::App& app, Context& context) {
   auto* show_command = app.add_subcommand("show", "Show a certificate and its history, or any other ledger record");
   const auto key = std::make_shared<std::string>();
   show_command
-      ->add_option(
-          "NUMBER", *key,
-          "Number of a certificate or technical certificate, or the key of another record, such as participant/BW")
+      ->add_option("NUMBER", *key,
+                   "Number of a certificate or technical certificate, id of a recorded certificate (such as "
+                   "AO-0000123-IN), or the key of another record, such as participant/BW")
       ->required();
   show_command->callback([&context, key] { context.action = [&context, key] { return show(context, *key); }; });
 

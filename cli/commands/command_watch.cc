@@ -15,8 +15,10 @@
 #include "cli/nodes/stale_warning.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
+#include "cli/terminal/record_table.h"
 #include "proto/base/printable.h"
 #include "proto/text/leaf_json.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 
@@ -54,6 +56,17 @@ std::jthread start_staleness_monitor(const Context& context, const ClientConfig&
   });
 }
 
+/// Returns a remark in brackets for an event that a side entered from paper, or whose goods are of mixed or unknown
+/// origin. Returns "" for other events.
+std::string event_remark(const json::object& event, const std::string& signer) {
+  const std::string action = text_at(event, "action");
+  const std::string origins = listed_origins_text(event);
+  if (action == "receipt.record") return " (only " + signer + " vouches for it)";
+  if (action == "cert.record")
+    return " (origin " + (origins.empty() ? "unknown" : origins) + "; only " + signer + " vouches for it)";
+  return action == "cert.issue" && !origins.empty() ? " (origin " + origins + ")" : "";
+}
+
 void print_leaf(std::ostream& out, const json::object& leaf) {
   out << leaf.at("index");
   if (leaf.contains("block")) {
@@ -68,6 +81,7 @@ void print_leaf(std::ostream& out, const json::object& leaf) {
       const auto& fields = event.get_object();
       out << "  " << printable(fields.at("action").get_string());
       if (const auto* number = fields.if_contains("number")) out << ' ' << printable(number->get_string());
+      out << printable(event_remark(fields, text_at(leaf, "participant")));
     }
   }
   out << '\n';

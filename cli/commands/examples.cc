@@ -16,6 +16,10 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
+constexpr std::string_view kRecordExample =
+    "record AO-0000123 --origin AO --carats 8.00 --usd 1200.00 --parcels 1 --hs 710231:8.00:1200.00 "
+    "--issue-date 2007-03-01 --importer-trader IN-TRADER-01 --scan-digest scan.pdf";
+
 /// Hand-written examples: the command's path, and the example without the program name.
 constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"network create", "network create --nodes 4 --out ledger"},
@@ -52,10 +56,20 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"audit", "audit --sqlite ledger.sqlite"},
     {"mirror", "mirror --out copy"},
     {"motion open", "motion open MO-2007-04 --as EC --subject admit:LR --closes 2007-05-04T12:00:00Z"},
+    {"participant add-unconnected", "participant add-unconnected --all --decision 'agreed' --propose MO-1 --as BW"},
     {"motion close", "motion close MO-2007-04 --result adopted"},
     {"issue",
      "issue BW-0002601 --importer IN --basis production --origin BW --carats 8.00 --usd 1200.00 --parcels 1 "
      "--hs 710231:8.00:1200.00 --exporter-trader BW-TRADER-01 --importer-trader IN-TRADER-01"},
+    {"record", kRecordExample},
+    {"cert record", kRecordExample},
+    {"cert amend-record", "cert amend-record AO-0000123 --carats 8.50 --cause 'the weight was mistyped'"},
+    {"cert void-record", "cert void-record AO-0000123 --cause 'the number was mistyped'"},
+    {"cert attest", "cert attest AO-0000123 --carats 8.00"},
+    {"cert contest", "cert contest AO-0000123-IN --cause 'we issued it for 0.80 ct'"},
+    {"cert answer-contest", "cert answer-contest AO-0000123 --text 'the police have the document'"},
+    {"receipt record", "receipt record BW-0002601 --receipt-date 2007-03-09 --scan-digest confirmation.pdf"},
+    {"ban impose", "ban impose RU --as EC --instrument 'Regulation 833/2014' --hs-code 710231 --covers-exports"},
     {"review call",
      "review call RM-GH-2007 --kind monitoring --participant GH --from-date 2007-12-03 --to-date 2007-12-07"},
     {"review answer", "review answer RM-GH-2007 --as GH --consents"},

@@ -1,11 +1,16 @@
 #include "cli/event/confirmation.h"
 
+#include <absl/strings/str_replace.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <iostream>
+#include <string_view>
+#include <utility>
 
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/event.pb.h"
+#include "proto/event.h"
 
 namespace kimberlite::cli {
 
@@ -19,6 +24,24 @@ void print_for_signer(const Context& context, const std::string& party, const v1
   context.err << "You are signing this event for " << party << ":\n\n";
   labelled_fields(all_fields(event)).print(context.err);
   context.err << '\n';
+}
+
+std::string effect_for_signer(const std::string& party, const v1::Event& event, const std::string& acts_for) {
+  constexpr std::pair<std::string_view, std::string_view> kEffects[] = {
+      {"cert.record", "Compare each field with the printed certificate. Only {party} will vouch for this record."},
+      {"cert.amend_record",
+       "The amendment undoes a confirmed receipt and the exporter's attestation, so both must be given again."},
+      {"cert.void_record", "Voiding also undoes a confirmed receipt. You can record the certificate again afterwards."},
+      {"cert.attest",
+       "Compare the record with your own files. {party} will vouch for it as if it had been issued here."},
+      {"cert.contest", "The importer cannot re-export the remaining goods until {party} attests the certificate."},
+      {"receipt.record", "Compare each field with the import confirmation. Only {party} will vouch for this receipt."}};
+  if (!acts_for.empty())
+    return acts_for + " does not use this ledger, so you report this step on its behalf. Only " + party +
+           " will vouch for it.";
+  const auto effect =
+      std::ranges::find(kEffects, event_name(event), &std::pair<std::string_view, std::string_view>::first);
+  return effect == std::end(kEffects) ? "" : absl::StrReplaceAll(std::string(effect->second), {{"{party}", party}});
 }
 
 bool confirm_sending(const Context& context) {

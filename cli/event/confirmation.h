@@ -21,6 +21,10 @@ bool on_terminal();
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
                       const std::vector<ReferencedRecord>& referenced);
 
+/// Returns sentences on what signing the event commits `party` to, if its fields do not show that, and "" otherwise.
+/// `acts_for` is the side that is not connected and whose event `party` signs, or empty.
+std::string effect_for_signer(const std::string& party, const v1::Event& event, const std::string& acts_for);
+
 /// Asks a yes-or-no question on the terminal. Returns true only for an explicit yes.
 bool prompt_yes_no(const Context& context, const std::string& prompt);
 

@@ -4,12 +4,16 @@
 #include <chrono>
 #include <filesystem>
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 
 #include "cli/event/admission_offer.h"
+#include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/key_review.h"
+#include "cli/event/membership_fields.h"
 #include "cli/event/next_step.h"
+#include "cli/event/offline_completion.h"
 #include "cli/event/slow_response_notice.h"
 #include "cli/event/trader_names.h"
 #include "cli/home/file_values.h"
@@ -22,7 +26,9 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/roll.pb.h"
+#include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
@@ -39,6 +45,13 @@ namespace {
 
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
+
+constexpr std::string_view kRecordEvent = "cert.record";
+
+/// Returns whether the event is about a certificate that already has a record, and an office or trader signs it.
+bool has_certificate_signer(const EventKind& event) {
+  return event.option->on() == "certificate/{number}" && event.option->signed_by() != v1::EventOption::OWN_KEY;
+}
 
 TimeMs wall_clock_now() {
   const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
@@ -149,6 +162,7 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   using Option = v1::EventOption;
   if (!arguments.proposal.motion.empty() && arguments.party.empty())
     return fail(Reason::BAD_REQUEST, "--as", "a motion needs a proposer. Name the proposing participant with --as.");
+  if (verb.event->name == kRecordEvent) return recording_party(arguments);
   const Option::Signer signer = verb.event->option->signed_by();
   const bool by_importing_office = signer == Option::IMPORTING_BODY && !verb.about_no_certificate;
   if (by_importing_office || (signer == Option::TRADER && is_about_certificate(verb))) {
@@ -167,12 +181,83 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
 }
 
+/// Returns the importer that records a printed certificate: the value of --as, or else the only participant in the home
+/// folder that fits --office and --importer-trader.
+Result<std::string> EventSubmission::recording_party(const EventArguments& arguments) const {
+  if (!arguments.party.empty()) return arguments.party;
+  std::vector<std::string> parties = wallet_.parties();
+  std::erase_if(parties, [&](const std::string& party) {
+    return !is_participant_code(party) || (!arguments.holder.empty() && !wallet_.has_key(party, arguments.holder));
+  });
+  if (parties.size() == 1) return parties.front();
+  // A trader's pseudonym begins with the code of its participant.
+  const std::string trader = absl::AsciiStrToUpper(arguments.texts.at("--importer-trader"));
+  const auto own = std::ranges::find(parties, trader.substr(0, trader.find('-')));
+  if (own != parties.end()) return *own;
+  return fail(Reason::BAD_REQUEST, "--as",
+              "the importer does not follow from the keys in the home folder. Name the importer with --as.");
+}
+
+Result<CertificateSigner> EventSubmission::certificate_signer(const EventKind& event, const std::string& number,
+                                                              const std::string& party) {
+  const SignerRequest request{.number = number, .party = party, .held = wallet_.parties()};
+  const auto find = status_ ? &find_certificate_signer : &find_offline_signer;
+  TRY_ASSIGN(auto signer, known_state().read([&](const StateReader& state) { return find(state, event, request); }));
+  return signer;
+}
+
+RemoteState EventSubmission::known_state() {
+  return status_ ? current_state() : genesis_records(genesis_);
+}
+
+Result<void> EventSubmission::require_importer_trader(const v1::Event& event) {
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  if (!event.has_certificate_issue() || !issue.importer_trader().empty()) return {};
+  const auto is_unconnected = [&](const StateReader& state) {
+    return is_listed_as_unconnected(state, issue.importer());
+  };
+  TRY_ASSIGN(const bool is_optional, known_state().read(is_unconnected));
+  if (is_optional) return {};
+  return fail(Reason::BAD_REQUEST, "--importer-trader",
+              "this option is required unless the importer is listed as not connected. Give the registered pseudonym "
+              "of the importing trader.");
+}
+
+Result<std::string> EventSubmission::choose_party(const EventVerb& verb, EventArguments& arguments) {
+  if (!has_certificate_signer(*verb.event)) {
+    TRY_ASSIGN(auto party, party_for(verb, arguments));
+    TRY(fetch_ledger_time(arguments.rules));
+    return party;
+  }
+  TRY(fetch_ledger_time(arguments.rules));
+  if (status_ && !has_feature(rules_version_, RulesFeature::kUnconnectedParticipants))
+    return party_for(verb, arguments);
+  const auto signer = certificate_signer(*verb.event, arguments.first, arguments.party);
+  if (signer) {
+    arguments.first = signer->id;
+    acts_for_ = signer->acts_for;
+    return signer->party;
+  }
+  const Reason reason = signer.error().reason;
+  if (reason == Reason::BAD_REQUEST || reason == Reason::NOT_CONNECTED) return std::unexpected(signer.error());
+  if (reason == Reason::UNKNOWN_CERTIFICATE) {
+    TRY(submitter_.check_records_current());
+    const auto is_unconnected = current_state().read([&](const StateReader& state) {
+      return is_listed_as_unconnected(state, prefix_holder_now(state, arguments.first));
+    });
+    if (is_unconnected.value_or(false)) return std::unexpected(signer.error());
+  }
+  // An exporter's event needs no record to be signed, and the ledger's refusal explains what is wrong.
+  return party_for(verb, arguments);
+}
+
 Result<void> EventSubmission::fetch_ledger_time(std::uint32_t stated_rules) {
   const auto status = call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
   // With --save, an event may be signed offline. In that case the local clock substitutes for the ledger's time.
   const bool offline = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
   if (!status && !offline) return std::unexpected(status.error());
   if (status) status_ = *status;
+  if (offline) completion_.assume_offline();
   ledger_time_ = offline ? wall_clock_now() : TimeMs{status->ledger_time_ms()};
   const std::uint32_t known = std::max(offline ? genesis_.genesis->rules() : status->rules(), kFirstRulesVersion);
   if (stated_rules != 0 && (offline ? stated_rules < known : stated_rules != known))
@@ -196,7 +281,7 @@ Error EventSubmission::explain_missing_key(const std::string& party, Error missi
 
 Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& event, const json::object& typed,
                                           std::string holder) {
-  if ((event.has_receipt_acknowledge() || event_name(event) == "receipt.dispute") && holder.empty()) {
+  if ((event.has_receipt_acknowledge() || event_name(event) == "receipt.dispute") && holder.empty() && status_) {
     TRY_ASSIGN(const auto certificate, completion_.certificate(party, event_certificate_number(event)));
     holder = certificate.importer_trader();
   }
@@ -205,11 +290,12 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   const auto signer = with_recovery_key_
                           ? wallet_.recovery_key(party)
                           : choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
-                                           rules_assumed_ ? kNewestRulesVersion : rules_version_);
+                                           rules_assumed_ ? kNewestRulesVersion : rules_version_, !acts_for_.empty());
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
-  TRY_ASSIGN(auto completed, completion_.complete(*signer, ledger_time_, event, typed));
+  TRY_ASSIGN(auto completed, status_ ? completion_.complete(*signer, ledger_time_, event, typed)
+                                     : complete_offline(genesis_, *signer, ledger_time_, event, typed));
   event = std::move(completed);
-  event_warnings_ = completion_.warnings_about(*signer, event);
+  if (status_) event_warnings_ = completion_.warnings_about(*signer, event);
   party_ = party;
   signing_key_ = signer->key->public_key().view();
   event_ = event;
@@ -253,6 +339,9 @@ void EventSubmission::warn_about_quorum(const std::string& party, const SignedBy
 Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v1::Event& event,
                                                const SignedBytes& envelope) {
   show_to_signer(party, event);
+  if (prompts_user_)
+    if (const std::string effect = effect_for_signer(party, event, acts_for_); !effect.empty())
+      context_.err << effect << '\n';
   if (!context_.options.json)
     for (const guidance::EventWarning& event_warning : event_warnings_)
       context_.err << "warning: " << event_warning.text << '\n';
@@ -333,24 +422,39 @@ Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   return DryRunLedger(node, genesis_, *status).submit(envelope, {});
 }
 
-RemoteState EventSubmission::state_after_event() {
+RemoteState EventSubmission::current_state() {
   return RemoteState([this](const std::string& key) { return submitter_.record(key, party_); });
 }
 
 std::string EventSubmission::created_id() {
-  return state_after_event().read([&](const StateReader& state) { return created_id_of(state, event_); }).value_or("");
+  return current_state().read([&](const StateReader& state) { return created_id_of(state, event_); }).value_or("");
 }
 
 std::string EventSubmission::next_step_text() {
   const auto from_ledger = [&](const StateReader& state) { return next_step(state, event_, party_, signing_key_); };
-  std::string text = state_after_event().read(from_ledger).value_or(next_step(action_));
+  std::string text = current_state().read(from_ledger).value_or(next_step(action_));
   if (!text.empty() || number_.empty()) return text;
-  const auto certificate = completion_.certificate(config_.default_node, number_);
-  return certificate ? next_step(*certificate) : std::string();
+  const std::string id = certificate_id();
+  return current_state()
+      .read([&](const StateReader& state) {
+        const std::vector<v1::CertificateRecord> records = certificates_named(state, id);
+        return records.empty() ? "" : next_step(records.front(), guidance::unconnected_sides(state, records.front()));
+      })
+      .value_or("");
+}
+
+std::string EventSubmission::certificate_id() {
+  if (action_ != kRecordEvent) return number_;
+  const auto id = current_state().read([&](const StateReader& state) {
+    return ledger::own_recording(ledger::recordings_of(ledger::Transaction(state), number_), party_);
+  });
+  return id ? id->value_or(number_) : number_;
 }
 
 /// Returns a message if a new certificate names an unregistered trader, and "" otherwise.
 std::string EventSubmission::unknown_trader_message(const std::string& party, const v1::Event& event) const {
+  if (v1::CertificateRecordPrinted recording; event.other().UnpackTo(&recording))
+    return describe_unknown_trader(config_, context_.timeout_ms(), party, recording.importer_trader());
   if (!event.has_certificate_issue()) return {};
   const v1::CertificateIssue& issue = event.certificate_issue();
   const std::string exporter = describe_unknown_trader(config_, context_.timeout_ms(), party, issue.exporter_trader());
@@ -395,7 +499,8 @@ void EventSubmission::apply_send_options(const EventArguments& arguments) {
 
 Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments arguments) {
   apply_send_options(arguments);
-  arguments.first = normalize_code(field_option(*verb.first), arguments.first);
+  // A prefix is not a country: the prefix EU must not become the code EC.
+  if (verb.first->name() != "prefix") arguments.first = normalize_code(field_option(*verb.first), arguments.first);
   from_motion_or_offer_ = !arguments.offer.empty();
   ProofSources sources{.key_files = {}, .offer_file = arguments.offer, .from_offer = {}};
   if (!arguments.offer.empty()) {
@@ -404,18 +509,20 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   }
   TRY(check_node_address(verb, arguments));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
-  if (is_number && !is_certificate_number(arguments.first))
+  const bool accepts_id = !field_option(*verb.first).as_printed();
+  if (is_number && !(accepts_id ? is_certificate_id(arguments.first) : is_certificate_number(arguments.first)))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
-  TRY_ASSIGN(const auto party, party_for(verb, arguments));
-  TRY(fetch_ledger_time(arguments.rules));
+  TRY_ASSIGN(const auto party, choose_party(verb, arguments));
   if (!arguments.revoke_since.empty()) TRY(parse_revoke_since(arguments.revoke_since, rules_version_));
   if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, config_, context_.timeout_ms()));
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
   TRY_ASSIGN(auto fields, fields_for(verb, arguments, sources));
+  TRY(complete_membership_fields({context_, config_, ledger_time_, status_.has_value()}, verb, arguments, fields));
   const bool proposes = !arguments.proposal.motion.empty();
   if (proposes) fields["motion"] = arguments.proposal.motion;
   TRY_ASSIGN(auto event, event_from_json(fields));
+  TRY(require_importer_trader(event));
   TRY(add_key_proofs(party, sources, proposes, event));
   if (proposes) {
     auto motion = make_motion_for(event, arguments.proposal, context_, config_, rules_version_, ledger_time_);
@@ -440,6 +547,10 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   if (party.empty())
     return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
   TRY(fetch_ledger_time(arguments.rules));
+  if (const EventKind& kind = *event_kind_named(event_name(event));
+      has_certificate_signer(kind) && has_feature(rules_version_, RulesFeature::kUnconnectedParticipants))
+    if (const auto signer = certificate_signer(kind, event_certificate_number(event), party))
+      acts_for_ = signer->acts_for;
   const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
 }

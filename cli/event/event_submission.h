@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/event/certificate_signer.h"
 #include "cli/event/event_verbs.h"
 #include "cli/event/possession_proofs.h"
 #include "cli/event/proposal.h"
@@ -68,6 +69,8 @@ class EventSubmission {
   [[nodiscard]] const std::string& action() const { return action_; }
   /// Returns the event's certificate number, or "" if it is not about a certificate.
   [[nodiscard]] const std::string& number() const { return number_; }
+  /// Returns the id that an accepted cert.record gave the certificate. Otherwise returns number().
+  [[nodiscard]] std::string certificate_id();
   /// Returns the event as it was signed, including the defaults that were filled in.
   [[nodiscard]] const v1::Event& event() const { return event_; }
   /// Returns the warnings about unusual values in the event.
@@ -81,7 +84,17 @@ class EventSubmission {
   [[nodiscard]] bool saved() const { return saved_; }
 
  private:
+  /// Returns the party that signs, and replaces a printed number in `arguments.first` with the id of its record. Also
+  /// calls fetch_ledger_time().
+  Result<std::string> choose_party(const EventVerb& verb, EventArguments& arguments);
   Result<std::string> party_for(const EventVerb& verb, const EventArguments& arguments);
+  Result<std::string> recording_party(const EventArguments& arguments) const;
+  Result<CertificateSigner> certificate_signer(const EventKind& event, const std::string& number,
+                                               const std::string& party);
+  /// Fails with BAD_REQUEST if a new certificate names no importing trader, although its importer is connected.
+  Result<void> require_importer_trader(const v1::Event& event);
+  /// Returns current_state(), or the records of the genesis document if the event is signed offline.
+  RemoteState known_state();
   Result<std::string> chair();
   std::string exporter(const std::string& number);
   std::string unknown_trader_message(const std::string& party, const v1::Event& event) const;
@@ -91,8 +104,8 @@ class EventSubmission {
   Result<void> add_key_proofs(const std::string& party, const ProofSources& sources, bool proposes, v1::Event& event);
   /// Sets the ledger's time and rules version. `stated_rules` is the value of --rules.
   Result<void> fetch_ledger_time(std::uint32_t stated_rules);
-  /// Returns a view of the ledger that includes the submitted event.
-  RemoteState state_after_event();
+  /// Returns a view of the ledger that includes the submitted event, if there is one.
+  RemoteState current_state();
   /// Fills in the defaults of `event` and signs it. `typed` is the JSON from which the event was parsed, and shows
   /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
@@ -120,6 +133,7 @@ class EventSubmission {
   EventCompletion completion_;
   std::string party_;
   std::string signing_key_;  ///< the public key that signed the event
+  std::string acts_for_;     ///< the side that is not connected and whose event is signed; otherwise empty
   std::string action_;
   std::string number_;
   v1::Event event_;

@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/assert.h"
 #include "proto/rules_features.h"
@@ -32,6 +33,7 @@ constexpr std::array kShortVerbs{
     ShortVerb{"tech.issue", "return"},       ShortVerb{"tech.close", "close-return"},
     ShortVerb{"cert.seize", "seize"},        ShortVerb{"seizure.release", "release"},
     ShortVerb{"seizure.forfeit", "forfeit"}, ShortVerb{"incident.report", "incident", true},
+    ShortVerb{"cert.record", "record"},
 };
 
 /// A standard name for a command or option whose name in the schema is not a standard term. The name from the schema
@@ -77,10 +79,8 @@ EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
     // An omitted flag means false.
     const bool is_flag = field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
     const bool filled_in = option.default_() != v1::FieldOption::NOTHING;
-    verb.options.push_back({.field = field,
-                            .flag = flag,
-                            .alias = alias,
-                            .required = !filled_in && !is_flag && (needed || option.asked())});
+    const bool is_required = !filled_in && !is_flag && (needed || option.asked()) && !needs_connected_importer(*field);
+    verb.options.push_back({.field = field, .flag = flag, .alias = alias, .required = is_required});
   }
   return verb;
 }
@@ -130,6 +130,11 @@ std::string_view describe_signer_kind(int signer) {
 }
 
 }  // namespace
+
+bool needs_connected_importer(const google::protobuf::FieldDescriptor& field) {
+  return field.containing_type() == v1::CertificateIssue::descriptor() &&
+         field.number() == v1::CertificateIssue::kImporterTraderFieldNumber;
+}
 
 bool is_about_certificate(const EventVerb& verb) {
   return field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER && !verb.about_no_certificate;

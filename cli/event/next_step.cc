@@ -1,9 +1,12 @@
 #include "cli/event/next_step.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
 
+#include "cli/event/certificate_records.h"
 #include "cli/event/event_verbs.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/keys.pb.h"
@@ -12,9 +15,12 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/printed_certificate.h"
+#include "node/guidance/vouching.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/rules_features.h"
 
@@ -88,6 +94,31 @@ std::string after_recovery_key_change(const StateReader& state, const std::strin
                                     : ". Until then only the previous recovery key works, so keep it.");
 }
 
+std::string after_admission(const StateReader& state, const v1::ParticipantAdmit& event) {
+  const auto participant = stored_or_empty<v1::ParticipantRecord>(state, "participant/" + event.code());
+  // A former participant that rejoins keeps the time at which it once connected.
+  if (participant.connected_ms() < participant.admitted_ms() || participant.connected_ms() == 0) return "";
+  return event.code() +
+         " is now connected, and issues and receives its certificates on the ledger.\nNext: " + event.code() +
+         (event.node_key().empty() ? "" : " starts its node, and") +
+         " checks the certificates that importers recorded in its name (kimberlite cert attest, kimberlite cert "
+         "contest).";
+}
+
+/// Returns a hint if the next act is that of a side that is not connected, and the other side records it with the usual
+/// event. Otherwise returns "".
+std::string step_on_behalf(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides) {
+  for (const guidance::DueStep& step : guidance::next_steps(certificate)) {
+    const std::string party = guidance::signing_party(*step.event, certificate, sides);
+    // `receipt.record` takes the place of the arrival and the confirmation.
+    if (step.event->name == "cert.arrive" || step.event->name == "receipt.confirm") continue;
+    if (step.event->option->signed_by() != v1::EventOption::OWN_KEY && party != step.party)
+      return absl::StrCat(" Next for ", party, ", when ", step.party, " reports it: ", command_of(*step.event), " (",
+                          step.event->option->help(), ").");
+  }
+  return "";
+}
+
 std::string after_past_review(const StateReader& state) {
   if (!has_feature(stored_or_empty<v1::NetworkRecord>(state, "network").rules().number(), RulesFeature::kReviewRounds))
     return "";
@@ -110,6 +141,7 @@ std::string next_step(const StateReader& state, const v1::Event& event, const st
     return "Another party had taken the id in the motion's event, so the new record has the id " + id +
            ". Use that id from now on.";
   if (event.has_key_register()) return after_key_registration(state, event.key_register());
+  if (event.has_participant_admit()) return after_admission(state, event.participant_admit());
   if (event.has_participant_withdraw()) return after_withdrawal(state, party);
   if (v1::KeySeal change; event.other().UnpackTo(&change)) return after_recovery_key_change(state, signing_key, change);
   if (event_name(event) == "review.record") return after_past_review(state);
@@ -121,15 +153,24 @@ std::string next_step(std::string_view event) {
   return after == std::end(kAfterEvents) ? "" : "Next: " + std::string(after->second) + ".";
 }
 
-std::string next_step(const v1::CertificateRecord& certificate) {
+std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides) {
   const guidance::CertificateAssessment assessment = guidance::assess_record(certificate, {});
-  std::string text = certificate.number() + ": " + guidance::fill_placeholders(assessment.text, assessment);
+  // An attestation leaves the state unchanged.
+  const bool was_attested = !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.attest";
+  std::string text = certificate.number() + ": " +
+                     (was_attested ? guidance::describe_voucher(certificate)
+                                   : guidance::fill_placeholders(assessment.text, assessment));
+  if (const std::string cause = cause_of_recorded_hold(certificate); !cause.empty())
+    text += " The goods are on hold: " + printable(cause) + (cause.ends_with('.') ? "" : ".");
+  if (certificate.presented_twice())
+    text += " Ask the exporter which certificate is genuine (kimberlite show " +
+            std::string(printed_number_of(certificate.number())) + "). A confirmation needs --cause.";
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0)
     text += " The received weight is " + format_hundredths(less) + " ct less than declared.";
-  for (const guidance::DueStep& step : guidance::next_steps(certificate))
+  for (const guidance::DueStep& step : guidance::next_steps(certificate, sides))
     text += " Next for " + step.party + ": " + command_of(*step.event) + " (" + step.event->option->help() + ").";
-  return text;
+  return text + step_on_behalf(certificate, sides);
 }
 
 }  // namespace kimberlite::cli

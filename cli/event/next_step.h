@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
+#include "node/guidance/actions.h"
 #include "proto/state_reader.h"
 
 namespace kimberlite {
 namespace v1 {
-class CertificateRecord;
 class Event;
 }  // namespace v1
 
@@ -17,7 +17,7 @@ namespace cli {
 
 /// Returns the certificate's state and next steps, such as "BW-0002606: BW-AUTHORITY sent the goods on 2007-03-01.
 /// Next: IN, kimberlite arrive (Record that the shipment has arrived)."
-std::string next_step(const v1::CertificateRecord& certificate);
+std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides = {});
 /// Returns the next step that always follows an event, such as "review.invite", or "" if there is none.
 std::string next_step(std::string_view event);
 /// Like the above, but also covers results that depend on the ledger, such as a delay or a missing approval. `state`

@@ -7,6 +7,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/keys.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "proto/base/assert.h"
 #include "proto/event.h"
 
@@ -21,6 +22,12 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
   std::string first;
   for (const auto& participant : genesis.genesis->participants()) {
     if (participant.code() != party) continue;
+    if (participant.unconnected())
+      return fail(Reason::BAD_REQUEST, "--as",
+                  party + " was not connected when the network began, and the home folder has no key of " + party +
+                      ". Check the number's prefix, or name a connected participant with --as. To enter a printed "
+                      "certificate of " +
+                      party + ", run `kimberlite record`.");
     for (const auto& office : participant.bodies()) {
       if (role != OfficeRole::kAny && !(role == OfficeRole::kExporting ? office.exporting() : office.importing()))
         continue;
@@ -57,6 +64,14 @@ bool delegate_may_sign(const EventKind& kind, const v1::Event& event, std::uint3
          (content && !authorizing_motion(*content).empty());
 }
 
+/// Returns the signing office that the event itself names, or "".
+std::string office_named_in(const v1::Event& event) {
+  if (event.has_certificate_issue()) return event.certificate_issue().body();
+  if (event.has_receipt_confirm()) return event.receipt_confirm().body();
+  v1::CertificateRecordPrinted recording;
+  return event.other().UnpackTo(&recording) ? recording.body() : "";
+}
+
 bool is_key_approval(const v1::Event& event) {
   return event.other().Is<v1::KeyApprove>();
 }
@@ -86,17 +101,18 @@ Result<Signer> SignerChoice::office_with_role(const std::string& party, OfficeRo
     if (auto signer = wallet_.office(party, issued->second)) return signer;
   }
   const auto& participants = genesis_.genesis->participants();
-  const bool in_genesis = std::ranges::find(participants, party, &v1::GenesisParticipant::code) != participants.end();
-  if (!in_genesis && wallet_.has_key(party))
+  const bool is_founder =
+      std::ranges::any_of(participants, [&](const auto& one) { return one.code() == party && !one.unconnected(); });
+  if (!is_founder && wallet_.has_key(party))
     return wallet_.only_key_of_kind(party, "body");  // The party joined after genesis.
   const auto office = first_office(genesis_, wallet_, party, role);
   return office ? wallet_.office(party, *office) : std::unexpected(office.error());
 }
 
 Result<Signer> SignerChoice::choose(const std::string& party, const v1::Event& event, const std::string& holder,
-                                    std::uint32_t rules_version) {
+                                    std::uint32_t rules_version, bool for_other_side) {
   TRY(check_no_pin_rejected());
-  auto signer = find_key(party, event, holder, rules_version);
+  auto signer = find_key(party, event, holder, rules_version, for_other_side);
   TRY(check_no_pin_rejected());  // find_key may have fallen back to another key after a rejected PIN.
   return signer;
 }
@@ -118,13 +134,10 @@ Result<Signer> SignerChoice::root_or_substitute(const std::string& party, const 
 }
 
 Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& holder,
-                                      std::uint32_t rules_version) {
+                                      std::uint32_t rules_version, bool for_other_side) {
   const std::string number = event_certificate_number(event);
   const EventKind* kind = event_kind_named(event_name(event));
   KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
-  const std::string* stated = event.has_certificate_issue() ? &event.certificate_issue().body()
-                              : event.has_receipt_confirm() ? &event.receipt_confirm().body()
-                                                            : nullptr;
   switch (kind->option->signed_by()) {
     case v1::EventOption::CLOCK:
       return wallet_.clock();
@@ -145,11 +158,12 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
   if (is_key_approval(event))
     if (auto root = wallet_.root(party)) return root;
   const auto signed_by = kind->option->signed_by();
-  const OfficeRole role = signed_by == v1::EventOption::EXPORTING_BODY ? OfficeRole::kExporting
-                          : signed_by == v1::EventOption::ANY_BODY     ? OfficeRole::kAny
-                                                                       : OfficeRole::kImporting;
-  auto signer =
-      stated != nullptr && !stated->empty() ? wallet_.office(party, *stated) : office_with_role(party, role, number);
+  const bool is_exporting = (signed_by == v1::EventOption::EXPORTING_BODY) != for_other_side;
+  const OfficeRole role = signed_by == v1::EventOption::ANY_BODY ? OfficeRole::kAny
+                          : is_exporting                         ? OfficeRole::kExporting
+                                                                 : OfficeRole::kImporting;
+  const std::string stated = office_named_in(event);
+  auto signer = stated.empty() ? office_with_role(party, role, number) : wallet_.office(party, stated);
   if (signer && event.has_certificate_issue()) issuing_office_[number] = signer->holder;
   return signer;
 }

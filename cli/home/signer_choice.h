@@ -38,7 +38,8 @@ class SignerChoice {
   /// or the node's key file. If an office signs and `holder` is empty, the first of these offices is used:
   /// - the office that the event names;
   /// - the office that issued the certificate, unless an importing office must sign;
-  /// - the party's first office with the required role.
+  /// - the party's first office with the required role. With `for_other_side`, `party` signs for a side that is not
+  ///   connected, so an exporting office signs the importer's event, and an importing office the exporter's.
   ///
   /// If the root key usually signs, an office signs only if `holder` names it, and a delegate only if the wallet has no
   /// root key. `rules_version` decides which events they may sign. If it is unknown, leave that check to the ledger.
@@ -46,11 +47,11 @@ class SignerChoice {
   /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN. Fails
   /// with NOT_YET_IN_FORCE if `holder` names an office, but offices may sign the event only under later rules.
   Result<Signer> choose(const std::string& party, const v1::Event& event, const std::string& holder = {},
-                        std::uint32_t rules_version = kNewestRulesVersion);
+                        std::uint32_t rules_version = kNewestRulesVersion, bool for_other_side = false);
 
  private:
   Result<Signer> find_key(const std::string& party, const v1::Event& event, const std::string& holder,
-                          std::uint32_t rules_version);
+                          std::uint32_t rules_version, bool for_other_side);
   Result<Signer> root_or_substitute(const std::string& party, const v1::Event& event, const std::string& office,
                                     std::uint32_t rules_version);
   Result<Signer> office_with_role(const std::string& party, OfficeRole role, const std::string& number);

@@ -17,6 +17,7 @@ constexpr DisplayName kDisplayNames[] = {
     {"", "in words", "free text only"},
     {"", "issuing body", "issuing office"},
     {"", "receiving body", "receiving office"},
+    {"", "recording body", "recording office"},
     {"check", "order", "instruction"},
     {"check", "text", "explanation"},
     {"check", "title", "result"},
@@ -26,6 +27,8 @@ constexpr DisplayName kDisplayNames[] = {
     {"indicators", "not here", "why not listed"},
     {"indicators", "urgent", "urgent from"},
     {"indicators", "watch", "watch from"},
+    {"mining_trace", "drawn ct", "transferred ct"},
+    {"mining_trace", "drawn by", "transferred to"},
     {"trace", "drawn ct", "transferred ct"},
     {"trace", "drawn since ct", "re-exported ct"},
     {"trace", "way", "relation"},
@@ -47,8 +50,10 @@ std::string display_heading(std::string_view table, std::string_view name) {
 
 std::string display_cell(std::string_view table, std::string_view column, std::string text) {
   if (table == "trace" && column == "way")
-    return absl::StrReplaceAll(text,
-                               {{"came from", "source"}, {"this one", "this certificate"}, {"went to", "re-export"}});
+    return absl::StrReplaceAll(text, {{"came from", "source"},
+                                      {"this one", "this certificate"},
+                                      {"replaced by", "replacement"},
+                                      {"went to", "re-export"}});
   if (table == "today" && column == "remarks" && text.ends_with(" supports"))
     return absl::StrReplaceAll(text, {{" supports", " required supporters"}});
   if (table != "anomalies") return text;

@@ -20,9 +20,43 @@ std::string amount(const std::string& text) {
   return hundredths ? format_hundredths_grouped(*hundredths) : text;
 }
 
+/// Replaces the three fields that state the origins of a certificate or lot with one, in front of its weight.
+json::object with_one_origin_field(const json::object& record) {
+  const std::string origins = listed_origins_text(record);
+  if (origins.empty() || !record.contains("carats")) return record;
+  json::object shown;
+  for (const auto& [name, value] : record) {
+    if (name == "carats") shown["origin"] = origins;
+    if (name != "origin" && name != "origins" && name != "unknown_origin") shown[name] = value;
+  }
+  return shown;
+}
+
+/// Renames or omits the fields whose usual names would mislead on a certificate or receipt that was entered from paper.
+json::object with_recording_labels(const json::object& record) {
+  const bool is_recorded = record.contains("printed_number");
+  const bool has_recorded_receipt = text_at(record, "receipt_vouched_by") == "exporter_only";
+  json::object shown;
+  for (const auto& [name, value] : record) {
+    // The rules derive these two from the issue date, because a printed certificate states no date of shipment.
+    if (is_recorded && (name == "shipped" || name == "ship_date")) continue;
+    if (is_recorded && name == "number")
+      shown["id"] = value;
+    else if (is_recorded && name == "issued")
+      shown["recorded"] = value;
+    else if (has_recorded_receipt && name == "receiving_body")
+      shown["receipt_recorded_by"] = value;
+    else
+      shown[name] = value;
+  }
+  return shown;
+}
+
 std::string cell(const RecordColumn& column, std::string_view id, const json::object& entry,
                  const json::object& record) {
   if (column.field.empty()) return std::string(id);
+  if (column.field == "origin")
+    if (std::string origins = listed_origins_text(record); !origins.empty()) return origins;
   const json::value* value = entry.if_contains(column.field);
   if (value == nullptr) value = record.if_contains(column.field);
   if (value == nullptr) return column.field == "origin" ? "mixed" : "";
@@ -55,6 +89,12 @@ std::vector<RecordColumn> columns_of(std::string_view text) {
 }
 
 }  // namespace
+
+std::string listed_origins_text(const json::object& record) {
+  std::string text = record.contains("origins") ? json_text(record.at("origins")) : "";
+  if (record.contains("unknown_origin")) text += text.empty() ? "unknown" : ", unknown";
+  return text;
+}
 
 std::span<const RecordList> record_lists() {
   static const std::vector<RecordList> kLists = [] {
@@ -89,7 +129,8 @@ FieldList record_fields(json::object record) {
   if (const auto history = record.find("history"); history != record.end() && history->value().is_array())
     record.stable_erase(history);
   FieldList list;
-  for (const FlatField& field : flatten_fields(record)) list.add(display_label(field.label), field.value);
+  for (const FlatField& field : flatten_fields(with_recording_labels(with_one_origin_field(record))))
+    list.add(display_label(field.label), field.value);
   return list;
 }
 

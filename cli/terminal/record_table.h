@@ -28,6 +28,10 @@ struct RecordList {
   std::vector<RecordColumn> columns;
 };
 
+/// Returns the list of origins in the JSON form of a record or event as text, such as "BW, NA, unknown". Returns "" if
+/// it has no list.
+std::string listed_origins_text(const boost::json::object& record);
+
 /// Returns all listable record kinds, sorted by `plural`.
 std::span<const RecordList> record_lists();
 

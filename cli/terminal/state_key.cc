@@ -27,7 +27,7 @@ Result<std::string> state_key_of(std::string_view typed) {
                       typed.find_first_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789") == std::string_view::npos;
   const bool of_certificate = typed.starts_with(kOfCertificate);
   const std::string_view own = of_certificate ? typed.substr(kOfCertificate.size()) : typed;
-  const auto [known_number, meant] = parse_typed_number(own);
+  const auto [known_number, meant] = parse_typed_id(own);
   if (!known_number.empty()) return std::string(kOfCertificate).append(known_number);
   if (!meant.empty()) return fail(Reason::MALFORMED_NUMBER, std::string(typed), invalid_number_message(own));
   const std::string number = absl::AsciiStrToUpper(std::string(own));

@@ -8,7 +8,7 @@
 
 namespace kimberlite::cli {
 
-/// Returns the state key for a command-line argument. A certificate number becomes "certificate/NUMBER", and a
+/// Returns the state key for a command-line argument. A certificate number or id becomes "certificate/NUMBER", and a
 /// technical certificate number becomes "technical/NUMBER". Other valid keys are returned unchanged.
 ///
 /// Invalid text fails, so that a typing error is not reported as a missing record. The reason is BAD_REQUEST for an

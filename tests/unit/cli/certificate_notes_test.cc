@@ -16,7 +16,7 @@ TEST(CertificateNotes, ShowWhatTheImporterReported) {
   v1::Parameters parameters;
   parameters.set_tolerance_basis_points(50);
   v1::CertificateRecord certificate;
-  const auto notes = [&] { return certificate_notes(certificate, TimeMs{kDayMs}, parameters); };
+  const auto notes = [&] { return certificate_notes(certificate, TimeMs{kDayMs}, parameters, {}); };
   certificate.set_weight_centicarats(800'00);
   v1::Acknowledgement& report = *certificate.mutable_acknowledgement();
   report.set_weight_centicarats(796'00);
@@ -33,6 +33,28 @@ TEST(CertificateNotes, ShowWhatTheImporterReported) {
                           "the importing trader corrected its report of 1970-01-01, which stated 796.00 ct and broken "
                           "seals",
                           "THE IMPORTING TRADER HAS DISPUTED THE RECEIPT since 1970-01-02"));
+}
+
+TEST(CertificateNotes, ReceiptIsNotOverdueBeforeTheImporterCouldConfirm) {
+  using testing::ElementsAre;
+  using testing::HasSubstr;
+  v1::Parameters parameters;
+  parameters.set_confirmation_clock_days(30);
+  v1::ParticipantRecord importer;
+  v1::CertificateRecord certificate;
+  certificate.set_state(v1::CERTIFICATE_STATE_ARRIVED);
+  certificate.set_shipped_ms(kDayMs);
+  const auto notes = [&] { return certificate_notes(certificate, TimeMs{40 * kDayMs}, parameters, importer); };
+  EXPECT_THAT(notes(), ElementsAre(HasSubstr("overdue")));
+  importer.set_unconnected(true);
+  EXPECT_THAT(notes(), ElementsAre(HasSubstr("receipt record")));
+  importer.set_unconnected(false);
+  importer.set_connected_ms(20 * kDayMs);
+  EXPECT_THAT(notes(), ElementsAre());
+  importer.clear_connected_ms();
+  certificate.set_printed_number("AO-0000001");
+  certificate.set_issued_ms(20 * kDayMs);
+  EXPECT_THAT(notes(), ElementsAre());
 }
 
 }  // namespace

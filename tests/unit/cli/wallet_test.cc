@@ -12,6 +12,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/encoding.h"
 #include "tests/unit/cli/test_log.h"
+#include "tests/world/events.h"
 #include "tests/world/must.h"
 #include "tests/world/secret_search.h"
 

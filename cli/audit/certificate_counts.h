@@ -1,0 +1,37 @@
+// The counts of certificates in an audit's summary. Thread-safe: value types.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <map>
+#include <string>
+
+namespace kimberlite {
+namespace v1 {
+class CertificateRecord;
+}
+
+namespace cli {
+
+/// Counts what a connected side entered from paper. An audit shows that it was signed, but not that the paper exists.
+struct RecordedCounts {
+  std::uint64_t certificates{};     ///< recorded certificates that are not voided
+  std::uint64_t attested{};         ///< those of them that the exporter has attested
+  std::uint64_t contested{};        ///< those of them that the exporter contests
+  std::uint64_t presented_twice{};  ///< those of them that share their number with another certificate
+  std::uint64_t receipts{};         ///< import confirmations that the exporter recorded
+
+  void add(const v1::CertificateRecord& record);
+};
+
+struct CertificateCounts {
+  std::map<std::string, std::uint64_t> by_state;  ///< such as "confirmed" -> 93; includes recorded certificates
+  RecordedCounts recorded;
+};
+
+/// Returns the counts as text, or "" if nothing was entered from paper.
+std::string describe(const RecordedCounts& counts);
+boost::json::object to_json(const RecordedCounts& counts);
+
+}  // namespace cli
+}  // namespace kimberlite

@@ -1,0 +1,109 @@
+#include "cli/commands/certificate_display.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <ostream>
+#include <string>
+#include <utility>
+
+#include "cli/terminal/table.h"
+#include "node/guidance/vouching.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/base/printable.h"
+#include "proto/schema.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+namespace json = boost::json;
+
+std::string vouching_text(const google::protobuf::Message& record) {
+  if (const auto* lot = dynamic_cast<const v1::LotRecord*>(&record)) return guidance::describe_voucher(*lot);
+  const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record);
+  if (certificate == nullptr) return "";
+  const std::string receipt = guidance::describe_receipt_voucher(*certificate);
+  return absl::StrCat(guidance::describe_voucher(*certificate), receipt.empty() ? "" : " ", receipt);
+}
+
+json::value voucher_json(v1::Voucher voucher) {
+  if (voucher == v1::VOUCHER_UNSPECIFIED) return nullptr;
+  return json::value(value_name(*v1::Voucher_descriptor()->FindValueByNumber(voucher)));
+}
+
+json::object origins_json(const ledger::OriginSet& origins) {
+  return {{"known", json::array(origins.known.begin(), origins.known.end())}, {"unknown", origins.has_unknown}};
+}
+
+}  // namespace
+
+bool print_vouching(std::ostream& out, const google::protobuf::Message& record) {
+  const std::string text = vouching_text(record);
+  if (!text.empty()) out << printable(text) << '\n';
+  return !text.empty();
+}
+
+void add_vouching_and_origins(const google::protobuf::Message& record, json::object& output) {
+  if (const auto* lot = dynamic_cast<const v1::LotRecord*>(&record)) {
+    output["vouching"] = {{"lot", voucher_json(v1::VOUCHER_OPENING_STOCK)}, {"text", vouching_text(record)}};
+    output["origins"] = origins_json(ledger::origins_of(*lot));
+  } else if (const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record)) {
+    output["vouching"] = {{"certificate", voucher_json(guidance::certificate_voucher(*certificate))},
+                          {"receipt", voucher_json(guidance::receipt_voucher(*certificate))},
+                          {"text", vouching_text(record)}};
+    output["origins"] = origins_json(ledger::origins_of(*certificate));
+  }
+}
+
+void print_history(std::ostream& out, const json::object& record) {
+  const auto* history = record.if_contains("history");
+  if (history == nullptr || !history->is_array()) return;
+  const bool has_reported_step = std::ranges::any_of(
+      history->get_array(), [](const json::value& line) { return line.get_object().contains("on_behalf_of"); });
+  std::vector<std::string> headers{"time", "event", "party", "signed by", "cause"};
+  if (has_reported_step) headers.insert(headers.end() - 1, "vouched for by");
+  Table table(std::move(headers));
+  for (const json::value& line : history->get_array()) {
+    const auto at = [&line](std::string_view key) { return text_at(line.get_object(), key); };
+    std::vector<std::string> cells{at("at"), at("event"), at("by"), at("holder"), at("cause")};
+    const std::string absent = at("on_behalf_of");
+    if (has_reported_step)
+      cells.insert(cells.end() - 1, absent.empty() ? at("by") : absl::StrCat(at("by"), " only, on behalf of ", absent));
+    table.add(std::move(cells));
+  }
+  out << '\n';
+  table.print(out);
+}
+
+void print_records_of_number(std::ostream& out, const std::vector<v1::CertificateRecord>& records) {
+  Table table({"id", "state", "from", "to", "origin", ">carats", ">US$", "issued", "entered", "vouched for by"});
+  for (const v1::CertificateRecord& record : records)
+    table.add({record.number(), value_name(*v1::CertificateState_descriptor()->FindValueByNumber(record.state())),
+               record.exporter(), record.importer(), ledger::origins_of(record).to_string(),
+               format_hundredths_grouped(record.weight_centicarats()), format_hundredths_grouped(record.value_cents()),
+               format_date(record.issue_day()), format_date(day_of(TimeMs{record.issued_ms()})),
+               record.state() == v1::CERTIFICATE_STATE_VOIDED
+                   ? ""
+                   : std::string(guidance::voucher_label(guidance::certificate_voucher(record)))});
+  table.print(out);
+}
+
+std::string list_remarks(const google::protobuf::Message& record) {
+  const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record);
+  if (certificate == nullptr) return "";
+  std::vector<std::string> remarks;
+  if (!certificate->printed_number().empty() && certificate->state() != v1::CERTIFICATE_STATE_VOIDED)
+    remarks.emplace_back(certificate->vouched_by() == v1::VOUCHER_EXPORTER ? "attested by the exporter"
+                                                                           : "only the importer vouches");
+  if (certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
+    remarks.emplace_back("only the exporter vouches for the receipt");
+  if (certificate->has_contest()) remarks.emplace_back("CONTESTED");
+  if (certificate->presented_twice()) remarks.emplace_back("PRESENTED TWICE");
+  return absl::StrJoin(remarks, "; ");
+}
+
+}  // namespace kimberlite::cli

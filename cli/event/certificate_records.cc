@@ -1,0 +1,80 @@
+#include "cli/event/certificate_records.h"
+
+#include <algorithm>
+#include <iterator>
+#include <ranges>
+#include <utility>
+
+#include "cli/nodes/any_node.h"
+#include "node/guidance/certificate_ids.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::cli {
+
+std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, const std::string& number) {
+  const ledger::Transaction reader(state);
+  std::vector<v1::CertificateRecord> records;
+  const auto append = [&](const std::string& id) {
+    if (auto record = reader.find<v1::CertificateRecord>(id)) records.push_back(*std::move(record));
+  };
+  append(number);
+  // A certificate from before the rules had vouchers has an exporter whose numbers were never recorded from paper.
+  if (is_recorded_id(number) || (!records.empty() && records.front().vouched_by() == v1::VOUCHER_UNSPECIFIED))
+    return records;
+  const v1::RecordingsRecord recordings = ledger::recordings_of(reader, number);
+  for (const v1::Recording& entry : recordings.entries()) append(entry.id());
+  return records;
+}
+
+RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
+  return RemoteState([&config, timeout_ms](const std::string& key) {
+    return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.value(key); });
+  });
+}
+
+const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRecord>& records) {
+  if (records.empty()) return nullptr;
+  if (records.size() == 1 || !is_recorded_id(records.front().number())) return &records.front();
+  const auto is_in_use = [](const auto& record) { return record.state() != v1::CERTIFICATE_STATE_VOIDED; };
+  return std::ranges::count_if(records, is_in_use) == 1 ? &*std::ranges::find_if(records, is_in_use) : nullptr;
+}
+
+Error ambiguous_number(const std::string& number, const std::vector<v1::CertificateRecord>& records) {
+  std::vector<std::string> ids;
+  std::ranges::transform(records, std::back_inserter(ids), [](const auto& record) { return record.number(); });
+  return {Reason::BAD_REQUEST, number,
+          guidance::ambiguous_number_message(number, ids) + " To compare them, run `kimberlite show " + number + "`."};
+}
+
+Error id_needed_offline(const std::string& number, const std::string& importer) {
+  return {Reason::BAD_REQUEST, number,
+          "no node responded, so the record of this number cannot be looked up. Give its id, such as " + number + "-" +
+              (importer.empty() ? "IN" : importer) + "."};
+}
+
+std::string cause_of_recorded_hold(const v1::CertificateRecord& certificate) {
+  if (certificate.state() != v1::CERTIFICATE_STATE_HELD) return "";
+  for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
+    if (line.event() == "cert.record") return line.cause();
+    if (line.event() == "cert.amend_record" || line.event() == "receipt.hold" || line.event() == "receipt.confirm")
+      break;
+  }
+  return "";
+}
+
+std::string prefix_holder_now(const StateReader& state, const std::string& number) {
+  const auto prefix =
+      ledger::Transaction(state).load<v1::DatedRegister>(ledger::prefix_key(number.substr(0, number.find('-'))));
+  return !prefix || prefix->holders().empty() ? "" : prefix->holders().rbegin()->participant();
+}
+
+bool is_listed_as_unconnected(const StateReader& state, const std::string& code) {
+  if (code.empty()) return false;
+  const auto participant = ledger::Transaction(state).find<v1::ParticipantRecord>(code);
+  return participant && participant->unconnected();
+}
+
+}  // namespace kimberlite::cli

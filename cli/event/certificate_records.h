@@ -1,0 +1,43 @@
+// Finds the certificate records that a printed number or an id names. Thread-safe if the state reader is.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cli/home/home.h"
+#include "cli/nodes/remote_state.h"
+#include "kimberlite/v1/state.pb.h"
+#include "proto/base/error.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::cli {
+
+/// For an id, returns that record. For a printed number, returns the certificate that the exporter issued and then the
+/// importers' records, oldest first. Voided records are included. The result is empty if there is no record.
+std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, const std::string& number);
+
+/// Returns a reader that fetches each record from the first node that responds. REQUIRES: `config` outlives it.
+RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms);
+
+/// Returns the record that a reader means by the name for which certificates_named() returned `records`: the issued
+/// certificate, the only record, or the only one that is not voided. Otherwise returns null.
+const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRecord>& records);
+
+/// Returns the BAD_REQUEST error that asks the user to choose among `records`.
+Error ambiguous_number(const std::string& number, const std::vector<v1::CertificateRecord>& records);
+
+/// Returns the BAD_REQUEST error for a printed number that cannot be resolved without a node. `importer` may be empty.
+Error id_needed_offline(const std::string& number, const std::string& importer);
+
+/// Returns the cause in the history line by which recording the certificate put its goods on hold. Returns "" if they
+/// are not on hold, or if a later event held them.
+std::string cause_of_recorded_hold(const v1::CertificateRecord& certificate);
+
+/// Returns the newest holder of the number's prefix, or "".
+std::string prefix_holder_now(const StateReader& state, const std::string& number);
+
+/// Returns true if `code` is a participant that does not use this ledger.
+bool is_listed_as_unconnected(const StateReader& state, const std::string& code);
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,67 @@
+#include "cli/event/offline_completion.h"
+
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/event/certificate_records.h"
+#include "cli/event/event_verbs.h"
+#include "cli/home/signing.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/guidance/completion.h"
+#include "node/guidance/empty_field.h"
+#include "node/ledger/genesis_state.h"
+#include "proto/base/formats.h"
+#include "proto/event.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Returns the options that the user omitted and whose defaults come from records that can change after genesis.
+std::vector<std::string> options_needing_ledger(const v1::Event& event, const boost::json::object& typed) {
+  std::vector<std::string> flags;
+  const auto verb = std::ranges::find(event_verbs(), event_kind_named(event_name(event)), &EventVerb::event);
+  const auto content = open_event(event);
+  if (verb == event_verbs().end() || !content) return flags;
+  for (const EventOption& option : verb->options) {
+    const v1::FieldOption::Default source = field_option(*option.field).default_();
+    const bool is_flag = option.field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
+    if ((source == v1::FieldOption::AS_DECLARED || source == v1::FieldOption::VALIDITY) && !is_flag &&
+        guidance::is_empty(*content->message, *option.field) && !typed.contains(json_name(*option.field)))
+      flags.push_back(option.flag);
+  }
+  return flags;
+}
+
+}  // namespace
+
+RemoteState genesis_records(const GenesisDocument& genesis) {
+  RemoteState state([](const std::string&) -> Result<std::optional<std::string>> { return std::nullopt; });
+  state.apply(ledger::genesis_state(genesis));
+  return state;
+}
+
+Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer& signer, TimeMs now,
+                                   const v1::Event& event, const boost::json::object& typed) {
+  if (const std::vector<std::string> flags = options_needing_ledger(event, typed); !flags.empty())
+    return fail(Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
+                "no node responded, so the ledger cannot supply the defaults of these options. Give their values, or "
+                "run the command where a node can be reached.");
+  // Without a party, completion derives no ids or origins from the outdated genesis records.
+  const guidance::Office office{.holder = signer.holder, .day = local_civil_day()};
+  const auto complete = [&](const StateReader& state) -> Result<v1::Event> {
+    for (const v1::Source& source : event.certificate_issue().sources())
+      if (is_certificate_number(source.number()) &&
+          is_listed_as_unconnected(state, prefix_holder_now(state, source.number())))
+        return std::unexpected(id_needed_offline(source.number(), signer.party));
+    return guidance::complete(state, now, office, event, typed).event;
+  };
+  TRY_ASSIGN(auto completed, genesis_records(genesis).read(complete));
+  return completed;
+}
+
+}  // namespace kimberlite::cli
