@@ -14,15 +14,18 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
+#include "cli/commands/trace_text.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
+#include "node/guidance/certificate_ids.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
+#include "proto/base/formats.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::cli {
@@ -43,6 +46,7 @@ struct TableOptions {
   std::optional<std::size_t> offset;
   std::string file;
   bool csv = false;
+  bool is_trace = false;  ///< true for the command `trace`, whichever of its tables is selected
 };
 
 /// A common query that has its own command.
@@ -63,7 +67,8 @@ constexpr QueryShortcut kShortcuts[] = {
     {"today", "List a participant's pending tasks, most urgent first", "today", "participant", "PARTICIPANT",
      "Code of a participant, such as BW (default: all participants)", false, "due", "There is nothing to do."},
     {"trace", "Show where a certificate's diamonds came from and where they were re-exported", tables::kTrace, "number",
-     "NUMBER", "Certificate number, such as BW-0000001", true, "", ""},
+     "NUMBER", "Certificate number, such as BW-0000001, or the id of a recorded certificate, such as AO-0000123-IN",
+     true, "", ""},
     {"search", "Find certificates by number, seal or trader", tables::kSearch, "text", "TEXT",
      "A certificate number or its last digits, a seal number, or a trader's pseudonym", true, "",
      "No certificates match."},
@@ -133,6 +138,9 @@ void print(const Context& context, std::string_view name, const QueryResult& res
   context.out << (table.empty() ? "" : "\n") << format_count(result.rows.size())
               << (result.rows.size() == 1 ? " row" : " rows")
               << (result.more ? ". To see more, use --offset or a higher --limit." : "") << '\n';
+  if (std::ranges::any_of(result.columns, [](const std::string& column) { return column.ends_with("coverage"); }))
+    context.out << "Partial totals are those of participants that were not connected to this ledger for the whole "
+                   "period.\nThey cover only the trade that connected participants recorded.\n";
   if (name == "anomalies" && !table.empty())
     context.out << "To see what each indicator means, run: kimberlite query indicators\n";
 }
@@ -144,12 +152,49 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
   query.table = tables::kCheck;
   query.conditions.emplace_back("number", options.subject);
   TRY_ASSIGN(const auto checked, query_tables(context, query, options.file));
-  const auto genuine = std::ranges::find(checked.columns, "genuine");
-  if (genuine == checked.columns.end() || checked.rows.empty()) return {};
-  if (checked.rows.front().at(genuine - checked.columns.begin()).text != "yes") return {};
+  const auto state = std::ranges::find(checked.columns, "state");
+  if (state == checked.columns.end() || checked.rows.empty()) return {};
+  if (checked.rows.front().at(state - checked.columns.begin()).text.empty()) return {};
   return fail(Reason::NOT_A_PARTICIPANT, options.subject,
               "this certificate exists, but you are not allowed to read it. Use --read-as to select the key of a "
               "participant, or of a trader named on the certificate.");
+}
+
+/// Returns the id of the recorded certificate that has the printed number `options.subject`. Returns the subject itself
+/// if it was issued on the ledger, or if the reader sees no such record. Fails with BAD_REQUEST if several records fit.
+Result<std::string> history_subject(const Context& context, const TableOptions& options) {
+  if (!is_certificate_number(options.subject)) return options.subject;
+  const auto found = query_tables(
+      context, {.table = std::string(tables::kSearch), .conditions = {{"text", options.subject}}}, options.file);
+  if (!found) return options.subject;  // The query for the history reports the error.
+  const auto number = std::ranges::find(found->columns, "number") - found->columns.begin();
+  const auto state = std::ranges::find(found->columns, "state") - found->columns.begin();
+  std::vector<std::string> in_use;
+  std::string newest;
+  for (const auto& row : found->rows) {
+    const std::string& id = row.at(number).text;
+    if (id == options.subject) return id;
+    if (printed_number_of(id) != options.subject) continue;
+    if (newest.empty()) newest = id;
+    if (row.at(state).text != "voided") in_use.push_back(id);
+  }
+  if (in_use.size() > 1)
+    return fail(Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(options.subject, in_use));
+  if (!in_use.empty()) return in_use.front();
+  return newest.empty() ? options.subject : newest;
+}
+
+/// Removes the columns that only trade with unconnected participants fills, if they are empty in all rows.
+QueryResult without_unused_columns(QueryResult result) {
+  for (std::size_t column = result.columns.size(); column-- > 0;) {
+    const std::string& name = result.columns[column];
+    if (!name.ends_with("coverage") && name != "on_behalf_of" && name != "printed_number") continue;
+    if (std::ranges::any_of(result.rows, [&](const auto& row) { return !row[column].is_null; })) continue;
+    const auto offset = static_cast<std::ptrdiff_t>(column);
+    for (auto& row : result.rows) row.erase(row.begin() + offset);
+    result.columns.erase(result.columns.begin() + offset);
+  }
+  return result;
 }
 
 /// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.
@@ -166,6 +211,28 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
               << options.subject << '\n';
 }
 
+/// Prints the text output of `trace`. The first page of steps is followed by the shares and the records of mining.
+Result<void> print_trace(const Context& context, const TableOptions& options, const QueryResult& result) {
+  const auto print_mining = [&](const QueryResult& rows) {
+    print(context, tables::kMiningTrace, readable_mining_trace(rows), "No export note links these goods to a mine.");
+  };
+  if (options.table == tables::kShares) print_shares(context.out, result);
+  if (options.table == tables::kMiningTrace) print_mining(result);
+  if (options.table != tables::kTrace) return {};
+  print(context, tables::kTrace, readable_trace(result), "");
+  if (options.offset || !has_vouchers(result)) return {};
+  Query query{.table = std::string(tables::kShares), .conditions = {{"number", options.subject}}};
+  TRY_ASSIGN(const QueryResult shares, query_tables(context, query, options.file));
+  context.out << '\n';
+  print_shares(context.out, shares);
+  query.table = tables::kMiningTrace;
+  TRY_ASSIGN(const QueryResult mining, query_tables(context, query, options.file));
+  if (mining.rows.empty()) return {};
+  context.out << "\nRecords of purchase and mining (--mining shows only these):\n";
+  print_mining(mining);
+  return {};
+}
+
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
 ExitCode run_query(const Context& context, const TableOptions& options, std::string_view column,
                    std::string_view empty_message) {
@@ -176,24 +243,33 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
     return context.report(known ? why : known.error());
   };
-  // Stream a CSV export that has no row limit. Queries about one certificate are not streamed, because they are small
-  // and need the access check below.
-  if (options.csv && !options.limit && !options.offset && column != "number") {
+  // Stream a CSV export that has no row limit. A query about one certificate needs the access check below, so it is
+  // streamed only if it fills more than one page.
+  const bool wants_all_rows = options.csv && !options.limit && !options.offset;
+  const auto stream_csv = [&] {
     const auto written = write_csv(context, *query, options.file);
     return written ? ExitCode::kOk : refused(written.error());
-  }
+  };
+  if (wants_all_rows && column != "number") return stream_csv();
   const auto result = query_tables(context, *query, options.file);
-  const bool no_rows = result ? result->rows.empty() : result.error().reason == Reason::NOT_FOUND;
+  // The tables of `trace` fail for a hidden certificate, so an empty one needs no explanation.
+  const bool no_rows = result ? result->rows.empty() && !options.is_trace : result.error().reason == Reason::NOT_FOUND;
   if (no_rows && column == "number" && !options.offset)
     if (const auto read = check_certificate_visible(context, options); !read) return context.report(read.error());
   if (!result) return refused(result.error());
   warn_if_stale(context, result->stale_reason);
+  if (wants_all_rows && result->more) return stream_csv();
+  if (options.is_trace && !options.csv && !context.options.json) {
+    const Result<void> printed = print_trace(context, options, *result);
+    return printed ? ExitCode::kOk : refused(printed.error());
+  }
   if (options.csv)
     context.out << tables::to_csv(*result);
   else if (context.options.json)
     for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
-    print(context, query->table, tables::without_anomaly_figures(*result), options.offset ? "" : empty_message);
+    print(context, query->table, without_unused_columns(tables::without_anomaly_figures(*result)),
+          options.offset ? "" : empty_message);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && options.office.empty() &&
       !options.csv && !context.options.json)
     print_root_key_uses(context, options);
@@ -201,6 +277,18 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     context.err << "The output is limited to " << format_count(result->rows.size())
                 << " rows. Use --offset for the next rows, or --csv without --limit and --offset for all rows.\n";
   return ExitCode::kOk;
+}
+
+void add_trace_options(CLI::App& command, TableOptions& options) {
+  options.is_trace = true;
+  auto* shares = command.add_flag_callback(
+      "--shares", [&options] { options.table = tables::kShares; },
+      "Show only the shares by origin, by who vouches and by mining zone, in proportion to weight");
+  command
+      .add_flag_callback(
+          "--mining", [&options] { options.table = tables::kMiningTrace; },
+          "Show only the records of purchase and mining behind the goods, with their licences and zones")
+      ->excludes(shares);
 }
 
 void add_options(CLI::App& command, TableOptions& options) {
@@ -236,9 +324,15 @@ void add_table_commands(CLI::App& app, Context& context) {
                        "handled, and those that no office has handled yet")
           ->type_name("CODE")
           ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
+    if (shortcut.table == tables::kTrace) add_trace_options(*command, *options);
     add_options(*command, *options);
     command->callback([&context, options, &shortcut] {
       context.action = [&context, options, &shortcut] {
+        if (shortcut.table == "history") {
+          const auto id = history_subject(context, *options);
+          if (!id) return context.report(id.error());
+          options->subject = *id;
+        }
         return run_query(context, *options, shortcut.column, shortcut.empty_message);
       };
     });

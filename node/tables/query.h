@@ -57,6 +57,17 @@ std::string to_target(const Query& query);
 /// direct and indirect sources have a negative `depth`, and the re-exports of its goods have a positive one.
 inline constexpr std::string_view kTrace = "trace";
 
+/// A virtual table that divides the weight of the certificate `number` in three ways, which the column `kind` names: by
+/// origin, by who vouches for the carats where they entered the ledger, and by mining zone. The shares are in
+/// proportion to weight, and those of each kind add up to the certificate's weight exactly.
+inline constexpr std::string_view kShares = "shares";
+/// The `name` of the share whose origin or zone is not recorded.
+inline constexpr std::string_view kUnknownShare = "unknown";
+
+/// A virtual table that follows the production in the certificate `number` back through export notes and purchase notes
+/// to production notes and their licences. Each row's share is rounded on its own, to the nearest centicarat.
+inline constexpr std::string_view kMiningTrace = "mining_trace";
+
 /// A virtual table that searches for certificates. The condition `text` gives a certificate number or its last digits,
 /// a seal number, or a trader.
 inline constexpr std::string_view kSearch = "search";

@@ -14,6 +14,7 @@
 #include <variant>
 
 #include "node/tables/columns.h"
+#include "node/tables/custody/custody_tables.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::tables {
@@ -23,66 +24,52 @@ namespace {
 constexpr std::chrono::seconds kQueryTimeout{10};
 /// The suffix of the names of columns that hold dollar amounts.
 constexpr std::string_view kCents = "cents";
+/// The suffix of the names of columns that label totals as partial. A sum is partial if one of its rows is.
+constexpr std::string_view kCoverage = "coverage";
 
-Result<Statement> trace(Database& database, const std::string& number) {
-  TRY_ASSIGN(auto certificate, database.prepare("SELECT 1 FROM certificates WHERE key = ?"));
-  TRY_ASSIGN(const auto found, certificate.bind(0, std::string_view(number)).step());
-  if (!found) return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found");
-  // UNION removes duplicates. With UNION ALL, the number of paths through mixed parcels would grow exponentially.
-  // Negative depths are sources, and positive depths are re-exports.
-  TRY_ASSIGN(
-      auto prepared,
-      database.prepare(
-          "WITH RECURSIVE came(depth, number, centicarats) AS ("
-          "  SELECT 0, ?1, NULL UNION "
-          "  SELECT depth - 1, draws.source, draws.centicarats FROM came JOIN draws ON draws.number = came.number"
-          "  WHERE depth > -20),"
-          "went(depth, number, centicarats) AS ("
-          "  SELECT 0, ?1, NULL UNION "
-          "  SELECT depth + 1, draws.number, draws.centicarats FROM went JOIN draws ON draws.source = went.number"
-          "  WHERE depth < 20) "
-          "SELECT CASE sign(depth) WHEN -1 THEN 'came from' WHEN 0 THEN 'this one' ELSE 'went to' END AS way, depth,"
-          "  steps.number, steps.centicarats AS drawn_centicarats, state, exporter, importer, origin,"
-          "  weight_centicarats, received_centicarats, c.drawn_centicarats AS drawn_since_centicarats "
-          "FROM (SELECT * FROM came UNION SELECT * FROM went WHERE depth > 0) steps "
-          "LEFT JOIN certificates c ON c.key = steps.number ORDER BY depth, steps.number"));
-  prepared.bind(0, std::string_view(number));
-  return prepared;
-}
-
+/// Checks a number or an id. For a number that only importers have recorded, the row describes the first valid record.
+/// The column `genuine` is "unknown" if the exporter has not attested that record, or is not connected.
 Result<Statement> check(Database& database, const std::string& typed) {
-  const std::string number = parse_typed_number(typed).number;
+  const std::string number = parse_typed_id(typed).number;
   if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(typed));
   // Reading from `main` bypasses the row filter, because every reader may check any certificate.
   TRY_ASSIGN(auto prepared,
              database.prepare(
-                 "SELECT asked.number, iif(c.key IS NULL, 'no', 'yes') AS genuine, c.state, c.issued, "
+                 "SELECT ?1 AS number, CASE WHEN c.vouched_by = 'importer_only' THEN 'unknown'"
+                 "  WHEN c.key IS NOT NULL THEN 'yes'"
+                 "  WHEN EXISTS (SELECT 1 FROM main.prefixes_holders h JOIN main.participants p ON p.key = participant"
+                 "    WHERE h.key = substr(?1, 1, 2) AND h.\"to\" IS NULL AND unconnected) THEN 'unknown'"
+                 "  ELSE 'no' END AS genuine, c.state, c.issued,"
                  "  (SELECT max(at) FROM main.certificates_history h WHERE h.key = c.key) AS changed, clock AS as_of "
-                 "FROM (SELECT ? AS number) asked, main.tables LEFT JOIN main.certificates c ON c.key = asked.number"));
+                 "FROM main.tables LEFT JOIN main.certificates c ON c.key = coalesce("
+                 "  (SELECT key FROM main.certificates WHERE key = ?1),"
+                 "  (SELECT key FROM main.certificates WHERE printed_number = ?1 AND state <> 'voided'"
+                 "    ORDER BY issued, key LIMIT 1))"));
   prepared.bind(0, std::string_view(number));
   return prepared;
 }
 
-/// Finds certificates by number, last digits of the number, seal or trader. Returns the newest first.
+/// Finds certificates by number or id, last digits of the number, seal or trader. Returns the newest first.
 Result<Statement> search(Database& database, const std::string& text) {
-  TRY_ASSIGN(
-      auto prepared,
-      database.prepare("SELECT found_by, p.* FROM ("
-                       "  SELECT ?1 AS key, 'number' AS found_by"
-                       "  UNION SELECT ?4, 'number'"
-                       "  UNION SELECT key || '-' || printf('%0*d', digits, ?2), 'number'"
-                       "    FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?2 <> ''"
-                       "  UNION SELECT key, 'seal' FROM certificates_seals WHERE value = ?3 COLLATE NOCASE"
-                       // A large trader has too many certificates to list, so take the newest 500 exports and 500
-                       // imports.
-                       "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
-                       "exporter = participant"
-                       "    AND exporter_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
-                       "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
-                       "importer = participant"
-                       "    AND importer_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
-                       ") found JOIN parcels p ON p.number = found.key ORDER BY issued DESC, p.number DESC"));
-  const TypedNumber typed = parse_typed_number(text);
+  TRY_ASSIGN(auto prepared,
+             database.prepare(
+                 "WITH numbers(key) AS (SELECT ?1 UNION SELECT ?4"
+                 "  UNION SELECT key || '-' || printf('%0*d', digits, ?2)"
+                 "    FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?2 <> '') "
+                 "SELECT found_by, p.* FROM ("
+                 "  SELECT key, 'number' AS found_by FROM numbers"
+                 "  UNION SELECT c.key, 'number' FROM numbers n CROSS JOIN certificates c ON printed_number = n.key"
+                 "  UNION SELECT key, 'seal' FROM certificates_seals WHERE value = ?3 COLLATE NOCASE"
+                 // A large trader has too many certificates to list, so take the newest 500 exports and 500
+                 // imports.
+                 "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
+                 "exporter = participant"
+                 "    AND exporter_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
+                 "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
+                 "importer = participant"
+                 "    AND importer_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
+                 ") found JOIN parcels p ON p.number = found.key ORDER BY issued DESC, p.number DESC"));
+  const TypedNumber typed = parse_typed_id(text);
   const bool digits =
       !text.empty() && text.size() <= kNumberDigitsMax && std::ranges::all_of(text, absl::ascii_isdigit);
   prepared.bind(0, std::string_view(typed.number)).bind(1, std::string_view(digits ? text : ""));
@@ -139,7 +126,9 @@ struct VirtualTable {
   Result<Statement> (*rows)(Database& database, const std::string& value);
 };
 constexpr VirtualTable kVirtualTables[] = {
-    {kTrace, "number", "a certificate number", trace},
+    {kTrace, "number", "a certificate number", trace_rows},
+    {kShares, "number", "a certificate number", share_rows},
+    {kMiningTrace, "number", "a certificate number", mining_rows},
     {kCheck, "number", "a certificate number", check},
     {kSearch, "text", "the text to search for", search},
 };
@@ -177,6 +166,10 @@ Result<std::string> sums_of(SqlBuilder& builder, const std::string& from) {
   std::string text = "SELECT " + groups + (groups.empty() ? "" : ", ") + "count(*) AS \"rows\"";
   shown.push_back({.name = "rows"});
   for (const TableColumn& column : builder.columns) {
+    if (column.name.ends_with(kCoverage) && std::ranges::count(shown, column.name, &TableColumn::name) == 0) {
+      absl::StrAppend(&text, ", max(\"", column.name, "\") AS \"", column.name, "\"");
+      shown.push_back({.name = column.name});
+    }
     if (!adds_up(column.name)) continue;
     absl::StrAppend(&text, ", iif(count(*) > 0 AND count(\"", column.name, "\") = 0, NULL, CAST(total(\"", column.name,
                     "\") AS INTEGER)) AS \"", column.name, "\"");
@@ -320,6 +313,11 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
     all.access_ = result_access(all.statement_, all.query_, is_virtual, visibility);
     TRY_ASSIGN(const auto found, all.statement_.step());
     all.has_pending_row_ = found;
+    // The fixed statement of a virtual table has no OFFSET clause.
+    for (std::size_t skipped = 0; is_virtual && all.has_pending_row_ && skipped < all.query_.offset; ++skipped) {
+      TRY_ASSIGN(const bool more, all.statement_.step());
+      all.has_pending_row_ = more;
+    }
     return all;
   };
   if ((is_virtual || query.table.empty()) && query.limit != kAllRows) query.limit = kRowsMax;
@@ -409,10 +407,7 @@ Query Rows::next_page_query(const QueryResult& result) const {
 
 Result<QueryResult> Rows::page() {
   auto result = next(std::min(query_.limit, kRowsMax));
-  const bool has_pages =
-      std::ranges::find(kVirtualTables, query_.table, &VirtualTable::name) == std::end(kVirtualTables) &&
-      query_.limit > 0;
-  if (result && result->more && has_pages) result->next = to_target(next_page_query(*result));
+  if (result && result->more && query_.limit > 0) result->next = to_target(next_page_query(*result));
   return result;
 }
 

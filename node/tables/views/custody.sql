@@ -5,6 +5,11 @@ FROM certificates_sources s JOIN certificates c ON c.key = s.key
 WHERE c.state NOT IN ('voided', 'expired', 'returned', 'replaced');
 CREATE INDEX draws_by_source ON certificates_sources (number);
 
+-- A trader's row filter lists its certificates once for each table that a query reads. Without these indexes, `trace`
+-- would scan all certificates many times.
+CREATE INDEX certificates_by_seller ON certificates (exporter_trader, exporter, issued);
+CREATE INDEX certificates_by_buyer ON certificates (importer_trader, importer, issued);
+
 -- For each participant (column `code`), the participant that holds its goods: itself, or its last successor by merger.
 CREATE VIEW acting_participants AS
 WITH RECURSIVE chain(code, last, next) AS (
@@ -18,18 +23,25 @@ SELECT chain.code, key AS acting FROM chain JOIN participants ON key = last WHER
 CREATE VIEW history AS
 SELECT h.key AS number, h.entry AS step, h.at, h.event, h."by", h.holder,
        coalesce(i.weight_centicarats, p.weight_centicarats, o.weight_centicarats, a.weight_centicarats, r.weight_centicarats,
-                s.weight_centicarats) AS centicarats,
-       coalesce(i.value_cents, p.value_cents, o.value_cents, a.value_cents, r.value_cents, s.value_cents) AS cents,
-       h.cause, e.log_index, e.public_key
+                s.weight_centicarats, n.weight_centicarats, m.weight_centicarats, q.weight_centicarats) AS centicarats,
+       coalesce(i.value_cents, p.value_cents, o.value_cents, a.value_cents, r.value_cents, s.value_cents, n.value_cents,
+                m.value_cents, q.value_cents) AS cents,
+       h.cause, e.log_index, e.public_key, h.on_behalf_of
 FROM certificates_history h
 JOIN certificates c ON c.key = h.key
-LEFT JOIN events e ON e.number IN (h.key, c.replaced_by) AND e.envelope_id = h.envelope_id AND e.action = h.event
+LEFT JOIN events e ON e.number IN (iif(h.event = 'cert.record', c.printed_number, h.key), c.replaced_by)
+  AND e.envelope_id = h.envelope_id AND e.action = h.event
+  AND (h.event <> 'cert.record' OR EXISTS (SELECT 1 FROM recording_events x WHERE x.number = h.key
+                                           AND x.log_index = e.log_index AND x.position = e.position))
 LEFT JOIN event_cert_issue i USING (log_index, position)
 LEFT JOIN event_cert_replace p USING (log_index, position)
 LEFT JOIN event_cert_correct o USING (log_index, position)
 LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
 LEFT JOIN event_receipt_confirm r USING (log_index, position)
 LEFT JOIN event_receipt_supplement s USING (log_index, position)
+LEFT JOIN event_cert_record n USING (log_index, position)
+LEFT JOIN event_cert_amend_record m USING (log_index, position)
+LEFT JOIN event_receipt_record q USING (log_index, position)
 GROUP BY h.key, h.entry;
 
 -- The production and purchase notes that a certificate's goods come from, traced back step by step to the mine or the
@@ -45,7 +57,8 @@ SELECT number, depth, note, n.kind, centicarats, n.mined_date AS mined, l.id AS 
 FROM steps JOIN trade_notes n ON n.key = note JOIN licences l ON l.key = n.licence;
 
 -- The expected appearance of each printed certificate: the specimen that its exporter used on the day of issue.
+-- For a recorded certificate, `issued` is the time of recording, so its printed date counts.
 CREATE VIEW papers AS
 SELECT c.number, c.exporter, c.issued, s.features, s.digest, s.from_date AS used_from
-FROM certificates c JOIN specimens_papers s ON s.key = c.exporter AND substr(c.issued, 1, 10) >= s.from_date
-                                           AND (s.to_date IS NULL OR substr(c.issued, 1, 10) <= s.to_date);
+FROM certificates c JOIN specimens_papers s ON s.key = c.exporter
+  AND iif(c.printed_number IS NULL, substr(c.issued, 1, 10), c.issue_date) BETWEEN s.from_date AND coalesce(s.to_date, '~');

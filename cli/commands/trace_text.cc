@@ -1,0 +1,134 @@
+#include "cli/commands/trace_text.h"
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "cli/terminal/table.h"
+#include "node/tables/custody/ancestry.h"
+#include "node/tables/query.h"
+#include "proto/base/decimal.h"
+#include "proto/base/printable.h"
+
+namespace kimberlite::cli {
+namespace {
+
+using tables::QueryResult;
+
+/// Returns the number of columns if there is none with this name.
+std::size_t trace_column(const QueryResult& result, std::string_view name) {
+  return static_cast<std::size_t>(std::ranges::find(result.columns, name) - result.columns.begin());
+}
+
+/// Returns "" for NULL and for a missing column.
+std::string trace_cell(const QueryResult& result, std::size_t row, std::string_view name) {
+  const std::size_t column = trace_column(result, name);
+  return column < result.columns.size() ? result.rows[row][column].text : "";
+}
+
+void set_trace_cell(QueryResult& result, std::size_t row, std::string_view name, std::string text) {
+  const std::size_t column = trace_column(result, name);
+  if (column < result.columns.size()) result.rows[row][column] = {std::move(text), false, false};
+}
+
+void drop_trace_columns(QueryResult& result, std::initializer_list<std::string_view> names) {
+  for (const std::string_view name : names) {
+    const std::size_t column = trace_column(result, name);
+    if (column == result.columns.size()) continue;
+    result.columns.erase(result.columns.begin() + static_cast<std::ptrdiff_t>(column));
+    for (auto& row : result.rows) row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
+  }
+}
+
+/// Formats a cell in hundredths, such as "1,234.50".
+std::string trace_amount(const QueryResult& result, std::size_t row, std::string_view name) {
+  std::int64_t hundredths = 0;
+  return absl::SimpleAtoi(trace_cell(result, row, name), &hundredths) ? format_hundredths_grouped(hundredths) : "";
+}
+
+std::string step_remarks(const QueryResult& steps, std::size_t row) {
+  const auto cell = [&](std::string_view name) { return trace_cell(steps, row, name); };
+  std::vector<std::string> remarks;
+  if (cell("contested") == "1") remarks.emplace_back("CONTESTED");
+  if (cell("presented_twice") == "1") remarks.emplace_back("PRESENTED TWICE");
+  if (cell("receipt_vouched_by") == "exporter_only") remarks.emplace_back("only the exporter vouches for the receipt");
+  if (!cell("replaces").empty()) remarks.push_back("replaces " + cell("replaces"));
+  if (cell("vouched_by").empty()) remarks.emplace_back("you may not read this record");
+  if (cell("continues") == "1") remarks.emplace_back("trace this number for further steps");
+  return absl::StrJoin(remarks, "; ");
+}
+
+}  // namespace
+
+bool has_vouchers(const QueryResult& steps) {
+  return trace_column(steps, "vouched_by") < steps.columns.size();
+}
+
+QueryResult readable_trace(QueryResult steps) {
+  if (!has_vouchers(steps)) return steps;
+  steps.columns.emplace_back("remarks");
+  bool has_remarks = false;
+  for (std::size_t row = 0; row < steps.rows.size(); ++row) {
+    steps.rows[row].push_back({step_remarks(steps, row), false, false});
+    has_remarks = has_remarks || !steps.rows[row].back().text.empty();
+    set_trace_cell(steps, row, "origin", absl::StrReplaceAll(trace_cell(steps, row, "origins"), {{";", ","}}));
+    set_trace_cell(steps, row, "vouched_by", tables::readable_name(trace_cell(steps, row, "vouched_by")));
+  }
+  drop_trace_columns(steps, {"printed_number", "origins", "receipt_vouched_by", "contested", "presented_twice",
+                             "replaces", "continues", has_remarks ? "" : "remarks"});
+  return steps;
+}
+
+QueryResult readable_mining_trace(QueryResult rows) {
+  for (std::size_t row = 0; row < rows.rows.size(); ++row) {
+    const std::string licence = trace_cell(rows, row, "licence");
+    if (licence.empty()) continue;
+    const bool is_revoked = !trace_cell(rows, row, "licence_revoked").empty();
+    set_trace_cell(rows, row, "licence",
+                   absl::StrCat(licence, " (", trace_cell(rows, row, "licence_kind"), is_revoked ? ", revoked)" : ")"));
+  }
+  drop_trace_columns(rows, {"licence_kind", "licence_revoked"});
+  return rows;
+}
+
+void print_shares(std::ostream& out, const QueryResult& shares) {
+  constexpr std::pair<std::string_view, const char*> kSections[] = {
+      {"origin", "origin"}, {"voucher", "vouched by"}, {"zone", "mining zone"}};
+  if (shares.rows.empty()) return;
+  out << "Shares of " << printable(trace_cell(shares, 0, "number")) << ", "
+      << printable(trace_cell(shares, 0, "method")) << ". They are calculated, not measured.\n";
+  bool has_group = false;
+  bool is_incomplete = false;
+  for (const auto& [kind, heading] : kSections) {
+    Table table({heading, ">share ct", ">percent"});
+    bool is_shown = false;
+    for (std::size_t row = 0; row < shares.rows.size(); ++row) {
+      if (trace_cell(shares, row, "kind") != kind) continue;
+      const std::string name = trace_cell(shares, row, "name");
+      is_shown = is_shown || kind != "zone" || name != tables::kUnknownShare;
+      has_group = has_group || trace_cell(shares, row, "origins").contains(';');
+      is_incomplete = is_incomplete || (kind == "voucher" && name == tables::kNotTraced);
+      table.add({kind == "voucher" ? tables::readable_name(name) : name, trace_amount(shares, row, "centicarats"),
+                 trace_amount(shares, row, "basis_points")});
+    }
+    if (!is_shown) continue;
+    out << '\n';
+    table.print(out);
+  }
+  if (has_group) out << "\nOrigins that are joined by \"or\" were declared together, without their weights.\n";
+  if (is_incomplete)
+    out << "\nSome sources are not traced, because you may not read them or because the certificate has too many "
+           "ancestors.\nThey are counted under all origins of the certificate that drew on them.\n";
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,23 @@
+// Formats the tables `trace`, `shares` and `mining_trace` for the text output of the command `trace`. Thread-safe: pure
+// functions.
+#pragma once
+
+#include <ostream>
+
+#include "node/tables/query_result.h"
+
+namespace kimberlite::cli {
+
+/// Returns false if `steps` come from a node of an older release, which names no vouchers and computes no shares.
+bool has_vouchers(const tables::QueryResult& steps);
+
+/// Returns the table `trace` with all origins in the column `origin`, and with its flags as text in a column `remarks`.
+tables::QueryResult readable_trace(tables::QueryResult steps);
+
+/// Returns the table `mining_trace` with the kind and the revocation of each licence in the column `licence`.
+tables::QueryResult readable_mining_trace(tables::QueryResult rows);
+
+/// Prints the table `shares`, with one section for each kind. Omits the mining zones if none is known.
+void print_shares(std::ostream& out, const tables::QueryResult& shares);
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,22 @@
+// Computes the virtual tables `trace`, `shares` and `mining_trace` (query.h) from the rows that the connection's reader
+// may see. Thread-safe, except for the database argument.
+#pragma once
+
+#include <string>
+
+#include "node/tables/sqlite.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::tables {
+
+/// Returns the id of the certificate that `number` names, which is an id or the printed number of a recorded
+/// certificate. Voided records count only if the printed number has no others. Fails with NOT_FOUND, or with
+/// BAD_REQUEST, listing the ids, if the printed number has several records.
+Result<std::string> certificate_id_of(Database& database, const std::string& number);
+
+/// Each function returns a statement with the rows of one table. Fails like certificate_id_of() and read_ancestry().
+Result<Statement> trace_rows(Database& database, const std::string& number);
+Result<Statement> share_rows(Database& database, const std::string& number);
+Result<Statement> mining_rows(Database& database, const std::string& number);
+
+}  // namespace kimberlite::tables

@@ -1,0 +1,104 @@
+#include "node/tables/custody/statements.h"
+
+#include <absl/strings/str_replace.h>
+
+namespace kimberlite::tables {
+namespace {
+
+/// Defines `records` and `opening_lots`: the certificates and lots, each with its origins in the column `listed`.
+constexpr const char* kRecordsWithOriginSets = R"(
+records AS NOT MATERIALIZED (
+  SELECT *, (SELECT group_concat(value, '; ') FROM certificates_origins o WHERE o.key = certificates.key) AS listed
+  FROM certificates),
+opening_lots AS NOT MATERIALIZED (
+  SELECT *, (SELECT group_concat(value, '; ') FROM lots_origins o WHERE o.key = lots.key) AS listed FROM lots))";
+
+/// The same for a file that an older release wrote, such as an auditor's.
+constexpr const char* kRecordsWithoutOriginSets = R"(
+records AS NOT MATERIALIZED (
+  SELECT *, NULL AS listed, 0 AS unknown_origin, NULL AS vouched_by, NULL AS receipt_vouched_by,
+         0 AS presented_twice, NULL AS printed_number, NULL AS contest_at
+  FROM certificates),
+opening_lots AS NOT MATERIALIZED (SELECT *, NULL AS listed, 0 AS unknown_origin FROM lots))";
+
+constexpr const char* kStepJoins =
+    "LEFT JOIN records c ON c.key = steps.number LEFT JOIN opening_lots l ON l.key = steps.number";
+
+/// As in ledger::origins_of(), a record without an origin and without a list is of unknown origin.
+constexpr const char* kStepOrigins = R"(
+  iif(coalesce(c.key, l.key) IS NULL, NULL,
+      coalesce(c.origin, l.origin,
+               coalesce(c.listed, l.listed) || iif(coalesce(c.unknown_origin, l.unknown_origin), '; unknown', ''),
+               'unknown')))";
+
+constexpr const char* kStepVoucher = R"(
+  CASE WHEN c.key IS NOT NULL THEN coalesce(c.vouched_by, 'exporter') WHEN l.key IS NOT NULL THEN 'opening_stock' END)";
+
+// UNION removes duplicates. With UNION ALL, the number of paths through mixed parcels would grow exponentially.
+// Negative depths are sources, and positive depths are re-exports. The steps are sorted before their records are read,
+// so that a page reads only its own. Without LIMIT, SQLite would ignore that ORDER BY.
+constexpr const char* kTraceTemplate = R"(
+WITH RECURSIVE {records},
+same(number) AS (
+  SELECT ?1
+  UNION SELECT replaced_by FROM same CROSS JOIN certificates c ON c.key = same.number WHERE replaced_by IS NOT NULL
+  LIMIT 1 + {replacements}),
+came(depth, number) AS (
+  SELECT 0, number FROM same
+  UNION SELECT depth - 1, draws.source FROM came CROSS JOIN draws ON draws.number = came.number
+  WHERE depth - 1 > -{depth}),
+went(depth, number) AS (
+  SELECT 0, number FROM same
+  UNION SELECT depth + 1, draws.number FROM went CROSS JOIN draws ON draws.source = went.number
+  WHERE depth + 1 < {depth}),
+steps(depth, number, centicarats) AS (
+  SELECT depth - 1, draws.source, draws.centicarats FROM came CROSS JOIN draws ON draws.number = came.number
+  UNION SELECT 0, number, NULL FROM same
+  UNION SELECT depth + 1, draws.number, draws.centicarats FROM went CROSS JOIN draws ON draws.source = went.number
+  ORDER BY 1, 2, 3 LIMIT -1)
+SELECT CASE WHEN depth < 0 THEN 'came from' WHEN depth > 0 THEN 'went to' WHEN steps.number = ?1 THEN 'this one'
+            ELSE 'replaced by' END AS way,
+  depth, steps.number, steps.centicarats AS drawn_centicarats, c.state, c.exporter, c.importer, c.origin,
+  c.weight_centicarats, c.received_centicarats, c.drawn_centicarats AS drawn_since_centicarats, c.printed_number,
+  {origins} AS origins, {voucher} AS vouched_by,
+  iif(c.received IS NULL, NULL, coalesce(c.receipt_vouched_by, 'importer')) AS receipt_vouched_by,
+  iif(c.key IS NULL, NULL, c.contest_at IS NOT NULL) AS contested, c.presented_twice, c.replaces,
+  CASE depth WHEN -{depth} THEN EXISTS (SELECT 1 FROM draws WHERE draws.number = steps.number)
+             WHEN {depth} THEN EXISTS (SELECT 1 FROM draws WHERE draws.source = steps.number) ELSE 0 END AS continues
+FROM steps {joins})";
+
+// One statement reads all ancestors, because a trader's row filter is computed again for each statement.
+constexpr const char* kAncestorsTemplate = R"(
+WITH RECURSIVE {records},
+steps(number) AS (
+  SELECT ?1
+  UNION SELECT s.number FROM steps CROSS JOIN certificates_sources s ON s.key = steps.number
+  UNION SELECT replaced_by FROM steps CROSS JOIN certificates c ON c.key = steps.number WHERE replaced_by IS NOT NULL
+  LIMIT ?2)
+SELECT steps.number, iif(?3 OR steps.number = ?1 OR c.basis IS NOT 'reexport', {origins}, NULL), {voucher},
+  c.weight_centicarats, c.basis, c.zone, c.replaces, c.replaced_by,
+  (SELECT group_concat(s.number || ' ' || s.weight_centicarats, ' ') FROM certificates_sources s
+   WHERE s.key = steps.number)
+FROM steps {joins})";
+
+std::string fill_template(Database& database, const char* sql) {
+  const bool has_origin_sets = database.prepare("SELECT 1 FROM certificates_origins").has_value();
+  return absl::StrReplaceAll(sql, {{"{records}", has_origin_sets ? kRecordsWithOriginSets : kRecordsWithoutOriginSets},
+                                   {"{origins}", kStepOrigins},
+                                   {"{voucher}", kStepVoucher},
+                                   {"{joins}", kStepJoins},
+                                   {"{depth}", std::to_string(kTraceDepthMax)},
+                                   {"{replacements}", std::to_string(kReplacementsMax)}});
+}
+
+}  // namespace
+
+std::string trace_sql(Database& database) {
+  return fill_template(database, kTraceTemplate);
+}
+
+std::string ancestors_sql(Database& database) {
+  return fill_template(database, kAncestorsTemplate);
+}
+
+}  // namespace kimberlite::tables

@@ -1,0 +1,41 @@
+// The SQL that follows a certificate's goods. Every table is named without `main.`, so that the reader's row filter
+// applies, and is read through an index. Thread-safe, except for the database argument.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "node/tables/sqlite.h"
+
+namespace kimberlite::tables {
+
+/// The most re-exports in a row that the table `trace` lists in each direction.
+inline constexpr int kTraceDepthMax = 20;
+/// The most replacements in a row that are followed from a lost certificate to its successor, or back.
+inline constexpr int kReplacementsMax = 100;
+
+/// Selects the id and state of the certificate ?1, followed by those of the recorded certificates with that number.
+inline constexpr std::string_view kCertificatesOfNumberSql =
+    "SELECT key, state FROM certificates WHERE key >= ?1 AND key < ?1 || '.' ORDER BY key";
+/// Selects the number of the lost certificate that the certificate ?1 replaces.
+inline constexpr std::string_view kReplacedCertificateSql = "SELECT replaces FROM certificates WHERE key = ?1";
+/// Select the notes that the export note or purchase note ?1 draws on, each with its centicarats.
+inline constexpr std::string_view kExportNoteSourcesSql =
+    "SELECT note, weight_centicarats FROM export_notes_sources WHERE key = ?1";
+inline constexpr std::string_view kPurchaseSourcesSql =
+    "SELECT note, weight_centicarats FROM trade_notes_sources WHERE key = ?1";
+/// Selects the production or purchase note ?1 with its licence.
+inline constexpr std::string_view kTradeNoteSql =
+    "SELECT n.kind, n.licence, l.kind, n.holder, l.area, n.mined_date, l.revoked "
+    "FROM trade_notes n LEFT JOIN licences l ON l.key = n.licence WHERE n.key = ?1";
+
+/// Returns the statement of the table `trace` for the certificate ?1.
+std::string trace_sql(Database& database);
+
+/// Returns a statement with one row for the certificate ?1 and for each of its ancestors, nearest first, and at most ?2
+/// rows. The columns are number, origins, vouched_by, weight_centicarats, basis, zone, replaces, replaced_by and
+/// sources, which is a list of the form "NUMBER CENTICARATS NUMBER CENTICARATS". `vouched_by` is NULL if the reader may
+/// not see the record. `origins` is NULL for an ancestor that is a re-export, unless ?3 is true.
+std::string ancestors_sql(Database& database);
+
+}  // namespace kimberlite::tables
