@@ -54,6 +54,7 @@ struct Options {
   RulesStudy rules;
   VersionsStudy versions;
   TablesStudy tables;
+  TraceStudy trace;
   YearsStudy years;
   ImportStudy imports;
 };
@@ -67,6 +68,14 @@ CLI::App* add_versions_study(CLI::App& app, VersionsStudy& study) {
       ->check(CLI::Range(1, 100))
       ->capture_default_str();
   return versions;
+}
+
+CLI::App* add_trace_study(CLI::App& app, TraceStudy& study) {
+  auto* trace = app.add_subcommand("trace", "Measure `trace` with shares for a certificate with 1,000 ancestors");
+  trace->add_option("--certificates", study.certificates, "Number of certificates on the large ledger")
+      ->check(CLI::Range(static_cast<int>(kTraceLedgerMin), 9'000'000))
+      ->capture_default_str();
+  return trace;
 }
 
 void add_options(CLI::App& app, Options& options) {
@@ -135,6 +144,7 @@ void add_options(CLI::App& app, Options& options) {
       ->delimiter(',')
       ->check(CLI::Range(1'000, 9'000'000))
       ->capture_default_str();
+  auto* trace = add_trace_study(app, options.trace);
   auto* years = app.add_subcommand("years", "Measure queries and full downloads on a node with years of history");
   years->add_option("--certificates", options.years.certificates, "Number of certificates")
       ->check(CLI::Range(3'650, 9'000'000))
@@ -144,7 +154,7 @@ void add_options(CLI::App& app, Options& options) {
   imports->add_option("--rows", options.imports.rows, "Number of certificates")
       ->check(CLI::Range(1, 500'000))
       ->capture_default_str();
-  for (auto* study : {sizes, recovery, loss, soak, rules, versions, tables, years, imports})
+  for (auto* study : {sizes, recovery, loss, soak, rules, versions, tables, trace, years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -167,6 +177,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "rules") return study_rules(options.rules, text);
   if (options.study == "versions") return study_versions(options.versions, text);
   if (options.study == "tables") return study_tables(options.tables, text);
+  if (options.study == "trace") return study_trace(options.trace, text);
   if (options.study == "years") return study_years(options.years, text);
   if (options.study == "import") return study_import(options.imports, limits, text);
   if (options.study == "soak") return study_soak(options.soak, text);

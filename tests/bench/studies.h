@@ -72,6 +72,14 @@ struct TablesStudy {
 /// Measures query times on the SQL tables (node/tables/) at several sizes.
 bool study_tables(const TablesStudy& study, ReportText& text);
 
+/// The size of the small ledger with which study_trace() compares.
+inline constexpr std::size_t kTraceLedgerMin = 10'000;
+struct TraceStudy {
+  std::size_t certificates = 1'000'000;  ///< Size of the large ledger. At least kTraceLedgerMin.
+};
+/// Measures `trace` with shares for a certificate with 1,000 ancestors. Returns false if the shares are incomplete.
+bool study_trace(const TraceStudy& study, ReportText& text);
+
 struct YearsStudy {
   std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
   bool alone = false;                    ///< Sign each event separately and give it its own block, as in real use.
