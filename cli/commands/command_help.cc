@@ -69,6 +69,9 @@ constexpr std::array kImportColumns{
                "In a spreadsheet: CODE:CARATS:USD entries separated by semicolons, or one HS code for all goods."},
     ColumnHelp{"sources",
                "In a spreadsheet: NUMBER:CARATS entries separated by semicolons, or one number for the whole weight."},
+    ColumnHelp{"origin",
+               "In a spreadsheet: a country or, from rules version 4, a list such as \"BW, NA\", \"mixed\" or "
+               "\"unknown\"."},
     ColumnHelp{"seals, approvers", "In a spreadsheet: values separated by semicolons or commas."},
 };
 
@@ -79,6 +82,8 @@ constexpr std::string_view kImportExample =
     "\nA register needs no event column, only certificate numbers (see `kimberlite import --template`). Statistics\n"
     "need the columns Period (or Year with Half-year or Quarter), Carats and Value. They may also have Country, Flow\n"
     "(Production, Export or Import), Partner, HS code and Certificates.\n"
+    "\nA register of imports confirms receipts. If the exporter does not use this ledger, a row first records the\n"
+    "printed certificate. It then needs Date of issue, Carats, Value, Parcels, HS code and Countries of origin.\n"
     "\nCSV:     event,actor,number,seals\n         cert.ship,BW,BW-0002601,S1;S2\n"
     "NDJSON:  {\"action\":\"cert.ship\",\"actor\":\"BW\",\"number\":\"BW-0002601\",\"seals\":[\"S1\",\"S2\"]}\n";
 

@@ -8,6 +8,8 @@
 #include "cli/import/event_identity.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
+#include "proto/base/formats.h"
+#include "proto/event.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -115,7 +117,8 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   for (const registers::ImportLine& line : file.lines) {
     if (!expects_acceptance(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
     const auto event = accepted.claim_match(line, identity_of(line, default_actor));
-    if (!event) continue;
+    // The journal does not show whether the row's printed details have changed, so the ledger must be asked.
+    if (!event || (line.printed && is_recorded_id(event_certificate_number(event->event)))) continue;
     auto written = journal.record_envelope(line.number, ImportStep::kEvent, event->entry.envelope);
     if (written) written = journal.record_verdict(line.number, ImportStep::kEvent, *event->entry.verdict);
     TRY(written);

@@ -4,10 +4,14 @@
 
 #include <map>
 #include <memory>
+#include <set>
+#include <utility>
+#include <vector>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/empty_field.h"
+#include "proto/base/formats.h"
 #include "proto/event.h"
 #include "proto/strict.h"
 
@@ -61,14 +65,52 @@ v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_lef
   return message ? make_event(*message) : event;
 }
 
+void replace_references(google::protobuf::Message& message,
+                        const std::function<std::string(const std::string&)>& replace) {
+  const auto& reflection = *message.GetReflection();
+  std::vector<const FieldDescriptor*> fields;
+  reflection.ListFields(message, &fields);
+  for (const FieldDescriptor* field : fields) {
+    const v1::FieldOption& option = field_option(*field);
+    const bool is_reference =
+        option.form() == v1::FieldOption::CERTIFICATE_NUMBER || option.form() == v1::FieldOption::SOURCE_NUMBER;
+    if (is_reference && !option.as_printed() && !field->is_repeated())
+      reflection.SetString(&message, field, replace(reflection.GetString(message, field)));
+    const bool has_parts = field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE && field->is_repeated();
+    for (int index = 0; has_parts && index < reflection.FieldSize(message, field); ++index)
+      replace_references(*reflection.MutableRepeatedMessage(&message, field, index), replace);
+  }
+}
+
+v1::Event with_printed_numbers(const v1::Event& event) {
+  return with_references(event, [](const std::string& id) { return std::string(printed_number_of(id)); });
+}
+
+/// Completion takes the origin of a re-export from its sources.
+v1::Event without_derived_origin(v1::Event event) {
+  if (!event.certificate_issue().sources().empty()) event.mutable_certificate_issue()->clear_origin();
+  return event;
+}
+
 }  // namespace
+
+v1::Event with_references(const v1::Event& event, const std::function<std::string(const std::string&)>& replace) {
+  const auto content = open_event(event);
+  if (!content) return event;
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  replace_references(*message, replace);
+  return make_event(*message);
+}
 
 Digest event_identity(const std::string& party, const v1::Event& event) {
   return sha256(party, "\n", serialize_canonical(event));
 }
 
 v1::Event without_defaults(const v1::Event& event) {
-  return clear_defaulted_fields(has_assigned_id(event) ? with_id(event, {}) : event, [](const auto&) { return true; });
+  const v1::Event printed = without_derived_origin(with_printed_numbers(event));
+  return clear_defaulted_fields(has_assigned_id(event) ? with_id(printed, {}) : printed,
+                                [](const auto&) { return true; });
 }
 
 bool matches_line(const v1::Event& accepted, const v1::Event& line) {
@@ -77,7 +119,13 @@ bool matches_line(const v1::Event& accepted, const v1::Event& line) {
   const auto is_left_out = [&](const FieldDescriptor& field) {
     return guidance::is_empty(*line_content->message, field);
   };
-  const v1::Event written = has_assigned_id(accepted) && !has_assigned_id(line) ? with_id(accepted, {}) : accepted;
+  v1::Event written = has_assigned_id(accepted) && !has_assigned_id(line) ? with_id(accepted, {}) : accepted;
+  if (line.certificate_issue().origin().empty()) written = without_derived_origin(std::move(written));
+  // An id stays only if the line names it too.
+  std::set<std::string> named;
+  with_references(line, [&](const std::string& number) { return *named.insert(number).first; });
+  written = with_references(
+      written, [&](const std::string& id) { return named.contains(id) ? id : std::string(printed_number_of(id)); });
   return event_name(accepted) == event_name(line) &&
          serialize_canonical(clear_defaulted_fields(written, is_left_out)) == serialize_canonical(line);
 }

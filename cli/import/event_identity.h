@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "cli/import/import_file.h"
@@ -11,7 +12,11 @@ namespace kimberlite::cli {
 
 /// Returns a digest of the party and the event, which is independent of the file and line that the event came from.
 Digest event_identity(const std::string& party, const v1::Event& event);
-/// Returns the event without the fields that an import can fill in: fields with a default, and assigned ids.
+/// Returns a copy of the event in which `replace` has been applied to each reference to an existing certificate or lot,
+/// including the sources of a re-export.
+v1::Event with_references(const v1::Event& event, const std::function<std::string(const std::string&)>& replace);
+/// Returns the event without what an import can fill in: fields with a default, assigned ids, the origin of a
+/// re-export, and the endings that turn printed numbers into ids.
 v1::Event without_defaults(const v1::Event& event);
 /// Returns whether the event `accepted` equals the event `line` from an import file, ignoring the fields that the
 /// import filled in.

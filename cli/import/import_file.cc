@@ -20,6 +20,7 @@ class PlaceholderLedger : public StateReader {
     certificate.set_exporter("XX");
     certificate.set_importer("XX");
     certificate.set_technical("XX-T000001");
+    certificate.set_issue_day(1);
     certificate.add_hs_lines()->set_code("710231");
     return certificate.SerializeAsString();
   }

@@ -32,6 +32,8 @@ std::string outcome_text(const LineResult& result) {
       return "not understood";
     case LineOutcome::kNoKey:
       return "no key to sign with";
+    case LineOutcome::kHeld:
+      return "recorded, on hold";
   }
   return {};
 }
@@ -119,6 +121,9 @@ void ImportReport::add(LineResult result) {
     case LineOutcome::kNoKey:
       ++without_key[result.party];
       break;
+    case LineOutcome::kHeld:
+      ++held;
+      break;
   }
   const bool unsent = result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey;
   left_out += unsent && !result.differs ? 1 : 0;
@@ -148,6 +153,8 @@ json::object ImportReport::to_json() const {
           {"resumed", resumed},
           {"on_ledger", on_ledger},
           {"acknowledgements", acknowledgements},
+          {"recorded", recorded},
+          {"held", held},
           {"clock_advances", clock_advances},
           {"other_times", time_mismatches},
           {"detours", failovers},
@@ -166,6 +173,8 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("rows accepted", format_count(accepted));
   fields.add("of these, already on the ledger", count(on_ledger));
   fields.add("rows refused", format_count(refused));
+  fields.add("rows recorded but on hold", count(held));
+  fields.add("printed certificates recorded", count(recorded));
   fields.add("rows already in the genesis document", count(in_genesis));
   fields.add("rows already sent by an earlier run", count(resumed));
   fields.add("importer acknowledgements added", count(acknowledgements));

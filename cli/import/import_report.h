@@ -16,8 +16,8 @@
 
 namespace kimberlite::cli {
 
-/// The outcome of importing one line.
-enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey };
+/// The outcome of importing one line. kHeld is a register's row whose recorded certificate is on hold.
+enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey, kHeld };
 
 struct LineResult {
   std::uint64_t line{};
@@ -53,6 +53,8 @@ struct ImportReport {
   std::uint64_t resumed{};           ///< lines whose verdict comes from an earlier run
   std::uint64_t on_ledger{};         ///< accepted lines that another client had already submitted
   std::uint64_t acknowledgements{};  ///< accepted receipt.acknowledge events that the import itself added
+  std::uint64_t recorded{};          ///< accepted cert.record events that the import added for a register's rows
+  std::uint64_t held{};              ///< rows that were not confirmed, because their recorded certificate is on hold
   std::uint64_t clock_advances{};
   std::uint64_t time_mismatches{};  ///< lines whose time `t` differed from the ledger's time
   std::uint64_t failovers{};        ///< envelopes that went through a node other than the party's own
@@ -69,7 +71,7 @@ struct ImportReport {
   bool finished = false;          ///< false if the import stopped before the last line
 
   void add(LineResult result);
-  [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis; }
+  [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held; }
   /// Returns the command's exit code. `stopped_by` is the error that ended the import early, if any.
   [[nodiscard]] ExitCode exit_code(const std::optional<Error>& stopped_by) const;
   [[nodiscard]] boost::json::object to_json() const;

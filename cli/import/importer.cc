@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <thread>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "cli/import/admission_keys.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/genesis_line.h"
+#include "cli/import/printed_row.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -45,13 +47,14 @@ bool may_be_accepted_now(const registers::ImportLine& line, const Verdict& verdi
 bool differs(const registers::ImportLine& line, const LineResult& result) {
   if (result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey)
     return line.expect.empty();
+  if (result.outcome == LineOutcome::kHeld) return true;
   const bool refused = result.outcome == LineOutcome::kRefused;
   return refused != (line.expect == "refused") || (refused && !line.reason.empty() && line.reason != result.reason);
 }
 
-/// Returns a key that is equal for lines with the same action on the same certificate.
+/// Returns a key that is equal for lines with the same party and action on the same certificate.
 std::string duplicate_key(const LineResult& result) {
-  return result.action + " " + result.subject;
+  return result.party + " " + result.action + " " + result.subject;
 }
 
 bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
@@ -96,6 +99,8 @@ std::string Importer::nonce(std::uint64_t line, std::string_view step) const {
 
 ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint64_t)>& progress) {
   file_ = file.digest;
+  recorded_ = RecordedLines(file);
+  has_declared_weight_ = file.reading && file.reading->map.has_key("declared_carats");
   report_.has_expectations = file.has_expectations;
   progress_ = progress;
   start_ = std::chrono::steady_clock::now();
@@ -182,7 +187,10 @@ Result<void> Importer::start_ready_lines(ImportFile& file) {
 
 /// Returns the key that signs the event. The certificate's importing trader signs an acknowledgement or a dispute.
 Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& party) {
-  if (!event.has_receipt_acknowledge() && !event.other().Is<v1::ReceiptDispute>()) return choice_.choose(party, event);
+  if (!event.has_receipt_acknowledge() && !event.other().Is<v1::ReceiptDispute>()) {
+    TRY_ASSIGN(const bool for_other_side, completion_.signs_for_other_side(party, event));
+    return choice_.choose(party, event, {}, kNewestRulesVersion, for_other_side);
+  }
   const auto certificate = completion_.certificate(party, event_certificate_number(event));
   return certificate ? choice_.choose(party, event, certificate->importer_trader())
                      : std::unexpected(certificate.error());
@@ -191,14 +199,21 @@ Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& pa
 Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& line) {
   ActiveLine active{.index = index, .line = &line, .result = result_of(line), .current = {}};
   LineResult& result = active.result;
+  recorded_.bind_number(result.party, *line.event);
+  // Two importers can record the same row, and a test network has one home folder for all parties.
+  if (line.printed) journal_.evict_if_signed_by_other(line.number, result.party);
   const auto* known = journal_.find(line.number, ImportStep::kEvent);
-  const auto signer = signer_of(*line.event, result.party);
-  TRY(check_no_pin_rejected());
-  result.resumed = known != nullptr && known->verdict && !(signer && may_be_accepted_now(line, *known->verdict));
-  if (result.resumed) {
+  const auto resume = [&]() -> Result<void> {
+    if (!known->verdict->refusal) TRY(claim_recording(active));
+    result.resumed = true;
     finish_line(active, *known->verdict);
     return {};
-  }
+  };
+  const bool has_verdict = known != nullptr && known->verdict;
+  if (has_verdict && !may_be_accepted_now(line, *known->verdict)) return resume();
+  const auto signer = signer_of(*line.event, result.party);
+  TRY(check_no_pin_rejected());
+  if (has_verdict && !signer) return resume();
   if (!signer) {
     const Error& why = signer.error();
     if (why.reason == Reason::UNAVAILABLE || why.reason == Reason::OVERLOADED) return std::unexpected(why);
@@ -219,19 +234,68 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
     TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
     TRY(drop_unneeded_proofs(*line.event, version, backend_, result.party));
   }
+  TRY_ASSIGN(result.on_ledger, claim_recording(active));
+  if (result.on_ledger) {
+    finish_line(active, Verdict());
+    return {};
+  }
+  active.current.signer = *signer;
+  if (line.printed) return start_printed_row(std::move(active));
+  return start_event(std::move(active));
+}
+
+Result<bool> Importer::claim_recording(const ActiveLine& active) {
+  const v1::Event& event = *active.line->event;
+  const std::string& party = active.result.party;
+  if (!changes_recording(event) || active.line->expect == "refused") return false;
+  TRY_ASSIGN(const auto version, completion_.rules_version(party));
+  if (!has_feature(version, RulesFeature::kUnconnectedParticipants)) return false;
+  return completion_.read_state(party, [&](const StateReader& state) { return recorded_.claim(state, party, event); });
+}
+
+Result<void> Importer::start_printed_row(ActiveLine active) {
+  using Step = PrintedRowPlan::Step;
+  LineResult& result = active.result;
+  const registers::ImportLine& line = *active.line;
+  TRY_ASSIGN(const auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
+    return plan_printed_row(state, ledger_now(), result.party, line, has_declared_weight_);
+  }));
+  if (plan.step == Step::kConfirm || (plan.step == Step::kRecord && active.has_recorded))
+    return start_event(std::move(active));
+  if (plan.step != Step::kRecord) {
+    result.outcome = plan.step == Step::kHold ? LineOutcome::kHeld : LineOutcome::kRefused;
+    result.reason = reason_name(plan.cause.reason);
+    result.field = json_field_path(plan.cause.field);
+    result.message = plan.cause.message;
+    release_line(active);
+    report_line(line, std::move(result));
+    return {};
+  }
+  const registers::ImportLine& printed = *line.printed;
+  active.current.step = ImportStep::kRecord;
+  TRY_ASSIGN(active.current.event,
+             completion_.complete(active.current.signer, ledger_now(), *printed.event, *printed.filled_fields));
+  result.warnings = completion_.warnings_about(active.current.signer, active.current.event);
+  return sign(std::move(active));
+}
+
+Result<void> Importer::start_event(ActiveLine active) {
+  LineResult& result = active.result;
+  const registers::ImportLine& line = *active.line;
+  const Signer signer = active.current.signer;
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
-  TRY_ASSIGN(auto event, completion_.complete(*signer, ledger_now(), *line.event, *line.filled_fields, written));
+  TRY_ASSIGN(auto event, completion_.complete(signer, ledger_now(), *line.event, *line.filled_fields, written));
   TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
   if (is_skipped) return {};
-  result.warnings = completion_.warnings_about(*signer, event);
+  std::ranges::move(completion_.warnings_about(signer, event), std::back_inserter(result.warnings));
   TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());
   if (options_.on_filled_digest && !is_routine_event(event) &&
       event.SerializeAsString() != line.event->SerializeAsString())
     options_.on_filled_digest(line.number, event,
                               [&](const std::string& key) { return backend_.record(key, result.party); });
-  active.current = {ImportStep::kEvent, *signer, std::move(event)};
+  active.current = {ImportStep::kEvent, signer, std::move(event)};
   if (before) active.following = std::exchange(active.current, *std::move(before));
   if (options_.pace > 0)
     std::this_thread::sleep_until(start_ + std::chrono::microseconds(sent_++ * 1'000'000 / options_.pace));
@@ -272,7 +336,7 @@ Result<void> Importer::sign(ActiveLine active) {
 }
 
 Result<void> Importer::sign_new_envelope(ActiveLine active, const std::string& refused) {
-  const std::string name = active.current.step == ImportStep::kEvent ? "event" : "acknowledgement";
+  const std::string name(step_name(active.current.step));
   SignedBytes envelope =
       sign_event(genesis_.chain_id, active.current.signer, active.current.event,
                  TimeMs{ledger_now().value + kNotAfterMs}, nonce(active.line->number, name + refused));
@@ -325,7 +389,13 @@ Result<void> Importer::handle_result(SubmitResult submitted) {
 
 Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) {
   if (!verdict.refusal) completion_.note_accepted(active.current.event);
+  if (active.current.step == ImportStep::kRecord && !verdict.refusal) {
+    ++report_.recorded;
+    active.has_recorded = true;
+    return start_printed_row(std::move(active));
+  }
   if (!active.following) {
+    if (!verdict.refusal) TRY(claim_recording(active));
     finish_line(active, verdict);
     return {};
   }
@@ -342,6 +412,10 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
     result.reason = verdict.refusal->reason;
     result.field = json_field_path(verdict.refusal->field);
     result.message = verdict.refusal->message;
+    // The rules report a printed number that fits several records as unknown.
+    const auto ambiguous = std::ranges::find(result.warnings, "ambiguous", &guidance::EventWarning::name);
+    if (ambiguous != result.warnings.end()) result.message = ambiguous->text;
+    if (active.has_recorded) result.message.insert(0, "the certificate is recorded, but its receipt was refused: ");
     if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_assigned_id(event))
       result.message += std::string(result.message.ends_with('.') ? "" : ".") +
                         " An identical row was imported before. If this row is a separate event, give it a new id in "
@@ -352,16 +426,21 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
   finish_line(active);
 }
 
-void Importer::finish_line(ActiveLine& active) {
+void Importer::release_line(const ActiveLine& active) {
   order_.end(active.index);
   journal_.evict(active.line->number);
   progress_(++ended_);
+}
+
+void Importer::finish_line(ActiveLine& active) {
+  release_line(active);
   if (active.result.outcome == LineOutcome::kRefused && active.line->expect != "refused") {
     refused_.emplace_back(active.line, std::move(active.result));
     return;
   }
   report_line(*active.line, std::move(active.result));
   active.line->event.reset();
+  active.line->printed.reset();
 }
 
 void Importer::report_refused_lines() {

@@ -3,7 +3,8 @@
 //
 // On a replay network, whose time is simulated, the importer first advances the clock to each line's time. Before a
 // receipt confirmation, it submits the importing trader's acknowledgement if the receipt policy requires one. It
-// corrects an acknowledgement only for a line that has new figures and expects to be accepted. Not thread-safe.
+// corrects an acknowledgement only for a line that has new figures and expects to be accepted. A row of a register of
+// imports first records its printed certificate if the exporter does not use the ledger. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -23,6 +24,7 @@
 #include "cli/import/import_report.h"
 #include "cli/import/journal.h"
 #include "cli/import/line_order.h"
+#include "cli/import/recorded_lines.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
@@ -57,7 +59,7 @@ class Importer {
   [[nodiscard]] const std::optional<Error>& stopped_by() const { return stopped_by_; }
 
  private:
-  /// An event to sign for a line: the line's own event, or the acknowledgement that precedes it.
+  /// An event to sign for a line: the line's own event, or one that precedes it.
   struct Submission {
     ImportStep step{};
     Signer signer;
@@ -73,6 +75,7 @@ class Importer {
     std::optional<Submission> following = {};
     bool signed_before = false;   ///< whether an earlier run signed `current`
     bool refused_before = false;  ///< whether `current` was refused in an earlier run
+    bool has_recorded = false;    ///< whether the line's step kRecord was accepted
   };
 
   /// Adds lines to the schedule, starting at index `next` and advancing it. Lines with nothing to send are reported
@@ -84,6 +87,12 @@ class Importer {
   // An error from any of the following methods stops the import.
   Result<void> start_ready_lines(ImportFile& file);
   Result<void> start_line(LineOrder::Line index, registers::ImportLine& line);
+  /// Returns whether the ledger already reflects a line that makes, amends or voids a recorded certificate.
+  Result<bool> claim_recording(const ActiveLine& active);
+  /// Takes the next step for a row of a register of imports, which the key `active.current.signer` signs.
+  Result<void> start_printed_row(ActiveLine active);
+  /// Completes and signs the line's own event with the key `active.current.signer`, after any acknowledgement.
+  Result<void> start_event(ActiveLine active);
   /// Finishes a line without sending it, if the ledger would accept `event` as a correction of an acknowledgement and
   /// the line does not ask for that. Returns whether it did.
   Result<bool> skip_repeated_acknowledgement(ActiveLine& active, const v1::Event& event);
@@ -95,8 +104,8 @@ class Importer {
   /// Flushes the journal and then sends the queued envelopes, so that no envelope is sent without being recorded.
   Result<void> send_signed();
   Result<void> handle_result(SubmitResult submitted);
-  /// Handles the verdict on the line's current event. If that event was a preceding acknowledgement, signs the line's
-  /// own event next. Otherwise finishes the line.
+  /// Handles the verdict on the line's current event. If that event was a preceding acknowledgement or an accepted
+  /// record, continues with the next step. Otherwise finishes the line.
   Result<void> continue_line(ActiveLine active, const Verdict& verdict);
 
   /// Calls on_validator_change if the envelope changes the validator set.
@@ -104,6 +113,8 @@ class Importer {
   void queue_envelope(SignedBytes envelope, ActiveLine active);
   void finish_line(ActiveLine& active, const Verdict& verdict);
   void finish_line(ActiveLine& active);
+  /// Removes the line from the schedule, without reporting it.
+  void release_line(const ActiveLine& active);
   void report_line(const registers::ImportLine& line, LineResult result);
   /// Reports the lines that were refused unexpectedly. A line whose event is already on the ledger counts as accepted.
   /// This runs at the end of the import, when the lookups can be batched.
@@ -130,6 +141,8 @@ class Importer {
   Digest file_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   LineOrder order_;
+  RecordedLines recorded_;
+  bool has_declared_weight_ = false;  ///< whether the register has a column for the printed weight
   /// signed envelopes that are not sent yet, each with its party
   std::vector<std::pair<SignedBytes, std::string>> unsent_;
   std::map<Digest, ActiveLine> in_flight_;  ///< lines awaiting a verdict, by envelope id, including unsent ones

@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "cli/home/files.h"
+#include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/text/message_json.h"
 
@@ -24,8 +25,9 @@ namespace json = boost::json;
 constexpr std::string_view kJournalExtension = ".kimberlite-import";
 constexpr std::size_t kFileDigestShown = 16;
 
-std::string_view step_name(ImportStep step) {
-  return step == ImportStep::kEvent ? "event" : "acknowledgement";
+ImportStep step_named(std::string_view name) {
+  if (name == step_name(ImportStep::kRecord)) return ImportStep::kRecord;
+  return name == step_name(ImportStep::kEvent) ? ImportStep::kEvent : ImportStep::kAcknowledgement;
 }
 
 std::uint64_t number_at(const json::object& object, std::string_view key) {
@@ -63,6 +65,11 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
 }
 
 }  // namespace
+
+std::string_view step_name(ImportStep step) {
+  if (step == ImportStep::kRecord) return "record";
+  return step == ImportStep::kEvent ? "event" : "acknowledgement";
+}
 
 std::filesystem::path ImportJournal::path_of(const std::filesystem::path& folder, const std::string& file_name,
                                              const Digest& file, const Digest& chain_id) {
@@ -178,7 +185,7 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
     return fail(Reason::BAD_REQUEST, path.string(),
                 "a record in this import journal is damaged. Move the journal out of the folder, then import again.");
   const auto& record = value.get_object();
-  const ImportStep step = text_at(record, "step") == "event" ? ImportStep::kEvent : ImportStep::kAcknowledgement;
+  const ImportStep step = step_named(text_at(record, "step"));
   Entry& entry = entries[{number_at(record, "line"), step}];
   if (const auto envelope = from_base64(text_at(record, "envelope")); envelope && !envelope->empty())
     entry = {*envelope, {}};
@@ -224,6 +231,18 @@ Result<void> ImportJournal::check_stream() const {
 
 void ImportJournal::evict(std::uint64_t line) {
   entries_.erase(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line + 1, ImportStep{}}));
+}
+
+void ImportJournal::evict_if_signed_by_other(std::uint64_t line, const std::string& party) {
+  const auto is_others = [&](const Entries::value_type& entry) {
+    v1::SignedEnvelope signed_envelope;
+    v1::Envelope envelope;
+    return signed_envelope.ParseFromString(entry.second.envelope) &&
+           envelope.ParseFromString(signed_envelope.payload()) && envelope.participant() != party;
+  };
+  if (std::any_of(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line + 1, ImportStep{}}),
+                  is_others))
+    evict(line);
 }
 
 Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope) {

@@ -20,8 +20,12 @@
 
 namespace kimberlite::cli {
 
-/// The two events that one line can submit: the line's own event, and the trader's acknowledgement that may precede it.
-enum class ImportStep { kAcknowledgement, kEvent };
+/// The events that one line can submit, in order: the record of a printed certificate, the trader's acknowledgement,
+/// and the line's own event. Only a receipt confirmation can have the first two.
+enum class ImportStep { kRecord, kAcknowledgement, kEvent };
+
+/// Returns the name under which journals store the step. Envelope nonces derive from it.
+std::string_view step_name(ImportStep step);
 
 class ImportJournal {
  public:
@@ -60,6 +64,8 @@ class ImportJournal {
   Result<void> flush();
   /// Drops a finished line's entries from memory. Its records stay in the file.
   void evict(std::uint64_t line);
+  /// Drops a line's entries from memory if another party than `party` signed one of them.
+  void evict_if_signed_by_other(std::uint64_t line, const std::string& party);
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
  private:

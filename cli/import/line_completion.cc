@@ -21,7 +21,7 @@ void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std:
     if (event_kind_named(event_name(*line.event))->option->signed_by() != v1::EventOption::EXPORTING_BODY) continue;
     const std::string number = event_certificate_number(*line.event);
     line.actor = exporter_of(genesis, number);
-    if (!is_certificate_number(number) && !line.fault)
+    if (!is_certificate_id(number) && !line.fault)
       line.fault = Error{Reason::MALFORMED_NUMBER, "number", invalid_number_message(number)};
   }
 }

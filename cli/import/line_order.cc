@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "proto/base/formats.h"
 #include "proto/event.h"
 
 namespace kimberlite::cli {
@@ -26,7 +27,7 @@ void add_records(const Message& message, std::vector<std::string>& records) {
   reflection.ListFields(message, &fields);
   for (const FieldDescriptor* field : fields) {
     if (names_record(field_option(*field).form()) && !field->is_repeated())
-      records.push_back(reflection.GetString(message, field));
+      records.emplace_back(printed_number_of(reflection.GetString(message, field)));
     const bool has_parts = field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE && field->is_repeated();
     for (int index = 0; has_parts && index < reflection.FieldSize(message, field); ++index)
       add_records(reflection.GetRepeatedMessage(message, field, index), records);

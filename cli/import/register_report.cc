@@ -12,6 +12,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings.h"
+#include "node/registers/mapping/column_fields.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -40,7 +41,7 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
   for (const auto& line : lines) {
     if (!line.event) continue;
     for (const auto& warning :
-         guidance::warnings_about(EmptyLedger(), *line.event, [&] { return std::optional(usual); }))
+         guidance::warnings_about(EmptyLedger(), *line.event, [&](const std::string&) { return std::optional(usual); }))
       if (++warning_count <= kRowsShown)
         out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << warning.text
             << '\n';
@@ -55,6 +56,7 @@ void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ost
                                                            {"heading", "with column headings"},
                                                            {"section", "below a heading or note that excludes them"},
                                                            {"no_figures", "without figures"},
+                                                           {"no_receipt", "without a date of receipt"},
                                                            {"other_event", "of the other event"},
                                                            {"other_party", "of other participants"},
                                                            {"note", "with notes"},
@@ -123,6 +125,8 @@ void print_columns(const registers::SheetReading& reading, std::ostream& out) {
     out << "This table holds statistics. The rows of each period become one report.";
   else
     out << "Each row of this register becomes one " << reading.map.event << " event.";
+  if (registers::records_printed_certificates(reading.map.event, reading.rules_version))
+    out << " If the exporter does not use\nthis ledger, the row first records the printed certificate (cert.record).";
   out << " The columns are read as follows:\n";
   Table table({"column", "field", "example"});
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {

@@ -30,7 +30,7 @@ kimberlite_unit_test(tables 1 test_ledger kimberlite_tables)
 target_sources(unit_tables PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
 # They build the events for participants that are not connected as the tests of rules version 4 do.
 target_sources(unit_tables PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
-# Replays that year with only a few participants connected.
+# Replays the scenario year with only a few participants connected.
 kimberlite_unit_test(partial_adoption 1 test_ledger kimberlite_tables)
 target_sources(unit_partial_adoption PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc
   tables/year_tables.cc)
@@ -47,7 +47,7 @@ target_sources(unit_runtime PRIVATE ${CMAKE_SOURCE_DIR}/tests/simulation/whole_n
 kimberlite_unit_test(api 1 kimberlite_api)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
-kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_world)
+kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules

@@ -2,56 +2,20 @@
 #include <gtest/gtest.h>
 
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "cli/import/admission_keys.h"
 #include "cli/import/importer.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
-#include "node/ledger/rules.h"
 #include "proto/base/civil_time.h"
-#include "proto/envelope.h"
 #include "proto/rules_features.h"
+#include "tests/unit/cli/memory_backend.h"
 #include "tests/world/genesis.h"
 #include "tests/world/keys.h"
-#include "tests/world/must.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::cli {
 namespace {
-
-/// Applies envelopes to a state in memory.
-class MemoryBackend : public LedgerBackend, public StateReader {
- public:
-  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
-    const auto found = state.find(key);
-    return found == state.end() ? std::nullopt : std::optional(found->second);
-  }
-  void send(SignedBytes envelope, std::string_view /*party*/) override {
-    Verdict verdict{.id = envelope.id, .node = "BW", .height = 0, .log_index = 0, .refusal = {}};
-    const auto applied =
-        ledger::apply_envelope(*this, {now, Epoch{1}}, **test::must(open_envelope(envelope.bytes, chain_id)));
-    if (applied)
-      for (const auto& [key, value] : applied->changes) state[key] = value;
-    else
-      verdict.refusal =
-          RefusalText{std::string(reason_name(applied.error().reason)), applied.error().field, applied.error().message};
-    results_.push_back({envelope.id, verdict});
-  }
-  std::vector<SubmitResult> wait_for_results() override { return std::exchange(results_, {}); }
-  Result<std::optional<std::string>> record(const std::string& key, std::string_view /*party*/) override {
-    return get(key);
-  }
-  [[nodiscard]] Result<void> check_records_current() const override { return {}; }
-
-  StateChanges state;
-  Digest chain_id;
-  TimeMs now = test::kGenesisTime;
-
- private:
-  std::vector<SubmitResult> results_;
-};
 
 class ImportAcrossUpgrade : public ::testing::Test {
  protected:

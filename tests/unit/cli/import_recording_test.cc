@@ -1,0 +1,312 @@
+// Tests imports of trade with a participant that is not connected, into a ledger in memory.
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <limits>
+#include <string>
+#include <vector>
+
+#include "cli/import/earlier_versions.h"
+#include "cli/import/importer.h"
+#include "cli/import/line_completion.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/genesis_state.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "tests/unit/cli/memory_backend.h"
+#include "tests/world/events.h"
+#include "tests/world/keys.h"
+#include "tests/world/temporary_folder.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Applies each envelope, but loses the verdicts after the first `verdicts_left`.
+class InterruptedBackend : public MemoryBackend {
+ public:
+  std::vector<SubmitResult> wait_for_results() override {
+    std::vector<SubmitResult> results = MemoryBackend::wait_for_results();
+    for (SubmitResult& result : results)
+      if (verdicts_left-- <= 0) result.verdict = fail(Reason::UNAVAILABLE, "node", "offline");
+    return results;
+  }
+
+  int verdicts_left = std::numeric_limits<int>::max();
+};
+
+/// BW and IN are connected, and each has one office for exports and another for imports. AO is not connected.
+class ImportOfRecordings : public ::testing::Test {
+ protected:
+  ImportOfRecordings() : wallet_(folder_.path() / "keys"), genesis_(make_genesis()) {
+    ledger_.state = ledger::genesis_state(genesis_);
+    ledger_.chain_id = genesis_.chain_id;
+    ledger_.now.value += 9 * kDayMs;
+  }
+
+  /// Imports NDJSON or CSV for `party`. Without `journal_name`, the journal is empty, as on another computer. Returns
+  /// the counts and the failed lines.
+  std::string run_import(const std::string& text, const std::string& party = "IN",
+                         const std::string& journal_name = "") {
+    reading_.format = registers::format_of("", text);
+    reading_.party = party;
+    reading_.participants = participant_names(genesis_);
+    reading_.rules_version = genesis_.genesis->rules();
+    ImportFile file = registers::read_import(text, reading_).value();
+    if (file.reading && file.reading->has_blocking_questions()) return file.reading->questions.front().text;
+    for (const registers::ImportLine& line : file.lines)
+      EXPECT_EQ(shape_fault(line, party).has_value(), line.fault.has_value()) << line.number;
+    if (journal_name.empty()) file.digest = sha256(std::to_string(++imports_));
+    const auto path = ImportJournal::path_of(folder_.path() / "imports", journal_name, file.digest, genesis_.chain_id);
+    auto journal = journal_name.empty() ? ImportJournal::open_read_only(path, file.digest, genesis_.chain_id).value()
+                                        : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
+    if (!journal_name.empty()) carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id)->events;
+    Importer importer(genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now,
+                      {.default_actor = party});
+    report_ = importer.run(file, [](std::uint64_t) {});
+    if (importer.stopped_by()) return "stopped";
+    std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known, ",
+                                      report_.recorded, " recorded, ", report_.held, " held");
+    for (const LineResult& line : report_.differing)
+      absl::StrAppend(&result, "; ", line.line, " ", line.reason, " ", line.field);
+    return result;
+  }
+
+  /// Returns one line for each certificate: its id, state, origins, weight and received weight.
+  [[nodiscard]] std::string certificates() const {
+    constexpr std::string_view kStatePrefix = "CERTIFICATE_STATE_";
+    std::string all;
+    for (const auto& [key, value] : ledger_.state) {
+      v1::CertificateRecord record;
+      if (!key.starts_with("certificate/") || !record.ParseFromString(value)) continue;
+      absl::StrAppend(&all, record.number(), " ", v1::CertificateState_Name(record.state()).substr(kStatePrefix.size()),
+                      " ", absl::StrJoin(record.origins(), "+"), record.unknown_origin() ? "?" : "", " ",
+                      format_hundredths(record.weight_centicarats()), " ",
+                      format_hundredths(record.received_centicarats()), "\n");
+    }
+    return all;
+  }
+
+  static std::string line_of(const std::string& action, const std::string& number, const std::string& more = "") {
+    return R"({"action":")" + action + R"(","number":")" + number + "\"" + more + "}\n";
+  }
+  static std::string goods(const std::string& carats) {
+    return R"(,"carats":")" + carats + R"(","usd":"100.00","parcels":1,"hs":[{"hs":"710231","carats":")" + carats +
+           R"(","usd":"100.00"}])";
+  }
+  static std::string record_line(const std::string& number, const std::string& more = "") {
+    return line_of(
+        "cert.record", number,
+        goods("10.00") + R"(,"origins":["AO"],"issue_date":"2007-01-05","importer_trader":"IN-TRADER-01")" + more);
+  }
+  /// Issues and ships ten carats that BW mined.
+  void export_from_botswana(const std::string& number, const std::string& importer) {
+    const std::string trader = importer == "IN" ? R"(,"importer_trader":"IN-TRADER-01")" : "";
+    ASSERT_EQ(run_import(line_of("cert.issue", number,
+                                 goods("10.00") + R"(,"basis":"production","origin":"BW","importer":")" + importer +
+                                     R"(","exporter_trader":"BW-TRADER-01")" + trader) +
+                             line_of("cert.ship", number),
+                         "BW"),
+              "2 accepted, 0 known, 0 recorded, 0 held");
+  }
+  /// Changes AO's record as its admission would.
+  void connect_angola() {
+    v1::ParticipantRecord record;
+    ASSERT_TRUE(record.ParseFromString(ledger_.state.at("participant/AO")));
+    record.set_unconnected(false);
+    record.set_connected_ms(ledger_.now.value - 3 * kDayMs);
+    ledger_.state["participant/AO"] = record.SerializeAsString();
+  }
+
+  InterruptedBackend ledger_;
+  registers::ReadingOptions reading_;
+  ImportReport report_;
+  std::uint64_t carried_over_ = 0;
+
+ private:
+  GenesisDocument make_genesis() {
+    v1::Genesis genesis = test::new_genesis("kimberlite.example/recordings");
+    for (const std::string code : {"BW", "IN"}) {
+      const auto key = [&](const std::string& file) {
+        return wallet_.find_or_create(code, file + ".key", true).value().key->public_key();
+      };
+      v1::GenesisParticipant& participant =
+          test::add_participant(genesis, code,
+                                {key("root"), key("node"), key("body-" + test::default_office(code)),
+                                 key("trader-" + test::default_trader(code))});
+      participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY);
+      participant.mutable_bodies(0)->set_importing(false);
+      test::fill(
+          *participant.add_bodies(),
+          {{"holder", code + "-PORT"}, {"public_key", key("body-" + code + "-PORT").hex()}, {"importing", true}});
+    }
+    test::fill(*genesis.add_participants(),
+               {{"code", "AO"}, {"name", "Angola"}, {"member_states", 1}, {"role", "producer"}, {"unconnected", true}});
+    test::fill(*genesis.add_prefixes(), {{"prefix", "AO"}, {"participant", "AO"}});
+    genesis.mutable_chair()->set_chair("BW");
+    genesis.mutable_chair()->set_vice_chair("IN");
+    genesis.set_development(true);
+    genesis.set_rules(4);
+    return test::document_of(genesis);
+  }
+
+  test::TemporaryFolder folder_;
+  Wallet wallet_;
+  GenesisDocument genesis_;
+  int imports_ = 0;
+};
+
+constexpr std::string_view kImportHeadings =
+    "Certificate no,Date of issue,Carats,Value (USD),Parcels,HS code,Countries of origin,Importer\n";
+
+std::string import_register(const std::string& rows) {
+  return std::string(kImportHeadings) + rows;
+}
+
+TEST_F(ImportOfRecordings, OrdersLinesThatNameOneRecordByNumberAndById) {
+  const std::string lines =
+      record_line("AO-0000001") + line_of("receipt.acknowledge", "AO-0000001", R"(,"seals_intact":true)") +
+      line_of("receipt.confirm", "AO-0000001-IN") +
+      line_of("cert.issue", "IN-0000001",
+              goods("4.00") + R"(,"basis":"reexport","importer":"AO","exporter_trader":"IN-TRADER-01",)"
+                              R"("sources":[{"number":"AO-0000001","carats":"4.00"}])");
+  const std::string expected = "AO-0000001-IN CONFIRMED AO 10.00 10.00\nIN-0000001 ISSUED AO 4.00 0.00\n";
+  EXPECT_EQ(run_import(lines, "IN", "week"), "4 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(certificates(), expected);
+  EXPECT_EQ(run_import(lines), "4 accepted, 4 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import("\n" + lines, "IN", "week"), "4 accepted, 4 known, 0 recorded, 0 held");
+  EXPECT_EQ(carried_over_, 4);
+  EXPECT_EQ(certificates(), expected);
+}
+
+TEST_F(ImportOfRecordings, RepeatsNoVoidedAmendedOrDuplicateRecord) {
+  const std::string cause = R"(,"cause":"typing error")";
+  const std::string lines =
+      record_line("AO-0000001") + line_of("cert.void_record", "AO-0000001", cause) + record_line("AO-0000001") +
+      line_of("receipt.confirm", "AO-0000001") + record_line("AO-0000002") +
+      line_of("cert.amend_record", "AO-0000002", goods("11.00") + cause) +
+      line_of("cert.amend_record", "AO-0000002", goods("12.00") + cause) + line_of("receipt.confirm", "AO-0000002") +
+      record_line("AO-0000003") + record_line("AO-0000003", R"(,"duplicate_cause":"second document")");
+  EXPECT_EQ(run_import(lines), "10 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(certificates(),
+            "AO-0000001-IN VOIDED AO 10.00 0.00\nAO-0000001-IN2 CONFIRMED AO 10.00 10.00\n"
+            "AO-0000002-IN CONFIRMED AO 12.00 12.00\nAO-0000003-IN ARRIVED AO 10.00 0.00\n"
+            "AO-0000003-IN2 HELD AO 10.00 0.00\n");
+  const StateChanges before = ledger_.state;
+  EXPECT_EQ(run_import(lines), "10 accepted, 10 known, 0 recorded, 0 held");
+  EXPECT_TRUE(ledger_.state == before);
+
+  EXPECT_EQ(run_import(line_of("receipt.refuse", "AO-0000003", cause)),
+            "0 accepted, 0 known, 0 recorded, 0 held; 1 UNKNOWN_CERTIFICATE number");
+  EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr("AO-0000003-IN, AO-0000003-IN2"));
+}
+
+TEST_F(ImportOfRecordings, RefusesALineThatRepeatsARecordOfTheSameFile) {
+  const std::string lines = record_line("AO-0000001") + record_line("AO-0000001");
+  EXPECT_EQ(run_import(lines), "1 accepted, 0 known, 0 recorded, 0 held; 2 DUPLICATE_NUMBER number");
+  EXPECT_EQ(run_import(lines), "1 accepted, 1 known, 0 recorded, 0 held; 2 DUPLICATE_NUMBER number");
+}
+
+TEST_F(ImportOfRecordings, SignsForTheSideThatIsNotConnected) {
+  const std::string cause = R"(,"cause":"broken seals")";
+  export_from_botswana("BW-0000001", "AO");
+  EXPECT_EQ(run_import(line_of("cert.arrive", "BW-0000001") + line_of("receipt.refuse", "BW-0000001", cause), "BW"),
+            "2 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import(record_line("AO-0000001") + line_of("receipt.refuse", "AO-0000001", cause) +
+                       line_of("tech.issue", "AO-0000001", R"(,"tech":"IN-T000001")" + cause) +
+                       line_of("tech.close", "AO-0000001")),
+            "4 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(certificates(), "AO-0000001-IN RETURNED AO 10.00 0.00\nBW-0000001 REFUSED BW 10.00 0.00\n");
+}
+
+TEST_F(ImportOfRecordings, OneRegisterConfirmsIssuedCertificatesAndRecordsPrintedOnes) {
+  export_from_botswana("BW-0000001", "IN");
+  const std::string text = import_register(
+      "BW-0000001,no date,10.00,100.00,1,,,\n"
+      "AO-0000001,2007-01-05,20.00,900.00,2,710231,\"Angola, Namibia\",IN-TRADER-01\n"
+      "BW-0000002,2007-01-05,10.00,100.00,1,710231,BW,IN-TRADER-01\n"
+      "AO-0000002,2007-01-05,5.00,900.00,1,710231,,IN-TRADER-01\n");
+  const std::string failures = "; 4 UNKNOWN_CERTIFICATE number; 5 BAD_REQUEST origin";
+  EXPECT_EQ(run_import(text), "2 accepted, 0 known, 1 recorded, 0 held" + failures);
+  EXPECT_EQ(run_import(text), "2 accepted, 2 known, 0 recorded, 0 held" + failures);
+  EXPECT_EQ(certificates(), "AO-0000001-IN CONFIRMED AO+NA 20.00 20.00\nBW-0000001 CONFIRMED BW 10.00 10.00\n");
+}
+
+TEST_F(ImportOfRecordings, MissingColumnsMatterOnlyUntilTheCertificateIsRecorded) {
+  const std::string text = "Certificate no,Carats\nAO-0000001,10.00\n";
+  EXPECT_EQ(run_import(text), "0 accepted, 0 known, 0 recorded, 0 held; 2 BAD_REQUEST issue_date");
+  ASSERT_EQ(run_import(record_line("AO-0000001")), "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import(text), "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(certificates(), "AO-0000001-IN CONFIRMED AO 10.00 10.00\n");
+}
+
+TEST_F(ImportOfRecordings, NeverConfirmsARecordThatIsOnHold) {
+  const std::string row = "AO-0000001,2007-01-05,10.00,100.00,1,710231,AO,";
+  ASSERT_EQ(run_import(import_register(row + "BW-TRADER-01\n"), "BW"), "1 accepted, 0 known, 1 recorded, 0 held");
+  const std::string text = import_register(row + "IN-TRADER-01\n");
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 1 recorded, 1 held; 2 WRONG_STATE ");
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 0 recorded, 1 held; 2 WRONG_STATE ");
+  EXPECT_THAT(
+      report_.differing.at(0).message,
+      ::testing::StartsWith("the record AO-0000001-IN is on hold (another certificate with this number has been "
+                            "presented), so the import does not confirm its receipt."));
+  EXPECT_EQ(report_.exit_code({}), ExitCode::kVerdictsDiffer);
+  EXPECT_EQ(certificates(), "AO-0000001-BW CONFIRMED AO 10.00 10.00\nAO-0000001-IN HELD AO 10.00 0.00\n");
+}
+
+TEST_F(ImportOfRecordings, DoesNotResumeTheRowsOfAnotherImporter) {
+  const std::string text =
+      "Certificate no,Date of issue,Carats,Value,Parcels,HS code,Origin,Cause\n"
+      "AO-0000001,2007-01-05,10.00,100.00,1,710231,AO,no trader\n";
+  EXPECT_EQ(run_import(text, "BW", "week"), "1 accepted, 0 known, 1 recorded, 0 held");
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 1 recorded, 1 held; 2 WRONG_STATE ");
+  EXPECT_EQ(run_import(text, "BW", "week"), "1 accepted, 1 known, 0 recorded, 0 held");
+}
+
+TEST_F(ImportOfRecordings, ResumesARowAfterEachOfItsSteps) {
+  std::string expected;
+  for (const int steps : {0, 1, 2}) {
+    const std::string number = absl::StrCat("AO-000000", steps + 1);
+    const std::string text = import_register(number + ",2007-01-05,10.00,100.00,1,710231,mixed,IN-TRADER-01\n");
+    ledger_.verdicts_left = steps;
+    EXPECT_EQ(run_import(text, "IN", number), "stopped");
+    ledger_.verdicts_left = std::numeric_limits<int>::max();
+    EXPECT_THAT(run_import(text, "IN", number), ::testing::MatchesRegex("1 accepted, . known, 0 recorded, 0 held"));
+    absl::StrAppend(&expected, number, "-IN CONFIRMED ? 10.00 10.00\n");
+  }
+  EXPECT_EQ(certificates(), expected);
+}
+
+TEST_F(ImportOfRecordings, ReportsARowThatContradictsItsRecordOrRepeatsAVoidedOne) {
+  const auto text = [](const std::string& origin) {
+    return import_register("AO-0000001,2007-01-05,10.00,100.00,1,710231," + origin + ",IN-TRADER-01\n");
+  };
+  ASSERT_EQ(run_import(text("AO"), "IN", "week"), "1 accepted, 0 known, 1 recorded, 0 held");
+  EXPECT_EQ(run_import(text("AO/NA"), "IN", "week"),
+            "0 accepted, 0 known, 0 recorded, 0 held; 2 DUPLICATE_NUMBER origin");
+  ASSERT_EQ(run_import(line_of("cert.void_record", "AO-0000001", R"(,"cause":"wrong origin")")),
+            "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import(text("AO")), "0 accepted, 0 known, 0 recorded, 0 held; 2 WRONG_STATE number");
+  EXPECT_EQ(run_import(text("AO/NA"), "IN", "week"), "1 accepted, 0 known, 1 recorded, 0 held");
+  EXPECT_EQ(certificates(), "AO-0000001-IN VOIDED AO 10.00 0.00\nAO-0000001-IN2 CONFIRMED AO+NA 10.00 10.00\n");
+}
+
+TEST_F(ImportOfRecordings, RecordsOnlyWhatAnExporterIssuedBeforeItConnected) {
+  connect_angola();
+  EXPECT_EQ(run_import(import_register("AO-0000001,2007-01-07,10.00,100.00,1,710231,AO,IN-TRADER-01\n"
+                                       "AO-0000002,2007-01-08,10.00,100.00,1,710231,AO,IN-TRADER-01\n")),
+            "1 accepted, 0 known, 1 recorded, 0 held; 3 UNKNOWN_CERTIFICATE number");
+}
+
+TEST_F(ImportOfRecordings, RecordsImportConfirmationsFromARegisterOfExports) {
+  export_from_botswana("BW-0000001", "AO");
+  export_from_botswana("BW-0000002", "AO");
+  const std::string text = "Certificate no,Carats,Date of receipt\nBW-0000001,9.00,2007-01-10\nBW-0000002,10.00,\n";
+  EXPECT_EQ(run_import(text, "BW"), "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import(text, "BW"), "1 accepted, 1 known, 0 recorded, 0 held");
+  EXPECT_EQ(certificates(), "BW-0000001 CONFIRMED_SHORT BW 10.00 9.00\nBW-0000002 SHIPPED BW 10.00 0.00\n");
+}
+
+}  // namespace
+}  // namespace kimberlite::cli
