@@ -50,8 +50,8 @@ bool is_stored(const v1::CertificateRecord& certificate, std::string_view event,
 }
 
 /// Returns true if only the history stores the field. The rules may append a further cause to it.
-bool is_kept_in_history(std::string_view event, std::string_view name) {
-  return name == "duplicate_cause" || name == "text" || (name == "cause" && event != kReceipt);
+bool is_kept_in_history(std::string_view name) {
+  return name == "cause" || name == "duplicate_cause" || name == "text";
 }
 
 /// Returns true if a later event has undone the event.
@@ -82,7 +82,7 @@ bool matches_record(const EventContent& event, const v1::CertificateRecord& cert
     if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
       value = record.if_contains(name);
     if (value == nullptr || !is_stored(certificate, kind, name)) continue;
-    if (is_kept_in_history(kind, name)) {
+    if (is_kept_in_history(name)) {
       if (!line->cause().starts_with(text_at(event_fields, name))) return false;
       continue;
     }

@@ -25,7 +25,8 @@ add_executable(cluster_tests
   submitting/submission_stream_test.cc reading/tables_test.cc security/tampering_test.cc
   upgrade/too_old_node_test.cc harness/raw_call.cc harness/raw_http2.cc
   ../unit/api/http_client.cc ../unit/net/raw_peer.cc reading/applicant_test.cc
-  upgrade/newest_rules_test.cc reading/download_test.cc reading/reader_clock_test.cc)
+  upgrade/newest_rules_test.cc reading/download_test.cc reading/reader_clock_test.cc
+  submitting/recording_test.cc)
 target_link_libraries(cluster_tests PRIVATE
   kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gtest_main)
 target_compile_definitions(cluster_tests PRIVATE
@@ -39,13 +40,15 @@ add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CM
 add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME few_governments COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/few_governments_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME line_ends COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/line_ends_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME token COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/token_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME safeguards COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/safeguards_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME recorded_trade COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/recorded_trade_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME proven_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/proven_keys_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token PROPERTIES LABELS cluster TIMEOUT 120)
-set_tests_properties(connect safeguards proven_keys PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(connect few_governments safeguards recorded_trade proven_keys PROPERTIES LABELS cluster TIMEOUT 300)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")

@@ -95,6 +95,11 @@ cli::NewNetwork make(const NetworkOptions& options, const std::filesystem::path&
       wanted.validators.insert(wanted.genesis->participants(static_cast<int>(index)).code());
     wanted.genesis->set_development(options.voters < kByzantineMin);
   }
+  for (const std::string& code : options.unconnected) {
+    test::fill(*wanted.genesis->add_participants(),
+               {{"code", code}, {"name", code}, {"member_states", 1}, {"role", "producer"}, {"unconnected", true}});
+    test::fill(*wanted.genesis->add_prefixes(), {{"prefix", code}, {"participant", code}});
+  }
   if (options.view_timeout_ms > 0) wanted.genesis->set_view_timeout_ms(options.view_timeout_ms);
   if (options.heartbeat_ms > 0) wanted.genesis->set_heartbeat_ms(options.heartbeat_ms);
   if (options.members_only) wanted.genesis->set_log_readers(v1::LOG_READERS_MEMBERS);

@@ -42,6 +42,8 @@ struct NetworkOptions {
   std::string daemon;         ///< Path of the daemon. Empty means kimberlited.
   /// A .tgz of an existing network's folder to resume. If set, the genesis options above are ignored.
   std::string archive;
+  /// The codes of further participants that are not connected. Each holds its code as its number prefix.
+  std::vector<std::string> unconnected = {};
 };
 
 /// Options for starting one node's process.

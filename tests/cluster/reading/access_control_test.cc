@@ -72,7 +72,7 @@ const std::map<std::string, Audience>& named_tables() {
     add(Audience::kEverybody, "check decisions duties indicators issuing_keys parameters_now published review_terms");
     add(Audience::kCertificates,
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
-        "imports matters "
+        "imports matters mining_trace shares "
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
         "sums sums_counted "
         "supplements supports today trace trade "
@@ -81,7 +81,7 @@ const std::map<std::string, Audience>& named_tables() {
     add(Audience::kMembers,
         "anomalies anomalies_without_values usual visits a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
         "a19 a20 "
-        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 key_status");
+        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 key_status");
     return all;
   }();
   return kTables;
@@ -206,7 +206,7 @@ class Readers : public testing::Test {
     std::map<std::string, std::string> all;
     for (const auto& row : response.at("rows").as_array()) {
       const std::string name(row.at("table").as_string());
-      const bool of_one = name == "check" || name == "trace";
+      const bool of_one = name == "check" || name == "trace" || name == "shares" || name == "mining_trace";
       all.emplace(name, "/v1/" + name + (of_one ? std::string("?number=") + kNumber : ""));
     }
     EXPECT_GT(all.size(), 250U);

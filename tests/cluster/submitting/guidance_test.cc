@@ -158,7 +158,7 @@ TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
   std::size_t fields = 0;
   for (const EventKind& kind : event_kinds()) {
     const auto defaults = defaults_of(kind);
-    if (defaults.empty()) continue;
+    if (defaults.empty() || kind.since > kRules) continue;  // recording_test.cc covers the newer events.
     const json::object event = as_typed(kind, about, number_of_next());
     using Option = v1::EventOption;
     const auto signed_by = kind.option->signed_by();

@@ -249,6 +249,23 @@ TEST(ReaderTest, ObserversReadRecordsWithoutTheirDollars) {
       << "a proof needs the whole record";
 }
 
+TEST(ReaderTest, TraderSeesOnlyItsParticipantsRecordings) {
+  constexpr const char* kKey = "recordings/AO-0000123";
+  v1::RecordingsRecord recordings;
+  fill(*recordings.add_entries(), {{"id", "AO-0000123-IN"}, {"importer", "IN"}});
+  const std::string own = recordings.SerializeAsString();
+  fill(*recordings.add_entries(), {{"id", "AO-0000123-AE"}, {"importer", "AE"}});
+  const std::string both = recordings.SerializeAsString();
+  const Reader trader{AccessScope::kOwnParcels, "IN", "T1"};
+  EXPECT_EQ(redacted_record(trader, kKey, both).value(), own);
+  EXPECT_EQ(redacted_record({AccessScope::kOwnParcels, "EC", "T1"}, kKey, both).value(), std::nullopt);
+  EXPECT_EQ(redacted_record({AccessScope::kWithoutDollars, "WDC"}, kKey, both).value(), both);
+  EXPECT_FALSE(redacted_record({}, kKey, both));
+  EXPECT_TRUE(may_read_record(trader, kKey, own));
+  EXPECT_FALSE(may_read_record(trader, kKey, both)) << "a proof would show the other importer";
+  EXPECT_FALSE(may_list_records(trader, "recordings/"));
+}
+
 TEST(ReaderTest, TraderReadsOwnLicencesAndNotes) {
   v1::TradeNoteRecord note;
   note.set_participant("BW");

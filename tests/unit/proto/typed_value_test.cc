@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite {
@@ -35,7 +36,9 @@ TEST(TypedValue, NormalizesCodesByFieldForm) {
   form.set_form(v1::FieldOption::CERTIFICATE_NUMBER);
   EXPECT_EQ(normalize_code(form, " bw 0000101"), "BW-0000101");
   EXPECT_EQ(normalize_code(form, "bw-4"), "BW-4") << "a short number is ambiguous";
+  EXPECT_EQ(normalize_code(form, "ao 0000123 in"), "AO-0000123-IN");
   form.set_form(v1::FieldOption::SOURCE_NUMBER);
+  EXPECT_EQ(normalize_code(form, "ao 0000123-in2"), "AO-0000123-IN2");
   EXPECT_EQ(normalize_code(form, "bw 0000101"), "BW-0000101");
   EXPECT_EQ(normalize_code(form, "BW0000101"), "BW0000101") << "this could be the name of a lot";
   form.set_form(v1::FieldOption::CODE);
@@ -43,6 +46,21 @@ TEST(TypedValue, NormalizesCodesByFieldForm) {
   EXPECT_EQ(normalize_code(form, "Be"), "BE") << "member states need the participant list";
   form.set_form(v1::FieldOption::RECORD_ID);
   EXPECT_EQ(normalize_code(form, "m-1"), "m-1");
+}
+
+TEST(EventJson, AcceptsAListOfOriginsInOneText) {
+  const auto read = [](const std::string& fields) {
+    const auto typed = boost::json::parse(R"({"action":"cert.issue",)" + fields + "}").as_object();
+    boost::json::object event = event_to_json(event_from_json(typed).value());
+    event.erase("action");
+    return boost::json::value(event);
+  };
+  EXPECT_EQ(read(R"("origins":"bw,NA")"), boost::json::parse(R"({"origins":["BW","NA"]})"));
+  EXPECT_EQ(read(R"("origins":["Botswana; unknown"])"),
+            boost::json::parse(R"({"origins":["BW"],"unknown_origin":true})"));
+  EXPECT_EQ(read(R"("origin":"BW,NA")"), boost::json::parse(R"({"origins":["BW","NA"]})"));
+  EXPECT_EQ(read(R"("origin":"Korea, Republic of")"), boost::json::parse(R"({"origin":"KR"})"));
+  EXPECT_EQ(read(R"("origins":"Korea, Republic of")"), boost::json::parse(R"({"origins":["KR"]})"));
 }
 
 TEST(TypedValue, ContradictoryValuesLeaveNotationUnknown) {
