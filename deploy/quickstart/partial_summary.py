@@ -83,7 +83,8 @@ def figures_text(figures):
 
 def flow_differences(expected, found, founders):
     return [
-        f"{' '.join(key)}: the scenario has {figures_text(expected.get(key))}; the ledger has {figures_text(found.get(key))}"
+        f"{' '.join(key)}: the scenario has {figures_text(expected.get(key))}; "
+        f"the ledger has {figures_text(found.get(key))}"
         for key in sorted(expected.keys() | found.keys())
         if key[0] in founders and expected.get(key) != found.get(key)
     ]

@@ -228,6 +228,16 @@ TEST_F(FifthParticipant, TablesHaveTheTotalsOfTheFullYear) {
   EXPECT_EQ(found.size(), 409U);
 }
 
+TEST_F(FifthParticipant, PartialTotalsRaiseNoAnomalies) {
+  // Short receipts (A17) and round trips (A20) are facts about single shipments, which need no complete totals.
+  EXPECT_EQ(rows("SELECT DISTINCT indicator FROM anomalies WHERE subject NOT GLOB '*-*' AND EXISTS "
+                 "(SELECT 1 FROM participants WHERE unconnected AND instr(subject, code)) ORDER BY 1"),
+            (Rows{"A17", "A20"}));
+  // The founders' reports agree with the ledger, except for the error that the scenario plants.
+  EXPECT_EQ(rows("SELECT DISTINCT subject, period, value FROM anomalies WHERE indicator = 'A03'"),
+            Rows{"AE,2007Q3,140.00"});
+}
+
 TEST_F(FifthParticipant, OnlyConnectedParticipantsHaveDuties) {
   EXPECT_EQ(rows("SELECT DISTINCT participant FROM today ORDER BY 1"), (Rows{"AE", "BW", "EC", "IL", "IN"}));
 }
