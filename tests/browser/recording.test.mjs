@@ -215,6 +215,10 @@ test('a certificate with twenty origins and an unknown part fits on one page', a
   await open('paper/IN-0000002');
   const origins = (await textOf('.sheet .origins dd')).split(', ');
   assert.deepEqual([origins.length, origins[0], origins[20]], [21, 'mixed: Angola', 'unknown origin']);
+  await browser.run('localStorage.setItem("kimberlite-language", "ru")');
+  await browser.reload();
+  assert.match(await textOf('.sheet .origins dd'), /Ангола[^]*Angola/);
+  await browser.run('localStorage.removeItem("kimberlite-language")');
   assert.equal((await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
 });
 
@@ -264,11 +268,17 @@ test('a participant proposes to list one that is not connected', async () => {
     const list = [...document.querySelectorAll('section')].find((one) => /^Propose to all/.test(one.innerText));
     [...list.querySelectorAll('li')].find((one) => /add_unconnected/.test(one.innerText)).firstChild.click();`);
   const entry = (name) => `participants[0].${name}`;
-  await fill({[entry('code')]: 'ZA', [entry('name')]: 'South Africa', [entry('member_states')]: '1', decision: 'D-2'});
+  await fill({
+    [entry('code')]: 'ZA',
+    [entry('name')]: 'South Africa',
+    [entry('member_states')]: '1',
+    [entry('prefix')]: 'eu',
+    decision: 'D-2'
+  });
   await browser.choose(entry('role'), 'both');
   await browser.press('Go on');
   await fill({id: 'MO-2'});
-  assert.match(await preview(), /ZA · South Africa · 1 · both/);
+  assert.match(await preview(), /ZA · South Africa · 1 · both · EU/);
 });
 
 test('an exporter that has connected contests a record, and later attests it', async () => {

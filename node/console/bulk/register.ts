@@ -214,8 +214,9 @@ function leftOut({left_out: all}: TableReading): HTMLElement|null {
             ([why, those]) => h('li', {}, `${translateMessage('left', why, why)}: ${those.join(', ')}`))));
 }
 
-/// Renders the area where the user selects or drops a register.
-export function registerUpload(ledger: Ledger): HTMLElement {
+/// Renders the area where the user selects or drops a register. The empty register that it offers is one of exports, so
+/// a page about imports sets `offersTemplate` to false.
+export function registerUpload(ledger: Ledger, offersTemplate = true): HTMLElement {
   const place = h('div', {class: 'work', 'aria-live': 'polite'});
   const notice = h('p', {class: 'doubt', role: 'status', hidden: true});
   const open = async(files: FileList|null|undefined): Promise<void> => {
@@ -252,7 +253,7 @@ export function registerUpload(ledger: Ledger): HTMLElement {
   append(section, [
     h('h2', {}, translate('register_title')), h('p', {}, translate(isRoot ? 'register_text_statistics' : 'register_text')),
     h('p', {class: 'buttons'}, input, h('label', {for: 'register', class: 'button quiet'}, translate('register_open')),
-      isRoot ? null : workButton({class: 'quiet'}, translate('register_empty'), async () => save(await emptyRegister(ledger)))),
+      isRoot || !offersTemplate ? null : workButton({class: 'quiet'}, translate('register_empty'), async () => save(await emptyRegister(ledger)))),
     notice, place
   ]);
     return section;

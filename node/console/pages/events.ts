@@ -4,6 +4,7 @@ import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Presets} from '../parts/form';
 import {Ledger} from '../parts/ledger';
+import {navigate} from '../parts/router';
 import {readTextFile} from '../parts/text_file';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {actionLabel, TextKey, translate} from '../words/words';
@@ -30,8 +31,8 @@ function grouped(kinds: EventKind[], line: (kind: EventKind) => HTMLElement): HT
 }
 
 function isOffered(kind: EventKind, ledger: Ledger, chair: boolean): boolean {
-  // These events are started from a certificate's page, from /new or from /import.
-  if (kind.on?.startsWith('certificate/') || ['cert.issue', 'cert.record'].includes(kind.name)) return false;
+  // These events are started from a certificate's page, or from /new.
+  if (kind.on?.startsWith('certificate/') || kind.name === 'cert.issue') return false;
   // A delegate signs the Chair's events only for the participant that is in the Chair.
   if (kind.signed_by === 'chair' && ledger.key?.kind === 'delegate' && !chair) return false;
   const later = (kind.later_signed_by ?? []).filter((one) => ledger.supports(one)).map(({signer}) => signer);
@@ -94,7 +95,8 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
     },
   });
   const signed = () => replace(place, h('p', {class: 'verdict good'}, translate('sent')));
-  const begin = async (name: string, values: Fields) =>
+  const begin = async (name: string, values: Fields) => name === 'cert.record' ?
+      navigate('/import') :
       startEvent(ledger, place, name, presetsOf(ledger, name, values), signed);
   const line = (kind: EventKind, click = () => void begin(kind.name, {})) => {
     const button = h('button', {type: 'button', class: 'quiet', click}, actionLabel(kind.name, kind.help));

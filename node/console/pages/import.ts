@@ -25,7 +25,7 @@ export async function showImport(ledger: Ledger, page: HTMLElement, number: stri
   const [completed] = number ? await complete(ledger, [{action: 'cert.record', number}]) : [];
   const values = {number, exporter: completed?.event['exporter'] ?? ''};
   const place = h('div', {class: 'work'});
-  replace(page, title, h('p', {}, translate('import_text')), place, registerUpload(ledger));
+  replace(page, title, h('p', {}, translate('import_text')), place, registerUpload(ledger, false));
   await startEvent(
       ledger, place, 'cert.record', {values, hidden: ['body'], about: number},
       (event) => void openRecord(ledger, String(event['number'])));

@@ -68,12 +68,15 @@ async function options(ledger: Ledger, field: Field, fields: () => Fields): Prom
   return [];
 }
 
+/// A number prefix has the format of a country's code, but is not one: the prefix EU must not become the code EC.
+const isCountry = ({form, name}: Field) => form === 'code' && name !== 'prefix';
+
 /// Parses typed text into the field's value. Throws an error that explains the expected format.
 function valueOf(ledger: Ledger, field: Field, typed: string): Json {
   if (field.kind === 'hundredths') return plainAmount(typed, field.name);
   if (field.kind === 'count') return plainCount(typed);
   if (field.kind === 'time') return new Date(typed).toISOString();
-  if (field.form === 'code') return countryField(field.name, typed, participantNames.get(ledger) ?? new Map()).code;
+  if (isCountry(field)) return countryField(field.name, typed, participantNames.get(ledger) ?? new Map()).code;
   return field.kind === 'text' ? plainCode(field.form, typed) : typed;
 }
 
@@ -143,7 +146,7 @@ function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: 
   });
   const read = () => input.value.trim() === '' ? undefined : valueOf(ledger, field, input.value.trim());
   const notice = h('small', {class: 'help', 'aria-live': 'polite'});
-  if (field.form === 'code')
+  if (isCountry(field))
     input.addEventListener('change', () => replace(notice, countryNotice(ledger, field, input.value)));
   if (field.kind === 'time') {
     const showUtc = () => replace(notice, input.value ? `= ${moment(String(read()))}` : '');
