@@ -27,7 +27,8 @@ std::string normalize_countries(const ParticipantNames& participants, v1::Event&
   std::unique_ptr<google::protobuf::Message> changed;
   for (int index = 0; index < content->kind->type->field_count(); ++index) {
     const auto* field = content->kind->type->field(index);
-    if (field->is_repeated() || field_option(*field).form() != v1::FieldOption::CODE) continue;
+    if (field->is_repeated() || field_option(*field).form() != v1::FieldOption::CODE || field->name() == "prefix")
+      continue;
     const auto& reflection = *content->message->GetReflection();
     const std::string typed = reflection.GetString(*content->message, field);
     const auto country = participants.contains(typed) ? std::nullopt : country_of(typed, participants);

@@ -16,6 +16,8 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/base/text_normalization.h"
 #include "proto/event.h"
 #include "proto/schema.h"
 #include "proto/strict.h"
@@ -223,7 +225,9 @@ Result<void> set_text(const boost::json::value& value, const FieldDescriptor& fi
   } else if (is_list_of_codes(field)) {
     return add_texts(*text, field, message, path);
   } else {
-    text = normalize_code(field_option(field), *text);
+    // A number prefix is not a country's code. The prefix EU must not become the participant EC.
+    const std::string typed = upper(normalize_characters(*text));
+    text = field.name() == "prefix" && is_participant_code(typed) ? typed : normalize_code(field_option(field), *text);
   }
   const Reflection& reflection = *message.GetReflection();
   if (field.is_repeated())

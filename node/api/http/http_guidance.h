@@ -10,6 +10,7 @@
 
 #include "node/api/http/http_handler.h"
 #include "node/tables/query.h"
+#include "node/tables/query_result.h"
 
 namespace kimberlite::api {
 

@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
@@ -61,6 +62,12 @@ TEST(EventJson, AcceptsAListOfOriginsInOneText) {
   EXPECT_EQ(read(R"("origin":"BW,NA")"), boost::json::parse(R"({"origins":["BW","NA"]})"));
   EXPECT_EQ(read(R"("origin":"Korea, Republic of")"), boost::json::parse(R"({"origin":"KR"})"));
   EXPECT_EQ(read(R"("origins":"Korea, Republic of")"), boost::json::parse(R"({"origins":["KR"]})"));
+}
+
+TEST(EventJson, DoesNotReadANumberPrefixAsACountry) {
+  v1::Event event = event_from_json({{"action", "prefix.register"}, {"prefix", "eu"}}).value();
+  normalize_countries({{"EC", "European Community"}}, event);
+  EXPECT_EQ(event_to_json(event).at("prefix"), "EU");
 }
 
 TEST(TypedValue, ContradictoryValuesLeaveNotationUnknown) {
