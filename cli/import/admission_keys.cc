@@ -10,6 +10,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "node/ledger/state_key.h"
 #include "proto/digest.h"
 #include "proto/event.h"
@@ -103,6 +104,10 @@ void read_names(const ImportFile& file, NewParticipants& new_participants) {
       add(new_participants, line.actor, &NewParticipant::offices, issue.body());
       add(new_participants, line.actor, &NewParticipant::traders, issue.exporter_trader());
       add(new_participants, issue.importer(), &NewParticipant::traders, issue.importer_trader());
+    }
+    if (v1::CertificateRecordPrinted printed; line.event->other().UnpackTo(&printed)) {
+      add(new_participants, line.actor, &NewParticipant::offices, printed.body());
+      add(new_participants, line.actor, &NewParticipant::traders, printed.importer_trader());
     }
     if (line.event->has_receipt_confirm())
       add(new_participants, line.actor, &NewParticipant::offices, line.event->receipt_confirm().body());

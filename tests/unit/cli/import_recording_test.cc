@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/import/admission_keys.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
@@ -306,6 +307,22 @@ TEST_F(ImportOfRecordings, RecordsImportConfirmationsFromARegisterOfExports) {
   EXPECT_EQ(run_import(text, "BW"), "1 accepted, 0 known, 0 recorded, 0 held");
   EXPECT_EQ(run_import(text, "BW"), "1 accepted, 1 known, 0 recorded, 0 held");
   EXPECT_EQ(certificates(), "BW-0000001 CONFIRMED_SHORT BW 10.00 9.00\nBW-0000002 SHIPPED BW 10.00 0.00\n");
+}
+
+TEST(AdmissionKeysOfRecorder, IncludeTheOfficeAndTraderThatOnlyARecordNames) {
+  ImportFile file =
+      registers::read_import(R"({"actor":"BW","action":"participant.admit","code":"IL"})"
+                             "\n"
+                             R"({"actor":"IL","action":"cert.record","number":"AO-0000001","body":"IL-PORT",)"
+                             R"("importer_trader":"IL-TRADER-07"})",
+                             {.format = registers::ImportFormat::kNdjson})
+          .value();
+  const test::TemporaryFolder folder;
+  Wallet wallet(folder.path());
+  ASSERT_EQ(generate_admission_keys(file, {}, wallet, false).value(), 1);
+  const v1::ParticipantAdmit& admission = file.lines.at(0).event->participant_admit();
+  EXPECT_THAT(admission.bodies(), ::testing::ElementsAre(::testing::Property(&v1::NamedKey::holder, "IL-PORT")));
+  EXPECT_THAT(admission.traders(), ::testing::ElementsAre(::testing::Property(&v1::NamedKey::holder, "IL-TRADER-07")));
 }
 
 }  // namespace
