@@ -253,7 +253,8 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   if (wants_all_rows && column != "number") return stream_csv();
   const auto result = query_tables(context, *query, options.file);
   // The tables of `trace` fail for a hidden certificate, so an empty one needs no explanation.
-  const bool no_rows = result ? result->rows.empty() && !options.is_trace : result.error().reason == Reason::NOT_FOUND;
+  const bool no_rows = result ? result->rows.empty() && !options.is_trace
+                              : result.error().reason == Reason::NOT_FOUND && result.error().field != "table";
   if (no_rows && column == "number" && !options.offset)
     if (const auto read = check_certificate_visible(context, options); !read) return context.report(read.error());
   if (!result) return refused(result.error());

@@ -4,8 +4,10 @@
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
+#include <boost/json.hpp>
 #include <optional>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "node/ledger/certificate/amounts.h"
@@ -65,31 +67,47 @@ class AncestryReader {
     return ancestry_.records.size() >= limits_.records || draw_count_ >= limits_.draws;
   }
 
+  // The statement runs once for each generation, because a trader's row filter is computed again for each run.
   Result<void> read_certificates(const std::string& id) {
-    enum Column { kName, kOrigins, kVoucher, kWeight, kBasis, kZone, kReplaces, kReplacedBy, kSources };
     TRY_ASSIGN(auto rows, database_.prepare(ancestors_sql(database_)));
-    rows.bind(0, std::string_view(id)).bind(1, static_cast<std::int64_t>(limits_.records));
-    auto more = rows.bind(2, static_cast<std::int64_t>(reads_all_origins_)).step();
-    for (; more && *more && !is_full(); more = rows.step()) {
-      if (rows.is_null(kVoucher)) continue;
-      const std::size_t index = ancestry_.records.size();
-      if (index == 0) ancestry_.weight_centicarats = rows.number(kWeight);
-      // A replacement takes over the sources of the lost certificate.
-      NamedDraws draws =
-          rows.is_null(kReplacedBy) ? parse_draws(rows.text(kSources)) : NamedDraws{{rows.text(kReplacedBy), 1}};
-      Ancestor record{.name = rows.text(kName),
-                      .is_entry = draws.empty(),
-                      .origins = rows.text(kOrigins),
-                      .vouched_by = rows.text(kVoucher),
-                      .zone = rows.text(kZone)};
-      if (record.is_entry && rows.text(kBasis) == "production") production_.emplace_back(index, rows.text(kReplaces));
-      certificates_.emplace(record.name, index);
-      draw_count_ += draws.size();
-      certificate_draws_.push_back(std::move(draws));
-      ancestry_.records.push_back(std::move(record));
+    std::unordered_set<std::string> requested{id};
+    boost::json::array generation;
+    generation.emplace_back(id);
+    while (!generation.empty() && !is_full()) {
+      const bool needs_origins = reads_all_origins_ || ancestry_.records.empty();
+      rows.reset();
+      rows.bind(0, std::string_view(boost::json::serialize(generation)));
+      generation.clear();
+      auto more = rows.bind(1, static_cast<std::int64_t>(needs_origins)).step();
+      for (; more && *more && !is_full(); more = rows.step()) {
+        if (!add_certificate(rows)) continue;
+        for (const auto& [name, centicarats] : certificate_draws_.back())
+          if (requested.insert(name).second) generation.emplace_back(name);
+      }
+      TRY(more);
     }
-    TRY(more);
     return {};
+  }
+
+  /// Adds the certificate or lot in a row of ancestors_sql(). Returns false if the reader may not see it.
+  bool add_certificate(const Statement& row) {
+    enum Column { kName, kOrigins, kVoucher, kWeight, kBasis, kZone, kReplaces, kReplacedBy, kSources };
+    if (row.is_null(kVoucher)) return false;
+    const std::size_t index = ancestry_.records.size();
+    if (index == 0) ancestry_.weight_centicarats = row.number(kWeight);
+    // A replacement takes over the sources of the lost certificate.
+    NamedDraws draws =
+        row.is_null(kReplacedBy) ? parse_draws(row.text(kSources)) : NamedDraws{{row.text(kReplacedBy), 1}};
+    ancestry_.records.push_back({.name = row.text(kName),
+                                 .is_entry = draws.empty(),
+                                 .origins = row.text(kOrigins),
+                                 .vouched_by = row.text(kVoucher),
+                                 .zone = row.text(kZone)});
+    if (draws.empty() && row.text(kBasis) == "production") production_.emplace_back(index, row.text(kReplaces));
+    certificates_.emplace(ancestry_.records.back().name, index);
+    draw_count_ += draws.size();
+    certificate_draws_.push_back(std::move(draws));
+    return true;
   }
 
   void link_certificates() {

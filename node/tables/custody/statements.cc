@@ -67,15 +67,10 @@ SELECT CASE WHEN depth < 0 THEN 'came from' WHEN depth > 0 THEN 'went to' WHEN s
              WHEN {depth} THEN EXISTS (SELECT 1 FROM draws WHERE draws.source = steps.number) ELSE 0 END AS continues
 FROM steps {joins})";
 
-// One statement reads all ancestors, because a trader's row filter is computed again for each statement.
 constexpr const char* kAncestorsTemplate = R"(
-WITH RECURSIVE {records},
-steps(number) AS (
-  SELECT ?1
-  UNION SELECT s.number FROM steps CROSS JOIN certificates_sources s ON s.key = steps.number
-  UNION SELECT replaced_by FROM steps CROSS JOIN certificates c ON c.key = steps.number WHERE replaced_by IS NOT NULL
-  LIMIT ?2)
-SELECT steps.number, iif(?3 OR steps.number = ?1 OR c.basis IS NOT 'reexport', {origins}, NULL), {voucher},
+WITH {records},
+steps(number) AS (SELECT value FROM json_each(?1))
+SELECT steps.number, iif(?2 OR c.basis IS NOT 'reexport', {origins}, NULL), {voucher},
   c.weight_centicarats, c.basis, c.zone, c.replaces, c.replaced_by,
   (SELECT group_concat(s.number || ' ' || s.weight_centicarats, ' ') FROM certificates_sources s
    WHERE s.key = steps.number)

@@ -32,10 +32,10 @@ inline constexpr std::string_view kTradeNoteSql =
 /// Returns the statement of the table `trace` for the certificate ?1.
 std::string trace_sql(Database& database);
 
-/// Returns a statement with one row for the certificate ?1 and for each of its ancestors, nearest first, and at most ?2
-/// rows. The columns are number, origins, vouched_by, weight_centicarats, basis, zone, replaces, replaced_by and
-/// sources, which is a list of the form "NUMBER CENTICARATS NUMBER CENTICARATS". `vouched_by` is NULL if the reader may
-/// not see the record. `origins` is NULL for an ancestor that is a re-export, unless ?3 is true.
+/// Returns a statement with one row for each certificate or lot in the JSON array ?1. The columns are number, origins,
+/// vouched_by, weight_centicarats, basis, zone, replaces, replaced_by and sources, which is a list of the form "NUMBER
+/// CENTICARATS NUMBER CENTICARATS". `vouched_by` is NULL if the reader may not see the record. `origins` is NULL for a
+/// re-export, unless ?2 is true.
 std::string ancestors_sql(Database& database);
 
 }  // namespace kimberlite::tables
