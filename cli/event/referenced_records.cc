@@ -9,6 +9,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/state.pb.h"
 #include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
@@ -34,6 +35,18 @@ std::string record_of_proposed_event(const std::string& event_bytes) {
   if (!event.ParseFromString(event_bytes)) return {};
   const auto content = open_event(event);
   return content ? required_record_key(*content) : std::string();
+}
+
+/// If the proposed event connects a participant, appends the record that lists it as not connected.
+Result<void> append_participant_to_connect(const std::string& event_bytes, const RemoteState::Fetch& read,
+                                           std::vector<ReferencedRecord>& records) {
+  v1::Event event;
+  if (!event.ParseFromString(event_bytes) || !event.has_participant_admit()) return {};
+  std::vector<ReferencedRecord> found;
+  TRY(append_record("participant/" + event.participant_admit().code(), read, found));
+  if (!found.empty() && static_cast<const v1::ParticipantRecord&>(*found.front().record).unconnected())
+    records.push_back(std::move(found.front()));
+  return {};
 }
 
 /// Fails if a digest in the event differs from the digest in the record that it was copied from. Otherwise the record's
@@ -63,6 +76,7 @@ Result<std::vector<ReferencedRecord>> records_behind_motion(const std::string& k
   if (records.empty()) return records;
   const auto& proposal = static_cast<const v1::ProposalRecord&>(*records.front().record);
   TRY(append_record(record_of_proposed_event(proposal.event()), read, records));
+  TRY(append_participant_to_connect(proposal.event(), read, records));
   return records;
 }
 
@@ -80,7 +94,11 @@ Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& eve
 }
 
 boost::json::object displayed_fields(const google::protobuf::Message& record) {
-  return record.GetDescriptor() == v1::ProposalRecord::descriptor() ? all_fields(record) : record_to_json(record);
+  if (record.GetDescriptor() == v1::ProposalRecord::descriptor()) return all_fields(record);
+  boost::json::object fields = record_to_json(record);
+  if (record.GetDescriptor() == v1::ParticipantRecord::descriptor() && fields.stable_erase("unconnected") > 0)
+    fields["connection"] = "not connected, so it has no keys, vote or duties; an admission connects it";
+  return fields;
 }
 
 void print_referenced_record(const ReferencedRecord& referenced, std::ostream& out) {
