@@ -1,5 +1,7 @@
 #include "cli/home/signer_choice.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 
 #include "cli/home/token_key.h"
@@ -23,11 +25,12 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
   for (const auto& participant : genesis.genesis->participants()) {
     if (participant.code() != party) continue;
     if (participant.unconnected())
-      return fail(Reason::BAD_REQUEST, "--as",
-                  party + " was not connected when the network began, and the home folder has no key of " + party +
-                      ". Check the number's prefix, or name a connected participant with --as. To enter a printed "
-                      "certificate of " +
-                      party + ", run `kimberlite record`.");
+      return fail(
+          Reason::BAD_REQUEST, "--as",
+          absl::StrCat(party, " was not connected when the network began, and the home folder has no key of ", party,
+                       ". Check the number's prefix, or name a connected participant with --as. To enter a printed "
+                       "certificate of ",
+                       party, ", run `kimberlite record`."));
     for (const auto& office : participant.bodies()) {
       if (role != OfficeRole::kAny && !(role == OfficeRole::kExporting ? office.exporting() : office.importing()))
         continue;
