@@ -252,9 +252,9 @@ TEST_F(SharesTest, NoStatementScansAStoredTable) {
       while (plan.step().value()) {
         const std::string line = plan.text(3);
         EXPECT_FALSE(line.contains("AUTOMATIC")) << line << " in " << sql;
-        if (line.starts_with("SCAN"))
-          EXPECT_THAT(line, testing::MatchesRegex("SCAN (CONSTANT ROW|same|came|went|steps|reader|own|json_each .*)"))
-              << sql;
+        if (!line.starts_with("SCAN")) continue;
+        EXPECT_THAT(line, testing::MatchesRegex("SCAN (CONSTANT ROW|same|came|went|steps|reader|own|json_each .*)"))
+            << sql;
       }
     }
   }
