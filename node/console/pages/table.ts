@@ -39,7 +39,7 @@ function conditions(query: Query): string[] {
 /// vouchers only if some are one-sided.
 function redundantColumns(rows: Row[]): string[] {
   const usual = ['vouched_by', 'receipt_vouched_by'].filter((column) => !rows.some((row) => isOneSided(row[column])));
-  return ['printed_number', ...usual, ...rows.some(({origins}) => origins) ? ['origin'] : []];
+  return ['printed_number', ...usual];
 }
 
 const isPartial = (row: Row) => ['coverage', 'export_coverage', 'import_coverage', 'note'].some(
@@ -57,6 +57,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   // Hide the columns that the query filters by equality, because they are the same in all rows. Also hide
   // `figureColumns`, whose values already appear in an anomaly's `detail` text.
   const hidden = [...figureColumns, ...title === 'table_certificates' ? redundantColumns(table.rows) : []];
+  if (table.rows.some(({origins}) => origins)) hidden.push('origin');
   const columns = shownColumns(table, table.rows).filter((column) => !(column in filters) && !hidden.includes(column));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, filters['participant']);

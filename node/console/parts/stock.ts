@@ -3,7 +3,7 @@ import {amount, count, day, translate, translateName} from '../words/words';
 
 import {h, replace} from './dom';
 import {Ledger, Row, tablePage} from './ledger';
-import {originNames, originsIn} from './origins';
+import {originsCell} from './table_view';
 
 const shownMax = 300;
 
@@ -33,8 +33,7 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
         },
           translate('stock_take'));
     return h(
-        'tr', {}, h('td', {class: 'whole'}, source), h('td', {}, String(row['partner'] ?? '')),
-        h('td', {}, originNames(originsIn(row)).join(', ')),
+        'tr', {}, h('td', {class: 'whole'}, source), h('td', {}, String(row['partner'] ?? '')), originsCell(row),
         h('td', {}, translateName(String(row['vouched_by'] ?? ''))), h('td', {class: 'whole'}, day(row['since'])),
         h('td', {class: 'number'}, amount(left)),
         h('td', {}, row['frozen'] ? h('span', {class: 'badge urgent'}, translateName('frozen')) : button));

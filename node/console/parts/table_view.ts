@@ -33,13 +33,21 @@ export function shownColumns({columns}: Table, rows: Row[]): string[] {
 const flagColumns =
     ['unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports', 'covers_unknown'];
 
+/// A cell with more origins than this gets a minimum width, so that its row does not become very tall.
+const narrowOriginsMax = 3;
+
+export function originsCell(row: Row): HTMLElement {
+  const names = originNames(originsIn(row));
+  return h('td', {class: names.length > narrowOriginsMax && 'origins'}, names.join(', '));
+}
+
 function cell(row: Row, column: string): HTMLElement {
   const value = row[column];
   if (value === undefined) return h('td');
   const text = String(value);
   const whole = (shown: Child) => h('td', {class: 'whole'}, shown);
   if (flagColumns.includes(column)) return whole(value ? translate('yes') : '');
-  if (column === 'origins') return h('td', {}, originNames(originsIn(row)).join(', '));
+  if (column === 'origins') return originsCell(row);
   if (typeof value === 'number') return h('td', {class: 'number'}, unitOf(column) ? amount(value) : text);
   if (['number', 'about', 'source', 'subject'].includes(column) && isCertificateId(text))
     return whole(certificateLink(text));

@@ -33,11 +33,11 @@ export function namesOnPaper(participants: Row[]): Pick<Sheet, 'names'|'who'> {
   return {names, who: (code) => bilingual(() => territoryName(String(code), names))};
 }
 
-/// Renders all origins of the goods. If there are more than `namedMax`, it prints their codes instead of their names.
+/// Renders all origins of the goods. If there are more than `namedMax`, it prints only their codes, and only once.
 export function originsOnPaper({certificate, names}: Sheet, namedMax = Infinity): Child {
   const origins = originsIn(certificate);
-  return bilingual(
-      () => originsText(origins, (code) => origins.codes.length > namedMax ? code : territoryName(code, names)));
+  if (origins.codes.length > namedMax) return inEnglish(() => originsText(origins));
+  return bilingual(() => originsText(origins, (code) => territoryName(code, names)));
 }
 
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on
