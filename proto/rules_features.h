@@ -267,6 +267,8 @@ enum class RulesFeature : std::uint8_t {
   /// Lots and certificates carry the set of their origins, which embargoes and bans test. Without this feature a mixed
   /// parcel has no origin.
   kOriginSets,
+  /// A production or purchase note has the weight limit of a certificate, so that sums of notes cannot overflow.
+  kNoteWeightLimit,
 };
 
 /// One row of the feature table.
@@ -365,6 +367,7 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kNothingBeforeGenesisTime, "nothing_before_genesis_time", 4},
     {RulesFeature::kUnconnectedParticipants, "unconnected_participants", 4},
     {RulesFeature::kOriginSets, "origin_sets", 4},
+    {RulesFeature::kNoteWeightLimit, "note_weight_limit", 4},
 });
 
 static_assert(

@@ -8,11 +8,11 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/exceptional_events.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/entry_limit.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"

@@ -5,7 +5,6 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
@@ -14,6 +13,7 @@
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"

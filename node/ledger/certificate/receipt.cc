@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <string>
 
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"

@@ -29,6 +29,11 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
   if (receipt_policy(context.transaction, certificate.importer(), context.now) !=
       v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY)
     return {};
+  if (certificate.importer_trader().empty())
+    return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
+                concat({certificate.importer(),
+                        " requires the importing trader to acknowledge receipt first, but the certificate names none. "
+                        "Give a reason in the field \"cause\" to confirm without an acknowledgement."}));
   return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
               concat({certificate.importer(), " requires the importing trader to acknowledge receipt first, and ",
                       certificate.importer_trader(),

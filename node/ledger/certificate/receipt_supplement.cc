@@ -5,10 +5,10 @@
 #include <optional>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/lookups/amounts.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {

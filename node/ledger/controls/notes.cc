@@ -7,6 +7,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/controls/licences.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
@@ -63,8 +64,10 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
                           " ct left. Take fewer carats from this note, and take the rest from another note."}));
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
-    // This cannot overflow: the sum has at most 100 terms, each limited by the weight of a note.
-    sum += source.weight_centicarats();
+    // Without the limit the sum can wrap around, and old logs must replay with that result.
+    sum = static_cast<std::int64_t>(static_cast<std::uint64_t>(sum) +
+                                    static_cast<std::uint64_t>(source.weight_centicarats()));
+    if (context.has(RulesFeature::kNoteWeightLimit)) TRY(require_weight(sum, "sources"));
   }
   if (sum == 0)
     return fail(Reason::BAD_AMOUNT, "sources",
@@ -115,6 +118,7 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
   TRY_ASSIGN(const auto miner, load_valid_licence(context, event.licence(), {"mine", "digger"}));
   if (event.weight_centicarats() <= 0)
     return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the weight must be greater than 0");
+  if (context.has(RulesFeature::kNoteWeightLimit)) TRY(require_weight(event.weight_centicarats()));
   if (event.mined_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "mined_day", "the date of mining must not be in the future");
   v1::TradeNoteRecord note;

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "kimberlite/v1/measures.pb.h"
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
 #include "node/ledger/state_key.h"

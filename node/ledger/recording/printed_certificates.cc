@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
@@ -15,6 +14,7 @@
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"

@@ -10,7 +10,7 @@
 #include <unordered_set>
 #include <utility>
 
-#include "node/ledger/certificate/amounts.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/tables/custody/statements.h"
 #include "proto/base/decimal.h"
 

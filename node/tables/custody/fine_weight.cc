@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <utility>
 
-#include "node/ledger/certificate/amounts.h"
+#include "node/ledger/lookups/amounts.h"
 
 namespace kimberlite::tables {
 namespace {

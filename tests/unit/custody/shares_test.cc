@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/ledger/certificate/amounts.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/tables/custody/ancestry.h"
 #include "node/tables/custody/statements.h"
 #include "tests/unit/custody/table_lines.h"

@@ -69,6 +69,22 @@ std::int64_t drawn(const World& world, const std::string& note) {
   return world.state().record<v1::TradeNoteRecord>("trade-note/" + note).drawn_centicarats();
 }
 
+TEST(Controls, NotesHaveAWeightLimitFromVersion4) {
+  constexpr std::int64_t kLargest = 99'999'999'999'999;
+  for (const std::uint32_t rules : {3U, 4U}) {
+    World world(small_genesis(rules));
+    const Signer office = office_key("BW");
+    accept(world, office, licence(world, "BW-L-1", "digger"), licence(world, "BW-L-2", "buyer"),
+           mined(world, "BW-P-1", "BW-L-1", kLargest), mined(world, "BW-P-2", "BW-L-1", 1));
+    for (const v1::Event& event : {mined(world, "BW-P-3", "BW-L-1", kLargest + 1),
+                                   bought("BW-B-1", "BW-L-2", {{"BW-P-1", kLargest}, {"BW-P-2", 1}})})
+      if (rules == 3)
+        accept(world, office, event);
+      else
+        expect_refused(world, office, event, Reason::BAD_AMOUNT);
+  }
+}
+
 TEST(Controls, NotesRequireValidLicence) {
   World world = mining_world();
   expect_refused(world, root("BW"), licence(world, "BW-L-4", "mine"), Reason::SIGNER_NOT_AUTHORISED);

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "node/ledger/certificate/amounts.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/lookups/amounts.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::test {

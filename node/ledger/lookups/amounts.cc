@@ -1,4 +1,4 @@
-#include "node/ledger/certificate/amounts.h"
+#include "node/ledger/lookups/amounts.h"
 
 #include <algorithm>
 #include <array>
