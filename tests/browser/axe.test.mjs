@@ -16,8 +16,8 @@ const number = 'IN-0000011';
 const shipped = 'IN-0000012';
 const ofAnybody = ['', 'figures', 'node', 'participant/IN', `#${number}`, 'record/participant/IN'];
 const ofOffices = [
-  'today', 'new', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form', 'several/cert.ship',
-  'table/parcels', 'table/certificates', 'table/yearbook'
+  'today', 'new', 'import', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form',
+  'several/cert.ship', 'table/parcels', 'table/certificates', 'table/yearbook'
 ];
 const ofTraders = ['my'];
 let browser;
