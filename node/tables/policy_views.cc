@@ -26,7 +26,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duties", kPublic, "duty event next state side"},
     {"exports", kDerivedView,
      "number exporter importer origin basis at quarter weight_centicarats state unconfirmed days_since origins "
-     "vouched_by overdue",
+     "vouched_by days_awaited",
      "value_cents"},
     {"flows", kDerivedView, "participant flow year quarter partner certificates centicarats coverage",
      "cents price_cents"},

@@ -70,7 +70,7 @@ CREATE VIEW a09 AS
 SELECT 'A09' AS indicator, e.importer AS subject, substr(at, 1, 4) AS period, 'unconfirmed_over_clock' AS quantity,
        CAST(count(*) AS TEXT) AS value, 'importer side' AS detail
 FROM certificates c INDEXED BY certificates_by_state CROSS JOIN exports e ON e.number = c.key
-WHERE c.state IN ('shipped', 'arrived', 'held') AND overdue
+WHERE c.state IN ('shipped', 'arrived', 'held') AND days_awaited > (SELECT confirmation_clock_days FROM parameters_now)
 GROUP BY e.importer, substr(at, 1, 4);
 
 -- A10: gaps in a series of certificate numbers. The exporter should be asked for the unused blank forms. A number

@@ -6,7 +6,8 @@
 -- certificate has one. Trade counts for the participants that the certificate names, even after one of them has merged.
 --
 -- A recorded certificate counts as an export on its issue date. The label 'partial' in a column `coverage` marks the
--- totals of a participant that was not connected for the whole period.
+-- totals of a participant that was not connected for the whole period. The column `days_awaited` is how long a
+-- connected importer has owed the receipt, and is otherwise 0.
 CREATE VIEW exports AS
 SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
        substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
@@ -15,9 +16,8 @@ SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
        state IN ('pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held') AS unconfirmed,
        CAST(julianday((SELECT clock FROM tables)) - julianday(shipped) AS INTEGER) AS days_since, origins,
        voucher AS vouched_by,
-       state IN ('shipped', 'arrived', 'held') AND importer NOT IN (SELECT code FROM partial_coverage WHERE unconnected)
-         AND CAST(julianday((SELECT clock FROM tables)) - julianday(awaited_since) AS INTEGER) >
-             (SELECT confirmation_clock_days FROM parameters_now) AS overdue
+       iif(state IN ('shipped', 'arrived', 'held') AND importer NOT IN (SELECT key FROM participants WHERE unconnected),
+           CAST(julianday((SELECT clock FROM tables)) - julianday(awaited_since) AS INTEGER), 0) AS days_awaited
 FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
@@ -116,7 +116,8 @@ FROM (
     SELECT partner, participant, quarter, NULL, NULL, NULL, certificates, centicarats, cents, 0, 0, 0
     FROM flows WHERE flow = 'import'
     UNION ALL
-    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, min(weight_centicarats, 1000000000000), overdue
+    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, min(weight_centicarats, 1000000000000),
+           days_awaited > (SELECT confirmation_clock_days FROM parameters_now)
     FROM exports WHERE unconfirmed
   )
 )
