@@ -106,7 +106,7 @@ Result<Signer> SignerChoice::office_with_role(const std::string& party, OfficeRo
   const auto& participants = genesis_.genesis->participants();
   const bool is_founder =
       std::ranges::any_of(participants, [&](const auto& one) { return one.code() == party && !one.unconnected(); });
-  if (!is_founder && wallet_.has_key(party))
+  if (!is_founder && !party.empty() && wallet_.has_key(party))
     return wallet_.only_key_of_kind(party, "body");  // The party joined after genesis.
   const auto office = first_office(genesis_, wallet_, party, role);
   return office ? wallet_.office(party, *office) : std::unexpected(office.error());
