@@ -154,6 +154,23 @@ test('a register records and confirms, but never confirms goods on hold', async 
   assert.doesNotMatch(await browser.text(), /Sign the certificates/);
 });
 
+test('a register neither repeats a voided record nor confirms a record that it contradicts', async () => {
+  const printed = {action: 'cert.record', issue_date: '2007-03-01', ...goods('50.00')};
+  office.send('IN', {...printed, number: 'NA-0000003', origins: ['NA']});
+  office.send('IN', {action: 'cert.void_record', number: 'NA-0000003-IN', cause: 'wrong number'});
+  office.send('IN', {...printed, number: 'NA-0000004', origins: ['AO']});
+  const file = join(network.home, 'later-imports.csv');
+  writeFileSync(file, [
+    'Certificate number,Exporter,Date of issue,Date of receipt,Country of origin,Carats,Value in US dollars,Parcels,HS code',
+    ...['NA-0000003', 'NA-0000004'].map(
+        (one) => `${one},Namibia,2007-03-01,2007-03-05,NA,50.00,${printed.usd},1,710231`)
+  ].join('\n'));
+  await browser.type('#register', file);
+  await browser.see('The record NA-0000003-IN had the same details and was voided.');
+  await browser.see('The issue date or the origins differ from the record NA-0000004-IN.');
+  assert.doesNotMatch(await browser.text(), /Sign the certificates/);
+});
+
 test('a re-export shows the origins of its sources, the importer’s ban, and the shares', async () => {
   await signIn('EC', 'root');
   await open('events/ban.impose/AO');

@@ -36,3 +36,34 @@ export async function excludeHeldRows(ledger: Ledger, rows: Row[]): Promise<void
     row.field = '';
   });
 }
+
+/// Marks the rows as faulty that would record a voided certificate again, for example in a second upload of a register.
+export async function excludeVoidedRows(ledger: Ledger, rows: Row[]): Promise<void> {
+  const recording = rows.filter(({record, fault}) => record && !fault);
+  if (recording.length === 0) return;
+  const voided = await ledger.query(
+      'certificates', {state: 'voided', importer: ledger.key?.party ?? '', wait_for: ledger.status.final_height});
+  await forEachConcurrently(recording, async (row) => {
+    const printed = row.record?.event ?? {};
+    for (const {number} of voided.filter((one) => one['printed_number'] === printed['number'])) {
+      const record = await ledger.record(`certificate/${number}`) ?? {};
+      if (['issue_date', 'carats', 'usd', 'parcels'].some((name) => record[name] !== printed[name])) continue;
+      if (originsText(record) === originsText(printed)) row.fault = translate('register_voided', {id: String(number)});
+    }
+  });
+}
+
+/// Marks the row as faulty if it confirms a recorded certificate, but `printed` states another issue date or other
+/// origins than the record. The row then describes another document, or one of the two has a typing error.
+export async function excludeContradictingRow(ledger: Ledger, row: Row, printed: Fields): Promise<void> {
+  const id = String(row.event['number']);
+  if (row.fault || row.onLedger || printedNumberOf(id) === id || !printed['issue_date']) return;
+  const record = await ledger.record(`certificate/${id}`) ?? {};
+  if (record['issue_date'] !== printed['issue_date'] || originsText(record) !== originsText(printed))
+    row.fault = translate('register_contradicts', {id});
+}
+
+/// Returns the known origins of a record or of `cert.record` in a form that can be compared.
+function originsText(fields: Fields): string {
+  return [...new Set((fields['origins'] ?? []) as string[])].sort().join();
+}

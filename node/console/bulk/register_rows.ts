@@ -9,7 +9,7 @@ import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
 import {isStatistics, Line} from './register_reading';
-import {excludeHeldRows, unrecordedRows} from './register_records';
+import {excludeContradictingRow, excludeHeldRows, excludeVoidedRows, unrecordedRows} from './register_records';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.
@@ -79,7 +79,9 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
     // An exporter that has been connected for long must have issued the certificate on the ledger.
     if (reason !== 'ALREADY_CONNECTED') Object.assign(unrecorded[at] as Row, {record, fault, field, reason, warnings});
   });
+  await excludeVoidedRows(ledger, unrecorded);
   await excludeHeldRows(ledger, imports);
+  await forEachConcurrently([...recordLines], ([row, {event}]) => excludeContradictingRow(ledger, row, event));
   return rows;
 }
 

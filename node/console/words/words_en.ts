@@ -514,6 +514,8 @@ export const english = {
   register_on_ledger: 'on the ledger already',
   register_records: 'Not on the ledger yet. This row first records the printed certificate.',
   register_held: 'The certificate is recorded, but the goods are held. Decide on its page. Cause: {cause}',
+  register_voided: 'The record {id} had the same details and was voided. Correct or remove the row.',
+  register_contradicts: 'The issue date or the origins differ from the record {id}. Correct the row or the record.',
   register_faults: 'Cannot be signed: {count}.',
   register_correct: 'Save them to correct',
   register_actor: 'This row is for somebody else to sign: {who}.',
