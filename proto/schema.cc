@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <unordered_map>
 #include <utility>
 
 #include "kimberlite/v1/all.pb.h"
@@ -79,9 +80,16 @@ std::span<const EventKind> event_kinds() {
 }
 
 const EventKind* event_kind_named(std::string_view name) {
-  const auto found = std::ranges::find_if(
-      event_kinds(), [name](const EventKind& kind) { return kind.name == name || kind.option->also() == name; });
-  return found == event_kinds().end() || name.empty() ? nullptr : &*found;
+  static const std::unordered_map<std::string_view, const EventKind*> kByName = [] {
+    std::unordered_map<std::string_view, const EventKind*> by_name;
+    for (const EventKind& kind : event_kinds()) {
+      by_name.emplace(kind.name, &kind);
+      if (!kind.option->also().empty()) by_name.emplace(kind.option->also(), &kind);
+    }
+    return by_name;
+  }();
+  const auto found = kByName.find(name);
+  return found == kByName.end() ? nullptr : found->second;
 }
 
 const EventKind* event_kind_of(const Descriptor& type) {

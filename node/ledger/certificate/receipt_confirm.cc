@@ -72,7 +72,7 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
 
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
-  if (is_unconnected(context, certificate.importer()))
+  if (context.signer.party() != certificate.importer() && is_unconnected(context, certificate.importer()))
     return fail(Reason::NOT_CONNECTED, "number",
                 concat({"the importer, ", certificate.importer(),
                         ", does not use this ledger. Record its import confirmation instead (event receipt.record)."}));
