@@ -190,8 +190,8 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   }
   await browser.see('Origin, from these sources: mixed: Angola, Namibia, unknown origin');
   assert.match(await textOf('#source-origins'), /bans these goods.*AO: Regulation 7/);
-  await fill({importer: 'Namibia', importer_trader: 'Côte & Fils'});
-  assert.match(await preview(), new RegExp(`${ours}[^]*COTE-FILS[^]*Angola\\s+Namibia`));
+  await fill({importer: 'Namibia', importer_trader: 'buyer-7'});
+  assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
   await browser.press('Sign');
   const shares = await textOf('#shares');
   assert.match(shares, /in proportion to weight[^]*Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00/);

@@ -72,15 +72,6 @@ export const isCertificateId = (text: string) => /^[A-Z]{2}-\d+$/.test(printedNu
 /// Returns the number within the id of a recorded certificate. Returns any other text unchanged.
 export const printedNumberOf = (id: string) => id.replace(/^([A-Z]{2}-\d{7,8})-[A-Z]{2}[2-9]?$/, '$1');
 
-const holderCodeLengthMax = 32;
-
-/// Converts a name such as "Côte & Fils" to the format of a trader's code: "COTE-FILS". Returns the name unchanged if
-/// it has no Latin letter and no digit.
-export function traderCode(name: string): string {
-  const words = capitals(name.normalize('NFKD').replace(/\p{M}/gu, '')).match(/[A-Z\d]+/g);
-  return words?.join('-').slice(0, holderCodeLengthMax).replace(/-$/, '') ?? name;
-}
-
 /// Normalises an HS code: "7102.31", "7102 31 00" and the national code "7102.31.00.10" become "710231". Restores the
 /// zero that spreadsheets drop from 7102.10.
 export function plainGoods(text: string): string {

@@ -1,5 +1,5 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
-import {plainCode, traderCode, typedList} from '../formats/codes';
+import {plainCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCount} from '../formats/values';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
@@ -380,9 +380,6 @@ function readEvent(
   }
   if (faults.length > 0) throw new ValidationErrors(faults);
   completeGoods(schema, inputs.map(([field]) => field), event);
-  // An importer that is not connected has no registered traders, so the user types the consignee's name.
-  if (event['importer_trader'] && unconnectedCodes.get(ledger)?.has(event['importer']))
-    event['importer_trader'] = traderCode(String(event['importer_trader']));
   return event;
 }
 

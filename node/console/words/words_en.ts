@@ -395,7 +395,7 @@ export const english = {
   country_signs: 'Signed for this country ({country}) by another participant: {who}.',
   country_unconnected: '{who}: not connected',
   importer_unconnected:
-      'This importer ({who}) does not use the ledger. Type any short name as the importing trader. You will record the import confirmation yourself.',
+      'This importer ({who}) does not use the ledger. Leave the importing trader empty, or give a pseudonym, never the company’s name. You will record the import confirmation yourself.',
   left_empty: '“{field}” was left empty.',
   sum: 'together {carats} carats, {usd} US dollars',
   typed_found: 'You began this on {time}, and did not sign it.',
