@@ -3,7 +3,7 @@
 // replays time, so that a motion can connect Angola.
 import assert from 'node:assert/strict';
 import {generateKeyPairSync} from 'node:crypto';
-import {writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
@@ -169,6 +169,13 @@ test('a register neither repeats a voided record nor confirms a record that it c
   await browser.see('The record NA-0000003-IN had the same details and was voided.');
   await browser.see('The issue date or the origins differ from the record NA-0000004-IN.');
   assert.doesNotMatch(await browser.text(), /Sign the certificates/);
+
+  const corrected = join(network.home, 'true-import.csv');
+  writeFileSync(corrected, readFileSync(file, 'utf8').split('\n').slice(0, 2).join('\n').replace('50.00', '60.00'));
+  await browser.type('#register', corrected);
+  await browser.press('Sign the certificates (1)');
+  await browser.see('Certificates: 1.');
+  assert.equal((await certificate('NA-0000003-IN2')).received_centicarats, 6000);
 });
 
 test('a re-export shows the origins of its sources, the importer’s ban, and the shares', async () => {

@@ -9,6 +9,13 @@ import {translate} from '../words/words';
 
 import type {Row} from './register_rows';
 
+/// Returns the records that the signer's participant has voided.
+export async function voidedRecords(ledger: Ledger): Promise<TableRow[]> {
+  await ledger.refresh();
+  return ledger.query(
+      'certificates', {state: 'voided', importer: ledger.key?.party ?? '', wait_for: ledger.status.final_height});
+}
+
 /// Returns the rows whose certificate is not on the ledger, and whose exporter may have issued it on paper.
 export async function unrecordedRows(ledger: Ledger, rows: Row[]): Promise<Row[]> {
   const unknown = rows.filter(({reason}) => reason === 'UNKNOWN_CERTIFICATE');
@@ -38,11 +45,8 @@ export async function excludeHeldRows(ledger: Ledger, rows: Row[]): Promise<void
 }
 
 /// Marks the rows as faulty that would record a voided certificate again, for example in a second upload of a register.
-export async function excludeVoidedRows(ledger: Ledger, rows: Row[]): Promise<void> {
+export async function excludeVoidedRows(ledger: Ledger, rows: Row[], voided: TableRow[]): Promise<void> {
   const recording = rows.filter(({record, fault}) => record && !fault);
-  if (recording.length === 0) return;
-  const voided = await ledger.query(
-      'certificates', {state: 'voided', importer: ledger.key?.party ?? '', wait_for: ledger.status.final_height});
   await forEachConcurrently(recording, async (row) => {
     const printed = row.record?.event ?? {};
     for (const {number} of voided.filter((one) => one['printed_number'] === printed['number'])) {

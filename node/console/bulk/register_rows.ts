@@ -9,7 +9,7 @@ import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
 import {isStatistics, Line} from './register_reading';
-import {excludeContradictingRow, excludeHeldRows, excludeVoidedRows, unrecordedRows} from './register_records';
+import {excludeContradictingRow, excludeHeldRows, excludeVoidedRows, unrecordedRows, voidedRecords} from './register_records';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.
@@ -72,6 +72,12 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
     if (record || fault) recordLines.set(rows[at] as Row, {line, event: record ?? {}, ...fault ? {fault} : {}});
   });
   const imports = [...recordLines.keys()];
+  const voided = imports.some(({reason}) => reason === 'WRONG_STATE') ? await voidedRecords(ledger) : [];
+  // A voided record must not block the true certificate, so such a row starts again from its printed number.
+  rows.forEach((row, at) => {
+    if (voided.some(({number, printed_number}) => printed_number && number === row.event['number']))
+      Object.assign(row, {event: lines[at]?.event, reason: 'UNKNOWN_CERTIFICATE'});
+  });
   const unrecorded = await unrecordedRows(ledger, imports);
   const records = await dryRunEvents(ledger, unrecorded.map((row) => recordLines.get(row) as Line), () => undefined);
   records.forEach((record, at) => {
@@ -79,7 +85,7 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
     // An exporter that has been connected for long must have issued the certificate on the ledger.
     if (reason !== 'ALREADY_CONNECTED') Object.assign(unrecorded[at] as Row, {record, fault, field, reason, warnings});
   });
-  await excludeVoidedRows(ledger, unrecorded);
+  await excludeVoidedRows(ledger, unrecorded, voided);
   await excludeHeldRows(ledger, imports);
   await forEachConcurrently([...recordLines], ([row, {event}]) => excludeContradictingRow(ledger, row, event));
   return rows;
