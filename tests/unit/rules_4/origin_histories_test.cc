@@ -114,7 +114,8 @@ class OriginHistory {
 
   bool mine() {
     const std::string exporter = below(2) == 0 ? "BW" : "ZA";
-    const v1::CertificateIssue issue = production(world, new_number(exporter), any_importer(), 1000 + below(9000));
+    const std::string importer = any_importer();
+    const v1::CertificateIssue issue = production(world, new_number(exporter), importer, 1000 + below(9000));
     if (!submit(exporter, issue)) return false;
     tags_[issue.number()] = {exporter};
     entered_[issue.number()] = issue.weight_centicarats();
@@ -123,7 +124,8 @@ class OriginHistory {
 
   bool record_one() {
     // The numbers repeat, so that some are presented twice.
-    const std::string number = certificate_number(one_of(kListedCodes), 9'000'000 + random_() % 6);
+    const std::string exporter = one_of(kListedCodes);
+    const std::string number = certificate_number(exporter, 9'000'000 + random_() % 6);
     const std::string importer = one_of(kConnectedCodes);
     const std::string first = one_of(kListedCodes);
     const std::string second = one_of(kListedCodes);
@@ -190,6 +192,7 @@ class OriginHistory {
       case 1:
         return by_either(hold(number)) || by_either(contest(number));
       case 2:
+        by_either(hold(number));
         return changes_weight(correct(number, weight + 20), weight + 20);
       case 3:
         return amend(record);
