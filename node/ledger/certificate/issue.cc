@@ -61,7 +61,7 @@ Result<void> check_importer(const Context& context, const v1::CertificateIssue& 
 
 /// Returns the origins that the event states, which are none for a mixed parcel without a list.
 Result<OriginSet> stated_origins(const v1::CertificateIssue& event) {
-  const OriginSet listed = listed_origins(event);
+  OriginSet listed = listed_origins(event);
   if (event.origin().empty()) return listed;
   if (listed.empty() || listed.single() == event.origin()) return OriginSet{{event.origin()}, false};
   return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
