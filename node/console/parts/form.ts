@@ -358,8 +358,7 @@ function followBasis(ledger: Ledger, form: HTMLElement, all: () => Fields): void
 }
 
 /// Returns the event that the inputs and the hidden presets describe. Throws ValidationErrors.
-function readEvent(
-    ledger: Ledger, schema: Schema, kind: EventKind, presets: Presets, inputs: [Field, Input][]): Fields {
+function readEvent(schema: Schema, kind: EventKind, presets: Presets, inputs: [Field, Input][]): Fields {
   const event: Fields = {action: kind.name};
   for (const name of presets.hidden ?? []) {
     const value = presets.values[name];
@@ -420,7 +419,7 @@ export function eventForm(
   const form: EventForm = {
     element,
     typed: () => Object.fromEntries(typed().filter(([name, value]) => JSON.stringify(value) !== first.get(name))),
-    read: () => readEvent(ledger, schema, kind, presets, inputs),
+    read: () => readEvent(schema, kind, presets, inputs),
     showErrors: (refusals) => {
       element.querySelectorAll('.fault').forEach((fault) => replace(fault));
       const places = [...element.querySelectorAll<HTMLElement>('.fault[data-field]')];

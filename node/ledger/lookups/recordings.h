@@ -11,7 +11,7 @@
 
 namespace kimberlite::ledger {
 
-/// The most records of one number by one importer, voided ones included. An id has room for one digit.
+/// The most records of one number by one importer, voided ones included. An id ends with at most one digit.
 inline constexpr int kRecordingsPerImporterMax = 9;
 
 /// Returns all records of the printed number, oldest first. The list is empty if there are none.
