@@ -4,7 +4,8 @@
 // All handlers except those for `cert.issue`, `cert.coapprove`, `cert.replace` and `incident.report` start with the
 // same checks: UNKNOWN_CERTIFICATE, the signer, the certificate's state, and then the amounts. If the wrong participant
 // signs, exporter events fail with SIGNER_NOT_AUTHORISED and importer events with NOT_IMPORTING_AUTHORITY. A key of the
-// right participant that lacks the role fails with SIGNER_NOT_AUTHORISED.
+// right participant that lacks the role fails with SIGNER_NOT_AUTHORISED. If one side is not connected, the other side
+// signs most of its events; see load_as_importer().
 //
 // Thread-safe: no state.
 #pragma once
@@ -60,7 +61,8 @@ Result<void> apply(Context& context, const v1::CertificateShip& event);
 /// Handles `cert.arrive`. Fails with WRONG_STATE unless the certificate is shipped or lost.
 Result<void> apply(Context& context, const v1::CertificateArrive& event);
 /// Handles `cert.correct`, by which the exporter corrects the declared amounts. Fails with WRONG_STATE,
-/// CORRECTION_NOT_ALLOWED (a re-export), CORRECTION_TOO_LARGE, BAD_AMOUNT, HS_NOT_ROUGH or HS_SUM_MISMATCH.
+/// CORRECTION_NOT_ALLOWED (a re-export or a recorded certificate), CORRECTION_TOO_LARGE, BAD_AMOUNT, HS_NOT_ROUGH or
+/// HS_SUM_MISMATCH.
 Result<void> apply(Context& context, const v1::CertificateCorrect& event);
 /// Handles `cert.lost` from the exporter or the importer. Fails with SIGNER_NOT_AUTHORISED or WRONG_STATE.
 Result<void> apply(Context& context, const v1::CertificateLost& event);
@@ -82,10 +84,10 @@ Result<void> apply(Context& context, const v1::SeizureForfeit& event);
 /// NOT_SHIPPED, WRONG_STATE or BAD_AMOUNT.
 Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event);
 /// Handles `receipt.confirm` from the importing office. Fails with UNKNOWN_CERTIFICATE, NOT_IMPORTING_AUTHORITY,
-/// SIGNER_NOT_AUTHORISED, ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_DATES, BAD_AMOUNT, EXCESS_OVER_TOLERANCE,
-/// ACKNOWLEDGEMENT_MISSING or IMPORTER_RULE. The last check applies if the trader has already confirmed the receipt and
-/// some of the goods have been re-exported. The event then fails with WRONG_STATE if the office's weight contradicts
-/// the trader's.
+/// SIGNER_NOT_AUTHORISED, NOT_CONNECTED, ALREADY_CONFIRMED, NOT_SHIPPED, WRONG_STATE, BAD_DATES, BAD_AMOUNT,
+/// EXCESS_OVER_TOLERANCE, ACKNOWLEDGEMENT_MISSING, DUPLICATE_NUMBER (presented twice, and no cause is given) or
+/// IMPORTER_RULE. If the trader has already confirmed the receipt and some of the goods have been re-exported, the
+/// event finally fails with WRONG_STATE if the office's weight contradicts the trader's.
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event);
 /// Handles `receipt.supplement`, which records the late arrival of goods that were missing from a confirmed shipment.
 /// Fails with MISSING_FIELD (no id), EXISTS_ALREADY (a repeated id), WRONG_STATE, BAD_AMOUNT or EXCESS_OVER_TOLERANCE.

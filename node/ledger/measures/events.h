@@ -42,8 +42,8 @@ Result<void> apply(Context& context, const v1::MeasureAmend& event);
 /// "renew:MEASURE").
 Result<void> apply(Context& context, const v1::MeasureRenew& event);
 /// Handles `ban.impose` and `ban.lift`, which record an import ban under a participant's own law. A ban does not affect
-/// goods that were shipped before it. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY (impose) or
-/// NOT_FOUND (lift).
+/// goods that were shipped before it. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, EXISTS_ALREADY or
+/// HS_NOT_ROUGH (impose), or NOT_FOUND (lift).
 Result<void> apply(Context& context, const v1::BanImpose& event);
 Result<void> apply(Context& context, const v1::BanLift& event);
 

@@ -46,7 +46,7 @@ void copy_printed_fields(const Event& event, v1::CertificateRecord& record) {
   *record.mutable_seals() = event.seals();
   record.set_importer_trader(event.importer_trader());
   record.set_scan_digest(event.scan_digest());
-  // A printed certificate has no shipment date. The end of its issue date is the earliest time that is certain.
+  // A printed certificate has no shipment date. Assume that the goods left at the end of the issue date.
   record.set_ship_day(event.issue_day());
   record.set_shipped_ms(std::min(record.issued_ms(), (std::int64_t{event.issue_day()} + 1) * kDayMs - 1));
   record.set_vouched_by(v1::VOUCHER_IMPORTER_ONLY);
