@@ -57,6 +57,9 @@ std::uint32_t parameter_since(std::string_view name) {
 
 Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, std::int64_t value) {
   const auto range = std::ranges::find(kRanges, name, &ParameterRange::name);
+  if (range == kRanges.end() && parameter_since(name) != 0)
+    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
+                "this parameter is fixed when a network is founded. To change it, found a new network.");
   if (range == kRanges.end()) {
     std::vector<std::string> names;
     for (const ParameterRange& known : kRanges) names.emplace_back(known.name);

@@ -22,7 +22,7 @@ struct ParameterRange {
   std::int32_t maximum{};
 };
 
-/// Returns the ranges of all parameters. A boolean parameter has the range 0 to 1.
+/// Returns the ranges of all parameters that a motion can change. A boolean parameter has the range 0 to 1.
 std::span<const ParameterRange> parameter_ranges();
 /// Returns the first rules version that has this parameter, or 0 if the name is unknown.
 std::uint32_t parameter_since(std::string_view name);

@@ -47,6 +47,11 @@ std::vector<EventKind> find_event_kinds() {
       if (field.since() > kind.since) kind.newer_fields.push_back(type.field(index));
       if (field.form() == v1::FieldOption::CERTIFICATE_NUMBER)
         kind.certificate_number_fields.push_back(type.field(index));
+      const Descriptor* entry = type.field(index)->message_type();
+      if (field.price() || (entry != nullptr && price_field_of(*entry) != nullptr))
+        kind.price_fields.push_back(type.field(index));
+      if (field.confidential_only()) kind.confidential_only_fields.push_back(type.field(index));
+      if (entry == v1::ConfidentialValue::descriptor()) kind.encrypted_value_field = type.field(index);
     }
     kinds.push_back(std::move(kind));
   };
@@ -124,6 +129,12 @@ const RecordKind* record_kind_of_key(std::string_view key) {
 
 const v1::FieldOption& field_option(const google::protobuf::FieldDescriptor& field) {
   return field.options().GetExtension(v1::is);
+}
+
+const google::protobuf::FieldDescriptor* price_field_of(const Descriptor& type) {
+  for (int index = 0; index < type.field_count(); ++index)
+    if (field_option(*type.field(index)).price()) return type.field(index);
+  return nullptr;
 }
 
 bool is_salt(const google::protobuf::FieldDescriptor& field) {

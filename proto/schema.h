@@ -28,6 +28,10 @@ struct EventKind {
   std::vector<const google::protobuf::FieldDescriptor*> newer_fields;  ///< fields that a later rules version added
   std::vector<const google::protobuf::FieldDescriptor*>
       certificate_number_fields;  ///< fields that hold certificate numbers
+  /// Fields with the option `price`, and lists whose entries have such a field.
+  std::vector<const google::protobuf::FieldDescriptor*> price_fields = {};
+  std::vector<const google::protobuf::FieldDescriptor*> confidential_only_fields = {};
+  const google::protobuf::FieldDescriptor* encrypted_value_field{};  ///< null if the event carries no encrypted value
 };
 
 /// Returns all event kinds: first those of rules version 1, in the order of their fields in v1::Event, then the others
@@ -57,6 +61,9 @@ const RecordKind* record_kind_of_key(std::string_view key);
 
 /// Returns the options that the schema declares for a field, or the defaults if it declares none.
 const v1::FieldOption& field_option(const google::protobuf::FieldDescriptor& field);
+
+/// Returns the field of a message type that has the option `price`, or null if there is none.
+const google::protobuf::FieldDescriptor* price_field_of(const google::protobuf::Descriptor& type);
 
 /// Returns true if the field is the salt of a record that is not public. Proofs can reveal the digest of such a record,
 /// and without a salt an outsider could guess the record's content by brute force. The salt is never shown in tables or

@@ -11,6 +11,9 @@
 
 namespace kimberlite {
 
+/// The largest value that a certificate can state: 16 digits, of which two are decimals.
+inline constexpr std::int64_t kValueMaxCents = 9'999'999'999'999'999;
+
 /// Parses "0", "1234.5" or "1234.50" into hundredths. Fails with BAD_AMOUNT for a sign, an exponent, thousands
 /// separators, leading zeros, a point without digits on both sides, more than two decimals, or more than 16 digits
 /// before the point.

@@ -143,6 +143,11 @@ namespace kimberlite {
   X(BALANCE_SPENT,                                                                                                     \
     "Wait until your write quota (the bytes that you may add to the log each day) has refilled, or open a motion to "  \
     "raise the network parameter daily_kilobytes.")                                                                    \
+  X(VALUE_NOT_ENCRYPTED, "This network keeps prices confidential. Use a client that encrypts the value.")              \
+  X(VIEWING_KEY, "Encrypt the value again, to the current viewing keys of the exporter and the importer.")             \
+  X(TOTAL_DIFFERS, "Let your own node compute the total and its proof again.")                                         \
+  X(TEXT_IS_CONFIDENTIAL, "Give only the digest of the text until the report is published.")                           \
+  X(NOT_CONFIDENTIAL, "This is possible only on a network that was founded with confidential values.")                 \
   /* service */                                                                                                        \
   X(OVERLOADED, "The node is busy. Try again in a moment.")                                                            \
   X(UNAVAILABLE, "Try again later, or use another node.")                                                              \

@@ -10,6 +10,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/utf8.h"
+#include "proto/confidential/viewing_key.h"
 #include "proto/digest.h"
 #include "proto/ed25519.h"
 #include "proto/parameters.h"
@@ -165,6 +166,12 @@ class Checker {
       require(value >= range.minimum && value <= range.maximum, "parameters." + std::string(range.name),
               "must be from " + std::to_string(range.minimum) + " to " + std::to_string(range.maximum));
     }
+    require(
+        !genesis_.parameters().has_confidential_values() || genesis_.rules() >= parameter_since("confidential_values"),
+        "parameters.confidential_values", "requires rules version 4 or later");
+    for (int i = 0; i < genesis_.participants_size(); ++i)
+      require(genesis_.participants(i).viewing_key().empty() || genesis_.parameters().confidential_values(),
+              at("participants", i) + ".viewing_key", "must be omitted unless parameters.confidential_values is true");
   }
 
   void check_participant(const std::string& path, const v1::GenesisParticipant& participant) {
@@ -186,6 +193,11 @@ class Checker {
       check_holder(path + "." + at("traders", i), participant.traders(i));
     if (!participant.node_key().empty()) check_key(participant.node_key(), path + ".node_key");
     if (!participant.next_root_digest().empty()) check_key(participant.next_root_digest(), path + ".next_root_digest");
+    if (const std::string& key = participant.viewing_key(); !key.empty()) {
+      check_key(key, path + ".viewing_key");
+      require(key.size() != kViewingKeyBytes || is_viewing_public_key(key), path + ".viewing_key",
+              "must be an X25519 public key to which values can be encrypted");
+    }
     if (!participant.node_address().empty()) {
       require(!participant.node_key().empty(), path + ".node_address", "must be omitted when there is no node_key");
       require(is_host_port(participant.node_address()), path + ".node_address", "must have the form HOST:PORT");
@@ -198,7 +210,7 @@ class Checker {
             "requires rules version 4 or later");
     const bool has_no_keys = participant.root_key().empty() && participant.node_key().empty() &&
                              participant.next_root_digest().empty() && participant.bodies().empty() &&
-                             participant.traders().empty();
+                             participant.traders().empty() && participant.viewing_key().empty();
     require(has_no_keys && participant.node_address().empty() && participant.receipt_policies().empty(), path,
             "a participant that is not connected must have no keys, node, offices, traders or receipt policy");
   }
