@@ -9,6 +9,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/legacy/handlers.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/key_proofs.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/motions/proposals.h"
@@ -97,6 +98,7 @@ Result<void> apply_event(Context& context, const EventContent& event) {
 }
 
 Result<void> run_handler(Context& context, const EventContent& event, const Decision* decision) {
+  TRY(check_confidentiality(context, event));
   context.decision = decision;
   Result<void> applied = find_handler(context, *event.kind->type).apply(context, *event.message);
   context.decision = nullptr;

@@ -144,6 +144,16 @@ void put_validators(GenesisWriter& writer, const GenesisDocument& document) {
   writer.put(key_of<v1::ValidatorsRecord>(), record);
 }
 
+void put_viewing_key(GenesisWriter& writer, const v1::GenesisParticipant& participant, std::int64_t genesis_time_ms) {
+  if (participant.viewing_key().empty()) return;
+  v1::ViewingKeyRecord record;
+  record.set_participant(participant.code());
+  record.set_serial(1);
+  record.set_public_key(participant.viewing_key());
+  record.set_from_ms(genesis_time_ms);
+  writer.put(key_of<v1::ViewingKeyRecord>(participant.code()), record);
+}
+
 void put_observer(GenesisWriter& writer, const v1::GenesisObserver& observer) {
   v1::ObserverRecord record;
   record.set_code(observer.code());
@@ -208,6 +218,7 @@ StateChanges genesis_state(const GenesisDocument& document) {
   put_plain_key(writer, genesis.sanctions_key(), v1::KEY_KIND_SANCTIONS, std::string(kSecurityCouncil));
   for (const v1::GenesisParticipant& participant : genesis.participants()) {
     put_participant(writer, participant);
+    put_viewing_key(writer, participant, genesis.genesis_time_ms());
     if (has_feature(genesis.rules(), RulesFeature::kTraderRegistry)) put_traders(writer, participant);
   }
   put_validators(writer, document);

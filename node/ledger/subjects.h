@@ -22,6 +22,7 @@
   SUBJECT(kMeetings)                 \
   SUBJECT(kParameters)               \
   SUBJECT(kReports)                  \
+  SUBJECT(kValues)                   \
   SUBJECT(kReviews)                  \
   SUBJECT(kPlans)                    \
   SUBJECT(kAssistance)               \

@@ -6,6 +6,8 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -47,8 +49,8 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
                         " ct. Check the weight. If the difference really is this large, the importing office must ",
                         "refuse the goods."}));
   TRY(require_weight(event.weight_centicarats()));
-  TRY(require_value(event.value_cents()));
-  TRY(require_line_amounts(event.hs_lines()));
+  if (!has_confidential_values(context)) TRY(require_value(event.value_cents()));
+  TRY(require_line_amounts(context, event.hs_lines()));
   return require_lines_add_up(event.hs_lines(), event.weight_centicarats(), event.value_cents());
 }
 
@@ -63,6 +65,7 @@ Result<void> apply(Context& context, const v1::CertificateCorrect& event) {
   certificate.set_weight_centicarats(event.weight_centicarats());
   certificate.set_value_cents(event.value_cents());
   *certificate.mutable_hs_lines() = event.hs_lines();
+  TRY(declare_value(context, certificate, event.number(), event.encrypted_value()));
   store_certificate(context, certificate, event.cause());
   return {};
 }

@@ -20,6 +20,7 @@
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
@@ -171,7 +172,8 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_exporter(context, event));
   TRY(check_number(context, event));
   TRY(check_importer(context, event));
-  TRY(require_declared_amounts(event.weight_centicarats(), event.value_cents(), event.parcels(), event.hs_lines()));
+  TRY(require_declared_amounts(context, event.weight_centicarats(), event.value_cents(), event.parcels(),
+                               event.hs_lines()));
   const std::int32_t late_days = event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day());
   if (auto dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days); !dates) {
     const bool is_late = dates.error().field == "issue_day" && event.issue_day() < today(context);
@@ -185,6 +187,7 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_traders(context, event));
 
   v1::CertificateRecord record = record_of(context, event);
+  TRY(declare_value(context, record, event.number(), event.encrypted_value()));
   if (context.has(RulesFeature::kOriginSets)) set_origins(record, origins);
   TRY(require_allowed_on_day(context, event.issue_day(), "issue_day", [&](const Context& then) -> Result<void> {
     TRY(require_may_trade(then, record));

@@ -7,7 +7,9 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"
 
@@ -43,7 +45,8 @@ Result<void> require_importing_trader(const Context& context, const v1::Certific
 }
 
 Result<void> require_valid_figures(const Context& context, const ReceivedFigures& figures) {
-  if (context.has(RulesFeature::kReceiptNeedsValueAndParcels) && (figures.value_cents == 0 || figures.parcels == 0))
+  const bool lacks_value = figures.value_cents == 0 && !has_confidential_values(context);
+  if (context.has(RulesFeature::kReceiptNeedsValueAndParcels) && (lacks_value || figures.parcels == 0))
     return fail(Reason::BAD_AMOUNT, figures.parcels == 0 ? "parcels" : "value_cents",
                 "a receipt must give the number of parcels received and their value, both greater than 0");
   TRY(require_weight(figures.weight_centicarats));
@@ -86,6 +89,8 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
     certificate.set_receipt_day(figures.day != 0 ? figures.day : std::max(today(context), certificate.ship_day()));
   certificate.set_received_centicarats(figures.weight_centicarats);
   certificate.set_received_value_cents(figures.value_cents);
+  set_received_value(certificate,
+                     figures.encrypted_value != nullptr ? *figures.encrypted_value : certificate.declared_value());
   certificate.set_received_parcels(figures.parcels);
   certificate.set_receiving_body(std::string(office));
   if (context.has(RulesFeature::kUnconnectedParticipants)) certificate.set_receipt_vouched_by(v1::VOUCHER_IMPORTER);
@@ -97,6 +102,7 @@ void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.clear_receipt_day();
   certificate.clear_received_centicarats();
   certificate.clear_received_value_cents();
+  withdraw_received_values(certificate);
   certificate.clear_received_parcels();
   certificate.clear_receipt_vouched_by();
   certificate.clear_receipt_digest();

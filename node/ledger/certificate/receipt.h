@@ -17,6 +17,8 @@ struct ReceivedFigures {
   std::int64_t value_cents{};
   std::uint32_t parcels{};
   std::int32_t day{};  ///< The local date of the receipt, in days since 1970-01-01, or 0 if none is stated.
+  /// The value on a network with confidential values. If it is null, the receipt takes the declared value.
+  const v1::ConfidentialValue* encrypted_value{};
 };
 
 /// Returns true if receipt of the goods is confirmed, whether the shipment was complete or not.

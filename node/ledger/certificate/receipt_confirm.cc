@@ -11,6 +11,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -81,8 +82,10 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   // The importer's date can be behind the exporter's.
   const std::int32_t earliest_day = certificate.issue_day() - context.network.parameters().issue_date_slack_days();
   TRY(local_day(context, {event.receipt_day(), !event.late_cause().empty(), "receipt_day"}, earliest_day));
-  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day()};
+  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day(),
+                                &event.encrypted_value()};
   TRY(require_valid_figures(context, figures));
+  TRY(check_received_value(context, certificate, event.encrypted_value()));
   TRY(require_no_excess(context, certificate, figures.weight_centicarats));
   TRY(require_acknowledgement(context, certificate, event));
   if (certificate.presented_twice() && event.cause().empty())

@@ -14,6 +14,7 @@
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/values/totals.h"
 #include "proto/base/formats.h"
 #include "proto/digest.h"
 #include "proto/schema.h"
@@ -118,6 +119,7 @@ void store_certificate(Context& context, v1::CertificateRecord& certificate, std
   line.set_cause(std::string(cause));
   line.set_on_behalf_of(on_behalf_of.empty() ? represented_side(context, certificate) : std::string(on_behalf_of));
   line.set_envelope_id(std::string(context.envelope_id.view()));
+  book_values(context, certificate);
   context.transaction.store(key_of<v1::CertificateRecord>(certificate.number()), certificate);
 }
 

@@ -37,8 +37,8 @@ std::string_view state_name(v1::CertificateState state);
 /// Returns the name of a state as users see it, such as "shipped".
 std::string state_label(v1::CertificateState state);
 
-/// Appends the current event to the certificate's history and stores the certificate. `on_behalf_of` names the
-/// unconnected participant whose act the event reports. Omit it if one side signs an event of the other side.
+/// Appends the current event to the certificate's history, books its encrypted values, and stores it. `on_behalf_of`
+/// names the unconnected participant whose act the event reports. Omit it if one side signs an event of the other side.
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {},
                        std::string_view on_behalf_of = {});
 

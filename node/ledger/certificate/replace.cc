@@ -1,5 +1,5 @@
-// The event handler that replaces a lost certificate. The new certificate takes over the weight, the sources and the
-// shipment date, so that the shipment counts only once in the statistics.
+// The event handler that replaces a lost certificate. The new certificate takes over the weight, the sources, the
+// shipment date and the bookings, so that the shipment counts only once in the statistics.
 #include <string>
 #include <utility>
 
@@ -57,6 +57,7 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
 
   lost.set_state(v1::CERTIFICATE_STATE_REPLACED);
   lost.clear_sources();
+  lost.clear_bookings();
   lost.set_replaced_by(event.number());
   store_certificate(context, lost);
   return {};

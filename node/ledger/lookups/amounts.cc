@@ -6,6 +6,7 @@
 #include <string>
 
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -22,6 +23,12 @@ Result<void> require_between(std::int64_t amount, std::int64_t low, std::int64_t
 
 std::string line_field(int index, std::string_view field) {
   return concat({"hs_lines[", std::to_string(index), "].", field});
+}
+
+Result<void> require_line_value(const HsLines& lines, int index) {
+  const std::int64_t cents = lines[index].value_cents();
+  // The field's path is built only for an error.
+  return cents > 0 && cents <= kValueMaxCents ? Result<void>() : require_value(cents, line_field(index, "value_cents"));
 }
 
 Result<void> require_rough_once(const HsLines& lines) {
@@ -80,25 +87,30 @@ Result<void> require_rough_code(std::string_view code, std::string_view field) {
   return fail(Reason::HS_NOT_ROUGH, std::string(field), concat({code, " is not an HS code for rough diamonds"}));
 }
 
-Result<void> require_declared_amounts(std::int64_t weight_centicarats, std::int64_t value_cents, std::uint32_t parcels,
-                                      const HsLines& lines) {
+Result<void> require_declared_amounts(const Context& context, std::int64_t weight_centicarats, std::int64_t value_cents,
+                                      std::uint32_t parcels, const HsLines& lines) {
   TRY(require_weight(weight_centicarats));
-  TRY(require_value(value_cents));
+  if (!has_confidential_values(context)) TRY(require_value(value_cents));
   if (parcels < 1) return fail(Reason::BAD_AMOUNT, "parcels", "a shipment must have at least one parcel");
   TRY(require_received_parcels(parcels));
-  TRY(require_line_amounts(lines));
+  TRY(require_line_amounts(context, lines));
   return require_lines_add_up(lines, weight_centicarats, value_cents);
 }
 
-Result<void> require_line_amounts(const HsLines& lines) {
+Result<void> require_line_amounts(const Context& context, const HsLines& lines) {
   for (int index = 0; index < lines.size(); ++index) {
     const v1::HsLine& line = lines[index];
     if (line.weight_centicarats() <= 0 || line.weight_centicarats() > kWeightMaxCenticarats)
       return require_weight(line.weight_centicarats(), line_field(index, "weight_centicarats"));
-    if (line.value_cents() <= 0 || line.value_cents() > kValueMaxCents)
-      return require_value(line.value_cents(), line_field(index, "value_cents"));
+    if (!has_confidential_values(context)) TRY(require_line_value(lines, index));
   }
   return {};
+}
+
+Result<void> require_declared_values(std::int64_t value_cents, const HsLines& lines) {
+  TRY(require_value(value_cents));
+  for (int index = 0; index < lines.size(); ++index) TRY(require_line_value(lines, index));
+  return require_sum(lines, &v1::HsLine::value_cents, value_cents, "US dollars");
 }
 
 Result<void> require_lines_add_up(const HsLines& lines, std::int64_t weight_centicarats, std::int64_t value_cents) {

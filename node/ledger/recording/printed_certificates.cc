@@ -23,6 +23,7 @@
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -96,7 +97,8 @@ Result<void> check_printed_dates(const Context& context, const v1::CertificateRe
 
 /// Applies those checks of `cert.issue` that the printed certificate allows, for its issue date.
 Result<void> check_printed_fields(const Context& context, const v1::CertificateRecord& record) {
-  TRY(require_declared_amounts(record.weight_centicarats(), record.value_cents(), record.parcels(), record.hs_lines()));
+  TRY(require_declared_amounts(context, record.weight_centicarats(), record.value_cents(), record.parcels(),
+                               record.hs_lines()));
   TRY(check_printed_dates(context, record));
   const auto on_issue_day = [&](const std::function<Result<void>(const Context&)>& check) {
     return require_allowed_during(context, record.issue_day(), "issue_day", check);
@@ -211,6 +213,7 @@ Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) 
   record.set_revision(1);
   copy_printed_fields(event, record);
   TRY(check_printed_fields(context, record));
+  TRY(declare_value(context, record, event.number(), event.encrypted_value()));
 
   v1::RecordingsRecord recordings = recordings_of(context.transaction, event.number());
   const std::vector<v1::CertificateRecord> in_use = certificates_in_use(context, event.number());
@@ -243,6 +246,7 @@ Result<void> apply(Context& context, const v1::CertificateAmendRecord& event) {
   if (record.late_cause().empty() && record.expiry_day() < day_of(TimeMs{record.issued_ms()}))
     record.set_late_cause(event.cause());
   TRY(check_printed_fields(context, record));
+  TRY(declare_value(context, record, event.number(), event.encrypted_value()));
 
   record.set_revision(before.revision() + 1);
   undo_receipt(record);

@@ -7,6 +7,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -36,8 +37,10 @@ Result<void> apply(Context& context, const v1::ReceiptRecordPrinted& event) {
                         ", uses this ledger, so only it can confirm the receipt. Ask its importing office."}));
   TRY(require_state(context, certificate));
   TRY(check_printed_receipt_day(context, certificate, event.receipt_day()));
-  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day()};
+  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day(),
+                                &event.encrypted_value()};
   TRY(require_valid_figures(context, figures));
+  TRY(check_received_value(context, certificate, event.encrypted_value()));
   TRY(require_no_excess(context, certificate, figures.weight_centicarats));
 
   confirm_with(context, certificate, figures, context.signer.holder());

@@ -46,4 +46,14 @@ TimeMs end_of_period(std::string_view period) {
   return first_of_month(std::stoi(std::string(period.substr(0, 4))), months + 1);
 }
 
+std::string quarter_of(std::int32_t day) {
+  const std::string date = format_date(day);
+  const int month = (date[5] - '0') * 10 + (date[6] - '0');
+  return date.substr(0, 4) + 'Q' + static_cast<char>('0' + (month + 2) / 3);
+}
+
+std::string next_quarter(std::string_view quarter) {
+  return quarter_of(day_of(end_of_period(quarter)));
+}
+
 }  // namespace kimberlite::ledger

@@ -5,7 +5,9 @@
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
+#include "proto/digest.h"
 #include "proto/schema.h"
+#include "proto/strict.h"
 
 namespace kimberlite::ledger {
 
@@ -25,6 +27,12 @@ Result<void> check_state(const v1::ReviewRecord& record, v1::ReviewState wanted)
 Result<void> require_root_of(const Context& context, std::string_view participant) {
   if (signed_by_root_of(context, participant)) return {};
   return refuse_signer(context.signer, concat({"the root key of ", participant}));
+}
+
+std::string digest_of_findings(const google::protobuf::RepeatedPtrField<v1::Finding>& findings, std::string_view salt) {
+  v1::ReviewReport report;
+  *report.mutable_findings() = findings;
+  return std::string(sha256(salt, serialize_canonical(report)).view());
 }
 
 void store(Context& context, const v1::ReviewRecord& record) {

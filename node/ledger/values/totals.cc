@@ -1,0 +1,149 @@
+#include "node/ledger/values/totals.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "node/ledger/concat.h"
+#include "node/ledger/reports/period.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+#include "proto/confidential/commitment.h"
+#include "proto/parameter_defaults.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+/// Books one side of one certificate.
+class SideBooks {
+ public:
+  SideBooks(Context& context, v1::CertificateRecord& certificate, v1::TradeFlow flow)
+      : context_(context), certificate_(certificate), flow_(flow) {}
+
+  /// Reverses the bookings that no longer match one of `values`, and books the values that have no booking.
+  void reconcile(std::vector<const v1::ConfidentialValue*> values) {
+    auto& bookings = *certificate_.mutable_bookings();
+    for (auto booking = bookings.begin(); booking != bookings.end();) {
+      if (booking->flow() != flow_ || !booking->reversed_period().empty() || take_match(*booking, values)) {
+        ++booking;
+      } else if (is_open(booking->period())) {
+        post(*booking, booking->period(), Posting::kErase);
+        booking = bookings.erase(booking);
+      } else {
+        booking->set_reversed_period(current_quarter());
+        post(*booking, booking->reversed_period(), Posting::kReverse);
+        ++booking;
+      }
+    }
+    for (const v1::ConfidentialValue* value : values) {
+      v1::Booking& booking = *bookings.Add();
+      booking.set_flow(flow_);
+      std::string stated = stated_quarter();
+      booking.set_period(is_open(stated) ? std::move(stated) : current_quarter());
+      booking.set_commitment(value->commitment());
+      booking.set_omitted(lacks_box(*value));
+      post(booking, booking.period(), Posting::kAdd);
+    }
+  }
+
+ private:
+  enum class Posting : std::uint8_t {
+    kAdd,
+    kErase,    ///< Undoes kAdd in the same quarter, as if it had not happened.
+    kReverse,  ///< Subtracts a value that was added to an earlier quarter.
+  };
+
+  [[nodiscard]] bool is_export() const { return flow_ == v1::TRADE_FLOW_EXPORT; }
+  [[nodiscard]] const std::string& participant() const {
+    return is_export() ? certificate_.exporter() : certificate_.importer();
+  }
+  [[nodiscard]] bool lacks_box(const v1::ConfidentialValue& value) const {
+    return (is_export() ? value.exporter_box() : value.importer_box()).empty();
+  }
+  [[nodiscard]] std::string current_quarter() const { return quarter_of(day_of(context_.now)); }
+  /// Returns the quarter in which the statistics count the goods.
+  [[nodiscard]] std::string stated_quarter() const {
+    return quarter_of(is_export() ? certificate_.ship_day() : certificate_.receipt_day());
+  }
+
+  /// A motion can lengthen the time for late entries, which must not reopen a quarter that is proven.
+  [[nodiscard]] bool is_open(const std::string& quarter) const {
+    if (quarter >= current_quarter()) return true;
+    return context_.now < closing_time(context_, quarter) &&
+           !load_total(context_, participant(), flow_, quarter).proven();
+  }
+
+  /// Removes the booking's value from `values` and returns true, if the booking can stay as it is. A booking moves if
+  /// the date of the goods has moved between two open quarters.
+  bool take_match(const v1::Booking& booking, std::vector<const v1::ConfidentialValue*>& values) const {
+    const auto match = std::ranges::find_if(values, [&](const v1::ConfidentialValue* value) {
+      return value->commitment() == booking.commitment() && lacks_box(*value) == booking.omitted();
+    });
+    if (match == values.end()) return false;
+    if (const std::string stated = stated_quarter();
+        stated != booking.period() && is_open(stated) && is_open(booking.period()))
+      return false;
+    values.erase(match);
+    return true;
+  }
+
+  void post(const v1::Booking& booking, const std::string& quarter, Posting posting) {
+    v1::TotalRecord total = load_total(context_, participant(), flow_, quarter);
+    const auto counted = [posting](std::uint32_t count) { return posting == Posting::kErase ? count - 1 : count + 1; };
+    if (booking.omitted()) {
+      total.set_omitted_entries(counted(total.omitted_entries()));
+    } else {
+      total.set_commitment(posting == Posting::kAdd ? add_commitments(total.commitment(), booking.commitment())
+                                                    : subtract_commitments(total.commitment(), booking.commitment()));
+      total.set_entries(counted(total.entries()));
+      if (!certificate_.printed_number().empty()) total.set_recorded_entries(counted(total.recorded_entries()));
+    }
+    store_total(context_, total);
+  }
+
+  Context& context_;
+  v1::CertificateRecord& certificate_;
+  const v1::TradeFlow flow_;
+};
+
+}  // namespace
+
+std::string total_id(std::string_view participant, v1::TradeFlow flow, std::string_view quarter) {
+  return concat({participant, flow == v1::TRADE_FLOW_EXPORT ? "-export-" : "-import-", quarter});
+}
+
+v1::TotalRecord load_total(const Context& context, const std::string& participant, v1::TradeFlow flow,
+                           const std::string& quarter) {
+  if (auto stored = context.transaction.find<v1::TotalRecord>(total_id(participant, flow, quarter)))
+    return *std::move(stored);
+  v1::TotalRecord total;
+  total.set_participant(participant);
+  total.set_flow(flow);
+  total.set_period(quarter);
+  return total;
+}
+
+void store_total(Context& context, const v1::TotalRecord& total) {
+  context.transaction.store(key_of<v1::TotalRecord>(total_id(total.participant(), total.flow(), total.period())),
+                            total);
+}
+
+TimeMs closing_time(const Context& context, std::string_view quarter) {
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int32_t days = parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;
+  return TimeMs{end_of_period(quarter).value + days * kDayMs};
+}
+
+void book_values(Context& context, v1::CertificateRecord& certificate) {
+  if (!certificate.has_declared_value()) return;
+  std::vector<const v1::ConfidentialValue*> exported;
+  if (certificate.shipped_ms() != 0 && certificate.state() != v1::CERTIFICATE_STATE_REPLACED)
+    exported.push_back(&certificate.declared_value());
+  SideBooks(context, certificate, v1::TRADE_FLOW_EXPORT).reconcile(std::move(exported));
+  std::vector<const v1::ConfidentialValue*> imported;
+  for (const v1::ConfidentialValue& value : certificate.received_values()) imported.push_back(&value);
+  SideBooks(context, certificate, v1::TRADE_FLOW_IMPORT).reconcile(std::move(imported));
+}
+
+}  // namespace kimberlite::ledger

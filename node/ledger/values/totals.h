@@ -1,0 +1,30 @@
+// Keeps each participant's encrypted totals for exports and imports, by quarter. A quarter closes `late_entry_days`
+// after its end. Its total then never changes: later entries and corrections go to the current quarter. Thread-safe: no
+// state.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/confidential.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/context.h"
+
+namespace kimberlite::ledger {
+
+/// Returns the id of a TotalRecord or ProvenTotalRecord, such as "BW-export-2007Q1".
+std::string total_id(std::string_view participant, v1::TradeFlow flow, std::string_view quarter);
+/// Returns a quarter's total, which has no entries if nothing has been booked.
+v1::TotalRecord load_total(const Context& context, const std::string& participant, v1::TradeFlow flow,
+                           const std::string& quarter);
+void store_total(Context& context, const v1::TotalRecord& total);
+
+/// Returns the time at which a quarter closes under the current parameters. REQUIRES: the quarter is valid.
+TimeMs closing_time(const Context& context, std::string_view quarter);
+
+/// Brings the certificate's bookings and the totals in line with its values. The exporter's total contains the declared
+/// value of a shipped certificate, and the importer's contains the received values. Does nothing if the certificate's
+/// values are plaintext.
+void book_values(Context& context, v1::CertificateRecord& certificate);
+
+}  // namespace kimberlite::ledger
