@@ -1,11 +1,11 @@
 // The trade statistics page: bar charts, a map and anomalies for the selected participant and year, with links to the
 // underlying tables. The selection is kept in the URL.
-import {showAnomalies} from '../parts/anomalies';
-import {bars, Figure} from '../parts/chart';
+import {showAnomalies} from '../charts/anomalies';
+import {bars, Figure} from '../charts/chart';
+import {Flow, flowMap, mapLines} from '../charts/map';
 import {hasPartialTotals} from '../parts/connection';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
-import {Flow, flowMap, mapLines} from '../parts/map';
 import {redraw} from '../parts/router';
 import {csvButton} from '../parts/table_view';
 import {count, language, moment, participantName, periodName, translate, translateName} from '../words/words';

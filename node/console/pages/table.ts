@@ -1,6 +1,6 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
 // See deploy/manual/reference/tables.md.
-import {figureColumns} from '../parts/anomalies';
+import {figureColumns} from '../charts/anomalies';
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';

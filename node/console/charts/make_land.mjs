@@ -1,7 +1,7 @@
 // Generates land.ts, the map's land outlines, from the Natural Earth data (public domain) in the world-atlas package:
 //
 //   npm pack world-atlas@2.0.2 && tar xf world-atlas-2.0.2.tgz
-//   node node/console/parts/make_land.mjs package/land-110m.json > node/console/parts/land.ts
+//   node node/console/charts/make_land.mjs package/land-110m.json > node/console/charts/land.ts
 //
 // The result is checked in, so that the build does not need the npm registry.
 import {readFileSync} from 'node:fs';

@@ -1,7 +1,7 @@
 // Draws trade flows between participants on a world map.
+import {h, svg} from '../parts/dom';
 import {count} from '../words/words';
 
-import {h, svg} from './dom';
 import {land} from './land';
 
 /// Approximate centre of each country, as [latitude, longitude] in degrees.

@@ -1,7 +1,6 @@
 // Bar charts. Each chart is an HTML table that shows the number next to its bar.
+import {Child, h, svg} from '../parts/dom';
 import {count} from '../words/words';
-
-import {Child, h, svg} from './dom';
 
 /// A bar's label and value.
 export type Figure = [Child, number];

@@ -1,10 +1,9 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
 import {isCertificateId} from '../formats/codes';
+import {certificateLink} from '../parts/certificate_link';
+import {Child, h, link, replace} from '../parts/dom';
+import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
 import {count, periodName, translate, translateMessage, translateName} from '../words/words';
-
-import {certificateLink} from './certificate_link';
-import {Child, h, link, replace} from './dom';
-import {Ledger, Query, Refusal, Row, tablePage} from './ledger';
 
 const levels = ['urgent', 'ask', 'watch'];
 const linesShown = 12;
