@@ -34,7 +34,7 @@ export function decodeEvent(schema: Schema, bytes: Uint8Array): Fields {
 }
 
 /// Formats hundredths as a decimal: 800 becomes "8.00".
-function amountOf(value: bigint): string {
+export function amountOf(value: bigint): string {
   const digits = String(value < 0n ? -value : value).padStart(3, '0');
   return `${value < 0n ? '-' : ''}${digits.slice(0, -2)}.${digits.slice(-2)}`;
 }

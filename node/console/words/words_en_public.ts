@@ -69,6 +69,7 @@ export const publicEnglish = {
   received: 'received',
   carats: 'carats',
   usd: 'US dollars',
+  confidential_known: 'Confidential: known to {parties}',
   history: 'What happened',
   receipt: 'A receipt for your bank',
 
