@@ -9,6 +9,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/home/files.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/network/genesis_review.h"
 #include "cli/network/network_ports.h"
 #include "cli/network/network_template.h"
@@ -39,6 +40,7 @@ struct NewOptions {
   std::optional<std::uint16_t> base_port;
   std::optional<std::uint32_t> rules;
   bool unconnected = false;
+  bool confidential = false;
 };
 
 /// The rules version of a network if neither the options nor the template state one.
@@ -66,14 +68,15 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
     json::array nodes;
     for (const auto& node : network.client.nodes)
       nodes.push_back(json::object{{"participant", node.name}, {"grpc", node.grpc}, {"http", node.http}});
-    context.out << json::object{{"folder", options.out},
-                                {"network_name", genesis.network_name()},
-                                {"chain_id", network.genesis.chain_id.hex()},
-                                {"participants", genesis.participants_size()},
-                                {"unconnected", unconnected},
-                                {"keys", network.keys},
-                                {"nodes", std::move(nodes)}}
-                << '\n';
+    json::object result{{"folder", options.out},
+                        {"network_name", genesis.network_name()},
+                        {"chain_id", network.genesis.chain_id.hex()},
+                        {"participants", genesis.participants_size()},
+                        {"unconnected", unconnected},
+                        {"keys", network.keys},
+                        {"nodes", std::move(nodes)}};
+    if (has_confidential_values(genesis)) result["confidential_values"] = true;
+    context.out << result << '\n';
     return;
   }
   FieldList fields;
@@ -86,6 +89,8 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
                             (unconnected == 0 ? "" : " (" + std::to_string(unconnected) + " not connected)") + ", " +
                             counted(genesis.observers_size(), "observer"));
   fields.add("keys", format_count(network.keys) + " in " + options.out + "/keys");
+  if (has_confidential_values(genesis))
+    fields.add("values", "confidential; the viewing keys are in " + home_viewing_keys(options.out).string());
   fields.print(context.out);
   context.out << '\n';
   Table table({"node", "gRPC", "HTTP", "start command"});
@@ -105,6 +110,10 @@ ExitCode make_network(const Context& context, const NewOptions& options, Unstate
   if (unstated == UnstatedRules::kNewest)
     if (const auto chosen = choose_rules_version(*wanted, options.rules); !chosen)
       return context.report(chosen.error(), ExitCode::kUsage);
+  if (options.confidential)
+    if (const auto required = require_confidential_values(*wanted); !required)
+      return context.report(required.error(), ExitCode::kUsage);
+  apply_confidential_default(*wanted->genesis);
   if (!options.name.empty()) wanted->genesis->set_network_name(options.name);
   if (options.unconnected) wanted->lists_unconnected = true;
   const auto port = options.base_port ? *options.base_port : free_base_port(wanted->validators.size());
@@ -114,6 +123,8 @@ ExitCode make_network(const Context& context, const NewOptions& options, Unstate
   if (unstated == UnstatedRules::kReleasedDefault && !wanted->states_rules)
     context.err << "warning: " << default_rules_warning("`network new`", "use `kimberlite network create`") << '\n';
   for (const std::string& warning : unconnected_warnings(*network->genesis.genesis))
+    context.err << "warning: " << warning << '\n';
+  for (const std::string& warning : viewing_key_warnings(*network->genesis.genesis))
     context.err << "warning: " << warning << '\n';
   constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses
   if (*port + kPorts > kOutgoingPortsFrom)
@@ -157,6 +168,11 @@ CLI::App* add_create_command(CLI::App& network, Context& context, const std::str
                      "Rules version under which the network starts (default: the template's, or else the newest)");
     make->add_flag("--unconnected", options->unconnected,
                    "List all other participants of the Kimberley Process as not connected");
+    make->add_flag(
+        "--confidential", options->confidential,
+        "Encrypt the dollar values of certificates, so that only the exporter and the importer can read them. A "
+        "template with a members-only log does this by default, unless it sets the parameter confidential_values to "
+        "false");
   }
   make->callback([&context, options, unstated] {
     context.action = [&context, options, unstated] { return make_network(context, *options, unstated); };

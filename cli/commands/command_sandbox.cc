@@ -50,6 +50,7 @@ struct SandboxOptions {
   std::string out = "kimberlite-sandbox";
   std::optional<std::uint32_t> rules;
   bool unconnected = false;
+  bool confidential = false;
   bool released_default = false;  ///< A new network gets kDefaultRulesVersion, and `rules` is unused.
 };
 
@@ -73,6 +74,16 @@ Result<void> check_sandbox_lists_unconnected(const GlobalOptions& home) {
                   "folder with --out.");
 }
 
+/// Fails if the existing sandbox in `home` has plaintext values.
+Result<void> check_sandbox_is_confidential(const GlobalOptions& home) {
+  TRY_ASSIGN(const auto document, load_home_genesis(home));
+  if (has_confidential_values(*document.genesis)) return {};
+  return fail(Reason::BAD_REQUEST, "--confidential",
+              "the sandbox in " + home.home +
+                  " was created with plaintext values. Omit --confidential to resume it, or choose another folder with "
+                  "--out.");
+}
+
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
 Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const SandboxOptions& sandbox) {
   std::error_code status;
@@ -81,11 +92,13 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     options.home = folder.string();
     if (sandbox.rules) TRY(check_sandbox_rules(options, *sandbox.rules));
     if (sandbox.unconnected) TRY(check_sandbox_lists_unconnected(options));
+    if (sandbox.confidential) TRY(check_sandbox_is_confidential(options));
     return load_client_config(options, false);
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
   wanted.lists_unconnected = sandbox.unconnected;
   if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
+  if (sandbox.confidential) TRY(require_confidential_values(wanted));
   TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));
   TRY_ASSIGN(auto made, write_network(wanted, folder, port));
   return std::move(made.client);
@@ -171,6 +184,9 @@ void add_sandbox_command(CLI::App& app, Context& context) {
   start->add_option("--rules", options->rules, "Rules version under which a new sandbox starts (default: the newest)");
   start->add_flag("--unconnected", options->unconnected,
                   "In a new sandbox, list all other participants of the Kimberley Process as not connected");
+  start->add_flag("--confidential", options->confidential,
+                  "In a new sandbox, encrypt the dollar values of certificates, so that only the exporter and the "
+                  "importer can read them");
   // The released form of the command has no `start`. The empty group hides its option from the help.
   sandbox->add_option("--out", options->out)->group("");
   sandbox->callback([&app, &context, start, options] {

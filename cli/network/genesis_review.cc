@@ -18,7 +18,9 @@
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/base/encoding.h"
 #include "proto/parameter_defaults.h"
+#include "proto/parameters.h"
 #include "proto/rules_features.h"
 #include "proto/schema.h"
 
@@ -44,6 +46,7 @@ boost::json::object effective_fields(v1::Genesis genesis) {
     parameters.set_meeting_notice_days(kMeetingNoticeDaysDefault);
   if (has_feature(genesis.rules(), RulesFeature::kMotionsLapse))
     parameters.set_motion_valid_days(kMotionValidDaysDefault);
+  if (genesis.rules() >= parameter_since("confidential_values")) parameters.set_confidential_values(false);
   parameters.MergeFrom(genesis.parameters());
   *genesis.mutable_parameters() = std::move(parameters);
   genesis.set_rules(starting_rules_version(genesis));
@@ -81,6 +84,7 @@ v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
   bare.clear_heartbeat_ms();
   bare.clear_view_timeout_ms();
   bare.clear_parameters();
+  for (v1::GenesisParticipant& participant : *bare.mutable_participants()) participant.clear_viewing_key();
   const auto filled = parse_genesis(format_genesis(bare));
   KIMBERLITE_ASSERT(filled.has_value(), "a valid document stays valid with default timers and parameters");
   v1::Genesis defaults;
@@ -99,6 +103,7 @@ v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
     v1::Genesis offer;
     *offer.add_participants() = participant;
     add_offer_to(defaults, offer);
+    defaults.mutable_participants()->rbegin()->set_viewing_key(participant.viewing_key());
   }
   return defaults;
 }
@@ -145,6 +150,8 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   fields.add("begins", format_time(TimeMs{genesis.genesis_time_ms()}));
   fields.add("rules version", std::to_string(starting_rules_version(genesis)));
   fields.add("read access", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "public" : "members only");
+  if (has_confidential_values(genesis))
+    fields.add("values", "confidential: only the exporter and the importer can read a certificate's dollars");
   fields.add("chair",
              genesis.chair().chair() +
                  (genesis.chair().vice_chair().empty() ? "" : " (Vice-Chair: " + genesis.chair().vice_chair() + ")"));
@@ -164,6 +171,13 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
                format_hundredths(stock), root ? root->hex() : ""});
   }
   table.print(out);
+  if (!has_confidential_values(genesis)) return;
+  Table viewing_keys({"code", "viewing key"});
+  for (const auto& participant : genesis.participants())
+    viewing_keys.add(
+        {participant.code(), participant.viewing_key().empty() ? "none" : to_hex(participant.viewing_key())});
+  out << '\n';
+  viewing_keys.print(out);
 }
 
 void print_unconnected(const v1::Genesis& genesis, std::ostream& out) {
@@ -204,6 +218,7 @@ std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& docume
   // The document's own rules version decides which parameters exist.
   v1::Genesis defaults = genesis_with_defaults(document);
   defaults.set_rules(document.rules());
+  apply_confidential_default(defaults);
   boost::json::object expected = effective_fields(std::move(defaults));
   expected["rules"] = effective_fields(founding_defaults()).at("rules");
   return field_differences(effective_fields(without_unconnected(document)), expected);
@@ -251,6 +266,19 @@ std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis) {
     if (std::string caution = listing_caution(participant.code()); !caution.empty())
       warnings.push_back(std::move(caution));
   }
+  return warnings;
+}
+
+std::vector<std::string> viewing_key_warnings(const v1::Genesis& genesis) {
+  std::vector<std::string> warnings;
+  if (!has_confidential_values(genesis)) return warnings;
+  for (const auto& participant : genesis.participants())
+    if (!participant.unconnected() && participant.viewing_key().empty())
+      warnings.push_back(absl::StrCat(participant.code(),
+                                      " has no viewing key, so it can neither issue certificates nor read their "
+                                      "values. Ask it for a new offer from this release. If the network already runs, "
+                                      "it can register a key with `kimberlite key rotate-viewing --as ",
+                                      participant.code(), "`."));
   return warnings;
 }
 

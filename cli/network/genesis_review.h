@@ -34,6 +34,9 @@ std::string old_rules_warning(const v1::Genesis& genesis);
 /// Returns none for a replay network, which carries no real trade and may be set in another year.
 std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis);
 
+/// Returns a warning for each connected participant without a viewing key, if the network has confidential values.
+std::vector<std::string> viewing_key_warnings(const v1::Genesis& genesis);
+
 /// Prints every field of the document, a summary, the differences from the defaults and the fingerprint. Each
 /// unconnected participant takes one row of a table.
 void print_genesis(const GenesisDocument& document, std::ostream& out);

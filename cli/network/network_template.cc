@@ -17,6 +17,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/text_file.h"
 #include "proto/base/types.h"
+#include "proto/parameters.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
@@ -108,9 +109,9 @@ class ParticipantReader {
 
  private:
   Result<void> expand_connected() {
-    constexpr std::array<std::string_view, 9> kNeedConnection{"bodies",         "traders",          "validator",
-                                                              "receipt_policy", "root_key",         "node_key",
-                                                              "node_address",   "receipt_policies", "next_root_digest"};
+    constexpr std::array<std::string_view, 10> kNeedConnection{
+        "bodies",   "traders",      "validator",        "receipt_policy",   "root_key",
+        "node_key", "node_address", "receipt_policies", "next_root_digest", "viewing_key"};
     if (const auto connected = extract_key(table_, "connected")) {
       if (!connected->is_bool())
         return fail(Reason::BAD_CONFIGURATION, path_ + ".connected",
@@ -283,6 +284,10 @@ void set_rules_version(v1::Genesis& genesis, std::uint32_t version) {
   genesis.set_rules(version == kFirstRulesVersion ? 0 : version);
 }
 
+std::uint32_t first_confidential_version() {
+  return parameter_since("confidential_values");
+}
+
 /// Parses the network-wide fields of a template, which is everything except the participants.
 Result<NetworkTemplate> read_network(json::object document) {
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};
@@ -378,12 +383,38 @@ Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::u
                              ". Choose one of them, or omit --rules."));
   if (!network.states_rules) {
     set_rules_version(*network.genesis, version.value_or(newest));
+    network.states_rules = true;
   } else if (const std::uint32_t stated = starting_rules_version(*network.genesis); version && *version != stated) {
     return fail(Reason::BAD_REQUEST, "--rules",
                 absl::StrCat("the template states rules version ", stated, ", but --rules is ", *version,
                              ". Omit --rules, or change `rules` in the template."));
   }
   return {};
+}
+
+bool has_confidential_values(const v1::Genesis& genesis) {
+  return genesis.parameters().confidential_values();
+}
+
+Result<void> require_confidential_values(NetworkTemplate& network) {
+  v1::Genesis& genesis = *network.genesis;
+  if (!network.states_rules) TRY(choose_rules_version(network, std::nullopt));
+  if (genesis.rules() < first_confidential_version())
+    return fail(Reason::BAD_REQUEST, "--confidential",
+                absl::StrCat("confidential values need rules version ", first_confidential_version(),
+                             " or later, but the network would start under version ", starting_rules_version(genesis),
+                             ". Omit --rules and the template's `rules`, or omit --confidential."));
+  if (genesis.parameters().has_confidential_values() && !genesis.parameters().confidential_values())
+    return fail(Reason::BAD_REQUEST, "--confidential",
+                "the template sets confidential_values = false. Remove that line, or omit --confidential.");
+  genesis.mutable_parameters()->set_confidential_values(true);
+  return {};
+}
+
+void apply_confidential_default(v1::Genesis& genesis) {
+  if (genesis.log_readers() == v1::LOG_READERS_MEMBERS && genesis.rules() >= first_confidential_version() &&
+      !genesis.parameters().has_confidential_values())
+    genesis.mutable_parameters()->set_confidential_values(true);
 }
 
 std::uint32_t starting_rules_version(const v1::Genesis& genesis) {
@@ -424,6 +455,7 @@ Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, cons
                 "a founding template must not list participants that are connected, because they come from the signed "
                 "offers. Remove the founders from the template, and give the others `connected = false`.");
   TRY(check_rules_allow_unconnected(*result));
+  apply_confidential_default(*result->genesis);
   return result;
 }
 

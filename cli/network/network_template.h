@@ -47,6 +47,17 @@ Result<void> check_rules_allow_unconnected(const NetworkTemplate& network);
 /// support the version, and with BAD_REQUEST if the template states another.
 Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::uint32_t> version);
 
+/// Returns true if the network has confidential values. No motion can change that.
+bool has_confidential_values(const v1::Genesis& genesis);
+
+/// Turns confidential values on, for `--confidential`. A network whose rules version is still open gets the newest.
+/// Fails with BAD_REQUEST if the template turns them off, or if the stated rules version does not have them.
+Result<void> require_confidential_values(NetworkTemplate& network);
+
+/// Turns confidential values on if the log is for members only, the rules version has them, and the template does not
+/// set the parameter.
+void apply_confidential_default(v1::Genesis& genesis);
+
 /// Returns the rules version under which the network starts.
 std::uint32_t starting_rules_version(const v1::Genesis& genesis);
 

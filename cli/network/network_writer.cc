@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "cli/home/files.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/network/network_ports.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -61,6 +62,20 @@ NewKeys fill_keys(v1::Genesis& genesis, const std::set<std::string>& validators,
     genesis.set_clock_key(make_key(keys, "CLOCK/clock.key", genesis.clock_key()));
   genesis.set_sanctions_key(make_key(keys, "UNSC/sanctions.key", genesis.sanctions_key()));
   return keys;
+}
+
+/// Generated viewing keys that are not written yet, by participant.
+using NewViewingKeys = std::map<std::string, ViewingKey>;
+
+/// Generates a viewing key for each participant whose root key was generated, unless the template supplied one.
+NewViewingKeys fill_viewing_keys(v1::Genesis& genesis, const NewKeys& keys) {
+  NewViewingKeys viewing_keys;
+  if (!has_confidential_values(genesis)) return viewing_keys;
+  for (auto& participant : *genesis.mutable_participants())
+    if (participant.viewing_key().empty() && keys.contains(participant.code() + "/root.key"))
+      participant.set_viewing_key(
+          viewing_keys.emplace(participant.code(), ViewingKey::generate()).first->second.public_key());
+  return viewing_keys;
 }
 
 /// Returns whether a node key was generated for the participant, so that its node runs on this machine.
@@ -149,6 +164,17 @@ Result<void> write_all(const NewNetwork& network, const NewKeys& keys, const std
   return write_nodes(network, keys, folder);
 }
 
+Result<void> write_viewing_keys(const NewViewingKeys& viewing_keys, const NewKeys& keys,
+                                const std::filesystem::path& folder) {
+  for (const auto& [code, key] : viewing_keys) {
+    const std::filesystem::path file = home_viewing_key_file(folder, code, kFirstViewingKeySerial);
+    TRY(save_viewing_key(file, key));
+    if (has_node(keys, code))
+      TRY(save_viewing_key(folder / "nodes" / code / kViewingKeysFolder / file.filename(), key));
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<NewNetwork> write_network(const NetworkTemplate& wanted, const std::filesystem::path& folder,
@@ -159,10 +185,12 @@ Result<NewNetwork> write_network(const NetworkTemplate& wanted, const std::files
   v1::Genesis genesis = *wanted.genesis;
   if (wanted.lists_unconnected) add_shipped_participants(genesis);
   const NewKeys keys = fill_keys(genesis, wanted.validators, base_port);
+  const NewViewingKeys viewing_keys = fill_viewing_keys(genesis, keys);
   TRY_ASSIGN(auto document, parse_genesis(format_genesis(genesis)));
   NewNetwork network{
       .genesis = std::move(document), .client = client_config(genesis, keys, base_port), .keys = keys.size()};
   TRY(write_all(network, keys, folder));
+  TRY(write_viewing_keys(viewing_keys, keys, folder));
   return network;
 }
 

@@ -1,5 +1,6 @@
 // Writes a new network's folder: genesis.json, client.toml, keys/ and nodes/<PARTY>/{kimberlited.toml,node.key,data/}.
-// All validation happens before the first file is written. Not thread-safe.
+// With confidential values, it and each node's folder also get viewing-keys/. All validation happens before the first
+// file is written. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +16,7 @@ namespace kimberlite::cli {
 inline constexpr std::uint16_t kGrpcPortOffset = 100;
 inline constexpr std::uint16_t kHttpPortOffset = 200;
 
-/// The result of write_network. `keys` is the number of generated keys.
+/// The result of write_network. `keys` is the number of generated signing keys.
 struct NewNetwork {
   GenesisDocument genesis;
   ClientConfig client;

@@ -12,7 +12,8 @@ let browser, profile, nodes, office, bash;
 
 before(async () => {
   const own = startNetwork(
-      (template) => template.replace('log_readers = "public"', 'log_readers = "members"'),
+      (template) =>
+          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
       '\n[access]\nreaders = []\n');
   ({nodes, bash} = own);
   profile = join(own.home, '../profile');

@@ -106,6 +106,10 @@ cli::NewNetwork make(const NetworkOptions& options, const std::filesystem::path&
   if (options.rules > 0) wanted.genesis->set_rules(options.rules);
   if (options.rules == 1) wanted.genesis->clear_rules();                // Matches releases that predate rules versions.
   wanted.genesis->mutable_parameters()->set_node_change_rest_hours(0);  // Lets tests change node keys without waiting.
+  wanted.states_rules = options.rules > 0;
+  if (options.confidential)
+    if (const auto required = cli::require_confidential_values(wanted); !required)
+      throw_error(required.error().to_string());
   auto made = cli::write_network(wanted, folder, first_port);
   if (!made) throw_error(made.error().to_string());
   return *std::move(made);

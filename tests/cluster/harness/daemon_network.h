@@ -44,6 +44,7 @@ struct NetworkOptions {
   std::string archive;
   /// The codes of further participants that are not connected. Each holds its code as its number prefix.
   std::vector<std::string> unconnected = {};
+  bool confidential = false;  ///< Values are confidential. The default rules version is then the newest.
 };
 
 /// Options for starting one node's process.

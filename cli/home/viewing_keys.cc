@@ -1,0 +1,121 @@
+#include "cli/home/viewing_keys.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <system_error>
+
+#include "cli/home/files.h"
+#include "cli/home/stored_key.h"
+
+namespace kimberlite::cli {
+namespace {
+
+std::unexpected<Error> viewing_key_io_error(const std::filesystem::path& path, const std::string& what) {
+  return fail(Reason::STORE_IO, path.string(),
+              what + " (" + std::strerror(errno) + "). Check the folder's permissions and free space.");
+}
+
+Result<void> sync_key_folder(const std::filesystem::path& folder) {
+  const int descriptor = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (descriptor < 0) return viewing_key_io_error(folder, "cannot open the folder");
+  const Result<void> synced =
+      ::fsync(descriptor) == 0 ? Result<void>() : viewing_key_io_error(folder, "cannot sync the folder");
+  ::close(descriptor);
+  return synced;
+}
+
+/// Creates the missing parts of an absolute path as private folders.
+Result<void> make_secret_folder(const std::filesystem::path& folder) {
+  std::filesystem::path at;
+  for (const std::filesystem::path& part : folder) {
+    at /= part;
+    if (std::error_code status; std::filesystem::exists(at, status)) continue;
+    if (::mkdir(at.c_str(), kSecretFolderMode) != 0 && errno != EEXIST)
+      return viewing_key_io_error(at, "cannot create the folder");
+    TRY(sync_key_folder(at.parent_path()));
+  }
+  return {};
+}
+
+}  // namespace
+
+std::filesystem::path home_viewing_keys(const std::filesystem::path& home) {
+  return home / kViewingKeysFolder;
+}
+
+std::string viewing_key_file_name(std::string_view participant, std::uint32_t serial) {
+  return std::string(participant).append("-").append(std::to_string(serial)).append(kViewingKeyExtension);
+}
+
+std::filesystem::path home_viewing_key_file(const std::filesystem::path& home, std::string_view participant,
+                                            std::uint32_t serial) {
+  return home_viewing_keys(home) / participant / viewing_key_file_name(participant, serial);
+}
+
+Result<void> add_home_viewing_keys(Keyring& keyring, const std::filesystem::path& folder,
+                                   std::string_view participant) {
+  const Result<void> shared = keyring.add_folder(folder);
+  const Result<void> own = participant.empty() ? Result<void>() : keyring.add_folder(folder / participant);
+  return shared ? own : shared;
+}
+
+bool is_viewing_key_file(const std::filesystem::path& file) {
+  if (!check_file(file, kKeyFileBytesMax)) return false;
+  const auto content = read_key_text(file, kKeyFileBytesMax);
+  return content && normalize_key_file(content->text.view()).view().contains(kViewingKeyLinePrefix);
+}
+
+Result<ViewingKey> load_viewing_key(const std::filesystem::path& file) {
+  const auto content = check_file(file, kKeyFileBytesMax) ? read_key_text(file, kKeyFileBytesMax) : std::nullopt;
+  if (!content)
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "the viewing key file does not exist or cannot be read. Check the path and its permissions.");
+  if (auto key = ViewingKey::parse(content->text.view())) return *key;
+  if (parse_key_file(content->text.view(), file.string()))
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "this file contains a signing key, but a viewing key is needed. Give a file from viewing-keys/, or "
+                "create one with `kimberlite keys new FILE --viewing`.");
+  return fail(Reason::BAD_REQUEST, file.string(),
+              "the file is damaged, or is not a viewing key. Restore it from a backup.");
+}
+
+Result<void> save_viewing_key(const std::filesystem::path& file, const ViewingKey& key) {
+  std::error_code status;
+  const std::filesystem::path folder = std::filesystem::absolute(file, status).parent_path();
+  if (std::filesystem::exists(file, status)) {
+    if (const auto there = load_viewing_key(file); there && there->public_key() == key.public_key())
+      return sync_key_folder(folder);
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "the file already exists with other content, and will not be overwritten. Rename it, because it may "
+                "open earlier values, and run the command again.");
+  }
+  TRY(make_secret_folder(folder));
+  // A node that reloads the folder ignores this name, so it never reads half a key.
+  const std::filesystem::path partial = file.string() + ".partial";
+  std::filesystem::remove(partial, status);
+  TRY(write_new_file(partial, key.file_text().view(), kSecretMode));
+  struct stat owner{};
+  if (::geteuid() == 0 &&
+      (::stat(folder.c_str(), &owner) != 0 || ::lchown(partial.c_str(), owner.st_uid, owner.st_gid) != 0))
+    return viewing_key_io_error(partial, "cannot give the file to the owner of its folder");
+  // Some file systems cannot refuse to replace a file. There, the check above must suffice.
+  if (::renameat2(AT_FDCWD, partial.c_str(), AT_FDCWD, file.c_str(), RENAME_NOREPLACE) != 0 &&
+      (errno != EINVAL || ::rename(partial.c_str(), file.c_str()) != 0))
+    return viewing_key_io_error(file, "cannot create the file");
+  return sync_key_folder(folder);
+}
+
+Result<ViewingKey> find_or_create_viewing_key(const std::filesystem::path& file) {
+  std::error_code status;
+  TRY_ASSIGN(const ViewingKey key, std::filesystem::exists(file, status) ? load_viewing_key(file)
+                                                                         : Result<ViewingKey>(ViewingKey::generate()));
+  TRY(save_viewing_key(file, key));
+  return key;
+}
+
+}  // namespace kimberlite::cli
