@@ -50,6 +50,10 @@ void add_global_options(CLI::App& app, Context& context) {
                  "Read passphrases from this file instead of the terminal. Its first line unlocks existing key files, "
                  "and its last line is used when you set a new passphrase")
       ->type_name("FILE");
+  app.add_option("--viewing-keys", context.options.viewing_keys,
+                 "On a network with confidential values, decrypt them with the viewing keys and exported values in "
+                 "this folder (default: viewing-keys in the home folder, and then your own node)")
+      ->type_name("DIR");
   app.add_flag("--json", context.options.json, "Print the result as JSON");
   app.add_option("--timeout", context.options.timeout_s, "Seconds to wait for each response from a node")
       ->check(CLI::Range(std::int64_t{1}, kTimeoutSecondsMax))
@@ -67,6 +71,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_query_commands(app, context);
   add_membership_command(app, context);
   add_node_key_command(app, context);
+  add_viewing_key_command(app, context);
   add_due_command(app, context);
   add_table_commands(app, context);
   add_local_console_command(app, context);
@@ -74,6 +79,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_status_command(app, context);
   add_evidence_command(app, context);
   add_proof_commands(app, context);
+  add_values_commands(app, context);
   add_audit_commands(app, context);
   add_help_commands(app, context);
 }

@@ -17,14 +17,15 @@ namespace kimberlite::cli {
 
 /// Options that apply to every command, and may appear before or after it.
 struct GlobalOptions {
-  std::string node;             ///< gRPC HOST:PORT; empty for the nodes in client.toml
-  std::string http;             ///< HTTP HOST:PORT; empty for the node's configured address
-  std::string home = ".";       ///< folder with genesis.json, client.toml and keys/
-  std::string tls;              ///< overrides NodeAddress::tls; empty to use client.toml
-  std::string read_as;          ///< whose key signs access tokens, such as "BW" or "IN/TRADER"; empty for the default
-  std::string passphrase_file;  ///< file with passphrases; empty to prompt on the terminal
-  bool json = false;            ///< whether to print JSON instead of tables
-  std::int64_t timeout_s = 10;  ///< timeout for one request to a node
+  std::string node;               ///< gRPC HOST:PORT; empty for the nodes in client.toml
+  std::string http;               ///< HTTP HOST:PORT; empty for the node's configured address
+  std::string home = ".";         ///< folder with genesis.json, client.toml and keys/
+  std::string tls;                ///< overrides NodeAddress::tls; empty to use client.toml
+  std::string read_as;            ///< whose key signs access tokens, such as "BW" or "IN/TRADER"; empty for the default
+  std::string passphrase_file;    ///< file with passphrases; empty to prompt on the terminal
+  std::string viewing_keys = {};  ///< folder with viewing keys and exported values; empty for the one in the home
+  bool json = false;              ///< whether to print JSON instead of tables
+  std::int64_t timeout_s = 10;    ///< timeout for one request to a node
 };
 
 /// Shared state of one invocation. The selected command sets `action` during parsing, and run() calls it afterwards.

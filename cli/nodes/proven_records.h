@@ -1,0 +1,35 @@
+// Reads ledger records from proofs, which it verifies against the genesis document. Use it for every record that
+// decides who can decrypt a price, because a dishonest node could otherwise substitute its own viewing key.
+// Thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "cli/home/home.h"
+#include "cli/nodes/remote_state.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/error.h"
+#include "proto/genesis.h"
+
+namespace kimberlite::cli {
+
+/// The oldest proof that is accepted from a node, which could otherwise present a viewing key that was replaced after a
+/// theft. The limit does not apply to the simulated time of a replay network.
+inline constexpr std::int64_t kFetchedProofAgeMaxMs = 7 * kDayMs;
+
+struct ProvenRecord {
+  std::optional<std::string> value;  ///< nullopt if the record is proven absent
+  std::string proof;                 ///< the content of a proof file
+};
+
+/// Returns the record for `key` from the first node that responds. Fails with the errors of the nodes or of
+/// verify_state_proof(), with PROOF_INVALID for a proof of another key, or with UNAVAILABLE for an outdated proof.
+Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const GenesisDocument& genesis,
+                                         std::int64_t timeout_ms, const std::string& key);
+
+/// Returns a state that reads each record with fetch_proven_record(). REQUIRES: `config` and `genesis` outlive it.
+RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms);
+
+}  // namespace kimberlite::cli

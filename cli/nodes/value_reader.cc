@@ -1,0 +1,257 @@
+#include "cli/nodes/value_reader.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <set>
+#include <sstream>
+#include <tuple>
+#include <utility>
+
+#include "cli/home/access_key.h"
+#include "cli/home/stored_key.h"
+#include "cli/home/viewing_keys.h"
+#include "cli/home/wallet.h"
+#include "cli/nodes/any_node.h"
+#include "cli/nodes/http_get.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Returns the party's key file that reads most values without a prompt, or an empty path if it has none.
+std::filesystem::path key_for_opening(const std::filesystem::path& folder) {
+  std::set<std::tuple<bool, bool, std::filesystem::path>> candidates;
+  std::error_code status;
+  for (const auto& file : std::filesystem::directory_iterator(folder, status)) {
+    const std::string name = file.path().filename().string();
+    const bool is_trader = name.starts_with("trader-");
+    if (!name.ends_with(".key") || !(is_trader || name.starts_with("body-") || name == "root.key")) continue;
+    std::ostringstream ignored_warnings;
+    if (const auto stored = read_stored_key(file.path(), ignored_warnings))
+      candidates.emplace(stored->needs_unlocking(), is_trader, file.path());
+  }
+  return candidates.empty() ? std::filesystem::path() : std::get<std::filesystem::path>(*candidates.begin());
+}
+
+/// Returns true if --read-as names a trader, who may not use its government's viewing keys.
+bool reads_as_trader(const GlobalOptions& options) {
+  const std::size_t slash = options.read_as.find('/');
+  if (slash == std::string::npos) return false;
+  return !Wallet(std::filesystem::path(options.home) / "keys")
+              .has_key(options.read_as.substr(0, slash), options.read_as.substr(slash + 1));
+}
+
+/// Returns the seeds in a response of /v1/opening, by commitment. They are not checked yet.
+std::multimap<std::string, std::string> seeds_in_opening(const std::string& body) {
+  std::multimap<std::string, std::string> seeds;
+  boost::system::error_code invalid;
+  const boost::json::value response = boost::json::parse(body, invalid);
+  const boost::json::value* values = response.is_object() ? response.get_object().if_contains("values") : nullptr;
+  if (values == nullptr || !values->is_array()) return seeds;
+  for (const boost::json::value& value : values->get_array()) {
+    if (!value.is_object()) continue;
+    const auto commitment = from_hex(text_at(value.get_object(), "commitment"));
+    const auto seed = from_hex(text_at(value.get_object(), "seed"));
+    if (commitment && seed) seeds.emplace(*commitment, *seed);
+  }
+  return seeds;
+}
+
+}  // namespace
+
+Result<Keyring> load_keyring(const GlobalOptions& options, const Digest& chain_id, std::string_view participant) {
+  std::error_code status;
+  if (!options.viewing_keys.empty() && !std::filesystem::is_directory(options.viewing_keys, status))
+    return fail(Reason::BAD_REQUEST, "--viewing-keys",
+                options.viewing_keys + " is not a folder. Give the folder that contains the viewing keys.");
+  Keyring keyring(chain_id);
+  TRY(add_home_viewing_keys(
+      keyring,
+      options.viewing_keys.empty() ? home_viewing_keys(options.home) : std::filesystem::path(options.viewing_keys),
+      participant));
+  return keyring;
+}
+
+Result<ValueReader> ValueReader::create(const GlobalOptions& options, const ClientConfig& config,
+                                        const GenesisDocument* genesis) {
+  ValueReader reader;
+  if (genesis == nullptr && !config.nodes.empty()) genesis = config.nodes.front().genesis.get();
+  if (genesis == nullptr || !has_confidential_values(*genesis)) return reader;
+  reader.options_ = options;
+  reader.config_ = config;
+  reader.chain_id_ = genesis->chain_id;
+  reader.is_confidential_ = true;
+  TRY_ASSIGN(auto keyring, load_keyring(options, genesis->chain_id));
+  reader.shared_keyring_ = std::move(keyring);
+  if (!options.read_as.empty()) reader.readers_ = std::vector{options.read_as.substr(0, options.read_as.find('/'))};
+  return reader;
+}
+
+void ValueReader::read_as_signer(std::string party) {
+  std::vector<std::string> signer{std::move(party)};
+  if (!options_.read_as.empty() || readers_ == signer) return;
+  readers_ = std::move(signer);
+  // A value that the previous reader could not open may be meant for this one.
+  ++reader_changes_;
+}
+
+void ValueReader::add_seed(const std::string& commitment, const std::string& seed) {
+  finding_of(commitment).seed = seed;
+}
+
+const std::vector<std::string>& ValueReader::readers() {
+  if (readers_) return *readers_;
+  std::vector<std::string> parties = Wallet(std::filesystem::path(options_.home) / "keys").parties();
+  if (parties.empty() && !config_.nodes.empty())
+    if (const auto status = NodeClient(config_.default_first().front(), options_.timeout_s * 1000).status())
+      parties.push_back(status->participant());
+  std::erase_if(parties, [](const std::string& party) { return !is_participant_code(party); });
+  return readers_.emplace(std::move(parties));
+}
+
+std::string ValueReader::reader_for(const std::string& side) {
+  std::string code = side;
+  for (int mergers = 0; !code.empty() && !readers().empty() && mergers <= kMergersFollowedMax; ++mergers) {
+    if (std::ranges::count(readers(), code) > 0) return code;
+    if (config_.nodes.empty()) break;
+    const auto [successor, is_new] = successors_.try_emplace(code);
+    if (is_new) {
+      const auto stored = call_any_node(config_, options_.timeout_s * 1000,
+                                        [&](NodeClient& node) { return node.value("participant/" + code); });
+      v1::ParticipantRecord participant;
+      if (stored && *stored && participant.ParseFromString(**stored)) successor->second = participant.successor();
+    }
+    code = successor->second;
+  }
+  return "";
+}
+
+ValueReader::Source& ValueReader::source_of(const std::string& party) {
+  const auto [found, is_new] = sources_.try_emplace(party);
+  Source& source = found->second;
+  if (!is_new) return source;
+  // If a file in the party's subfolder is unusable, its node still has the keys.
+  if (auto keyring = load_keyring(options_, chain_id_, reads_as_trader(options_) ? "" : party))
+    source.keyring = *std::move(keyring);
+  if (config_.nodes.empty()) return source;
+  const NodeAddress* named = config_.find(party);
+  const NodeAddress& node = named == nullptr ? config_.node_for(party) : *named;
+  if (node.http.empty()) return source;
+  // The configured key is preferred where it belongs to this party, because it may already be unlocked.
+  const std::filesystem::path keys = std::filesystem::path(options_.home) / "keys";
+  std::shared_ptr<const AccessKey> key = node.access_key;
+  if (!key || (options_.read_as.empty() && Wallet(keys).parties().size() > 1)) {
+    const std::filesystem::path file = key_for_opening(keys / party);
+    key = file.empty() ? nullptr : std::make_shared<const AccessKey>(party, file, chain_id_);
+  }
+  source.node = std::make_shared<HttpGet>(node.http, options_.timeout_s * 1000, std::move(key), node.tls);
+  return source;
+}
+
+ValueReader::Finding& ValueReader::finding_of(const std::string& commitment) {
+  if (findings_.size() >= kRememberedValuesMax && !findings_.contains(commitment)) findings_.clear();
+  return findings_[commitment];
+}
+
+std::optional<OpenedValue> ValueReader::open_locally(const v1::ConfidentialValue& value) {
+  if (!shared_keyring_) return std::nullopt;
+  if (const auto known = findings_.find(value.commitment()); known != findings_.end() && !known->second.seed.empty())
+    if (auto opened = open_value(value, chain_id_.view(), known->second.seed)) return opened;
+  auto opened = shared_keyring_->open(value);
+  if (opened) add_seed(value.commitment(), opened->seed);
+  return opened;
+}
+
+ValueAccess ValueReader::seek(const std::string& party, const std::string& number, const Values& values) {
+  Source& source = source_of(party);
+  Values missing;
+  for (const v1::ConfidentialValue* value : values)
+    if (const auto opened = source.keyring ? source.keyring->open(*value) : std::nullopt)
+      add_seed(value->commitment(), opened->seed);
+    else if (!open_locally(*value))
+      missing.push_back(value);
+  if (missing.empty()) return ValueAccess::kOpens;
+  if (config_.nodes.empty() || !is_certificate_id(number)) return ValueAccess::kConfidential;
+  if (!source.node) return ValueAccess::kNodeUnavailable;
+  const auto body = source.node->get("/v1/opening/" + number);
+  if (!body && body.error().reason != Reason::UNAVAILABLE) return ValueAccess::kConfidential;
+  if (!body) {
+    source.node.reset();
+    return ValueAccess::kNodeUnavailable;
+  }
+  const auto seeds = seeds_in_opening(*body);
+  for (const v1::ConfidentialValue* value : missing)
+    for (auto [seed, end] = seeds.equal_range(value->commitment()); seed != end; ++seed)
+      if (open_value(*value, chain_id_.view(), seed->second)) add_seed(value->commitment(), seed->second);
+  return ValueAccess::kDoesNotOpen;
+}
+
+void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
+  Values wanted = is_confidential_ ? values_of(certificate) : Values();
+  std::erase_if(wanted, [&](const v1::ConfidentialValue* value) {
+    return finding_of(value->commitment()).sought_in == reader_changes_ || open_locally(*value);
+  });
+  for (const bool is_exporter : {true, false}) {
+    Values boxed = wanted;
+    std::erase_if(boxed, [&](const v1::ConfidentialValue* value) {
+      return (is_exporter ? value->exporter_box() : value->importer_box()).empty();
+    });
+    const std::string party =
+        boxed.empty() ? "" : reader_for(is_exporter ? certificate.exporter() : certificate.importer());
+    if (party.empty()) continue;
+    const ValueAccess failure = seek(party, certificate.number(), boxed);
+    if (failure == ValueAccess::kOpens || failure == ValueAccess::kConfidential) continue;
+    for (const v1::ConfidentialValue* value : boxed) finding_of(value->commitment()).failure = failure;
+  }
+  for (const v1::ConfidentialValue* value : wanted) finding_of(value->commitment()).sought_in = reader_changes_;
+}
+
+void ValueReader::seek_by_number(const v1::ConfidentialValue& value) {
+  Finding& finding = finding_of(value.commitment());
+  if (finding.sought_in == reader_changes_ ||
+      std::exchange(finding.sought_by_number_in, reader_changes_) == reader_changes_)
+    return;
+  // The value of a recorded certificate has only the importer's box, and states the printed number instead of the id.
+  const bool needs_id = value.exporter_box().empty() && !is_recorded_id(value.number());
+  for (const std::string& party : readers()) {
+    const std::string id = needs_id ? absl::StrCat(value.number(), "-", party) : value.number();
+    ValueAccess access = seek(party, id, {&value});
+    for (char digit = '2'; needs_id && access == ValueAccess::kDoesNotOpen && digit <= '9' && !open_locally(value);
+         ++digit)
+      access = seek(party, id + digit, {&value});
+    if (open_locally(value)) return;
+  }
+}
+
+void ValueReader::reveal(v1::CertificateRecord& certificate) {
+  fetch_seeds(certificate);
+  reveal_prices(certificate, [this](const v1::ConfidentialValue& value) { return open_locally(value); });
+}
+
+RevealedState ValueReader::revealed(const StateReader& state) {
+  return {state, [this](const v1::ConfidentialValue& value) { return open_locally(value); },
+          [this](const v1::CertificateRecord& certificate) {
+            fetch_seeds(certificate);
+            return true;
+          }};
+}
+
+ValueOpener ValueReader::opener() {
+  return [this](const v1::ConfidentialValue& value) {
+    auto opened = open_locally(value);
+    if (opened || !is_confidential_ || value.commitment().empty()) return opened;
+    seek_by_number(value);
+    return open_locally(value);
+  };
+}
+
+ValueAccess ValueReader::access_to(const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
+  fetch_seeds(certificate);
+  return open_locally(value) ? ValueAccess::kOpens : finding_of(value.commitment()).failure;
+}
+
+}  // namespace kimberlite::cli
