@@ -14,6 +14,7 @@ constexpr std::string_view kDollarFields[] = {
     "kimberlite.v1.HsLine.value_cents",
     "kimberlite.v1.IncidentEntry.value_cents",
     "kimberlite.v1.OfferLine.value_cents",
+    "kimberlite.v1.ProvenTotalRecord.value_cents",
     "kimberlite.v1.StatisticsRecord.exported_value_cents",
     "kimberlite.v1.StatisticsRecord.imported_value_cents",
     "kimberlite.v1.StatisticsRecord.produced_value_cents",

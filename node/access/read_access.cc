@@ -5,6 +5,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/transaction.h"
@@ -17,6 +18,14 @@ std::unexpected<Error> refuse(const std::string& why) {
   return fail(Reason::PASS_REFUSED, "pass", why);
 }
 
+/// Returns the value of Reader::ledger_time.
+TimeMs time_for_proven_totals(const AccessContext& context) {
+  const ledger::Transaction records(context.state);
+  const auto network = records.find<v1::NetworkRecord>();
+  if (!network || !ledger::has_confidential_values(*network)) return {};
+  return ledger::current_time(records, *network, context.block_time);
+}
+
 /// Returns whether a former participant applied again with this key after it left.
 bool has_reapplied(const ledger::Transaction& state, const v1::KeyRecord& key) {
   const auto participant = state.find<v1::ParticipantRecord>(key.party());
@@ -27,7 +36,8 @@ bool has_reapplied(const ledger::Transaction& state, const v1::KeyRecord& key) {
 
 // A registered key does not prove membership: applicants have one, and so do participants that the genesis document
 // admits on a later date.
-Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& key, TimeMs time) {
+Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkRecord& network, const v1::KeyRecord& key,
+                         TimeMs time) {
   const auto participant = state.find<v1::ParticipantRecord>(key.party());
   const auto observer = state.find<v1::ObserverRecord>(key.party());
   const bool left = (participant && participant->withdrawn_ms() != 0 && participant->withdrawn_ms() <= time.value) ||
@@ -45,7 +55,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::KeyRecord& 
     case v1::KEY_KIND_TRADER:
       return Reader{AccessScope::kOwnParcels, key.party(), key.holder()};
     case v1::KEY_KIND_OBSERVER:
-      return Reader{AccessScope::kWithoutDollars, key.party()};
+      if (!ledger::has_confidential_values(network)) return Reader{AccessScope::kWithoutDollars, key.party()};
+      return Reader{.scope = AccessScope::kEverything, .participant = key.party(), .is_observer = true};
     default:
       return refuse("this key of " + key.party() +
                     " does not give read access. Use a root, office, node, observer or trader key.");
@@ -60,7 +71,7 @@ Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const
   const v1::NetworkRecord network = ledger::load_network(records);
   const TimeMs time = ledger::current_time(records, network, block_time);
   const auto record = ledger::key_in_force(records, key, party, time, network.rules().number());
-  auto reader = record ? reader_of(records, *record, time) : refuse(record.error().message);
+  auto reader = record ? reader_of(records, network, *record, time) : refuse(record.error().message);
   if (reader) reader->key = key;
   return reader;
 }
@@ -98,8 +109,9 @@ Result<Reader> ReadAccess::token_holder(const std::string& text, const AccessCon
   auto reader = holder_of_key(token.key, token.party, context.state, context.block_time);
   if (!reader) return reader;
   reader->expires_at = token.until;
-  const bool is_government = reader->scope == AccessScope::kEverything || reader->scope == AccessScope::kOwnApplication;
-  reader->is_local = is_government && token.party == rules_.node;
+  if (token.party != rules_.node || reader->is_observer) return reader;
+  reader->is_local = reader->scope == AccessScope::kEverything || reader->scope == AccessScope::kOwnApplication;
+  reader->is_local_trader = reader->scope == AccessScope::kOwnParcels;
   return reader;
 }
 
@@ -111,13 +123,14 @@ Reader ReadAccess::anonymous_reader(const Caller& caller, const AccessContext& c
   const bool by_own_name = caller.host.empty() || rules_.names.contains(caller.host, context.state, rules_.node);
   if (!by_own_name) return Reader{.unrecognized_host = caller.host};
   const bool is_here = !caller.forwarded && ReaderAddresses::local_programs().contains(caller.address);
-  return Reader{.scope = AccessScope::kEverything, .is_local = is_here};
+  return Reader{.scope = AccessScope::kEverything, .is_local = is_here, .is_relayed = caller.may_be_relayed};
 }
 
 Result<Reader> ReadAccess::authenticate(const Caller& caller, const AccessContext& context) const {
   // An invalid token is rejected even if the caller would have been allowed to read without a token.
   Result<Reader> reader =
       caller.access_token.empty() ? anonymous_reader(caller, context) : token_holder(caller.access_token, context);
+  if (reader && reader->scope != AccessScope::kEverything) reader->ledger_time = time_for_proven_totals(context);
   if (!reader || !rules_.is_public) return reader;
   reader->scope = AccessScope::kEverything;
   reader->expires_at = {};

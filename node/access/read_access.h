@@ -35,6 +35,9 @@ struct Caller {
   /// The host name in the request, without its port. Empty for protocols that browsers cannot use.
   std::string host = {};
   bool forwarded = false;  ///< True if the request declares that a proxy forwarded it.
+  /// True if the request comes from a web page of another origin, or looks like that of a proxy that does not declare
+  /// itself. It then gets no decrypted values without an access token.
+  bool may_be_relayed = false;
 };
 
 /// The ledger state and the times against which a request is authenticated.

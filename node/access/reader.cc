@@ -6,11 +6,14 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/access/dollar_fields.h"
+#include "node/ledger/reports/period.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/schema.h"
 #include "proto/strict.h"
@@ -112,6 +115,25 @@ Result<void> may_observe(const Reader& reader, std::string_view key, const Recor
                        "a participant or (as the report is not yet published) of an observer on the review team");
 }
 
+/// Returns true if the key names a proven total that has become public. The key ends with the span's last quarter, so
+/// the answer does not disclose whether the record exists.
+bool is_public_total(const Reader& reader, const RecordKind* kind, std::string_view key) {
+  if (kind == nullptr || kind->type != v1::ProvenTotalRecord::descriptor() || reader.ledger_time.value == 0)
+    return false;
+  const std::string quarter(key.substr(key.rfind('-') + 1));
+  if (ledger::kind_of_period(quarter) != ledger::PeriodKind::kQuarter) return false;
+  const auto ordinal = [](const std::string& period) { return std::stoi(period) * 4 + (period.back() - '0'); };
+  return ordinal(ledger::quarter_of(day_of(reader.ledger_time))) > ordinal(quarter) + kProvenTotalDelayQuarters;
+}
+
+/// Returns the error for an observer that requests the log, or the proof of a record with dollars.
+std::unexpected<Error> audit_denied(std::string_view what) {
+  return fail(Reason::NOT_A_PARTICIPANT, std::string(what),
+              "this network is members-only, and its log and proofs contain prices and unpublished review findings, "
+              "which observers may not read. Only a network with confidential values lets observers audit it. To read "
+              "this data, use the key of a participant (--read-as CODE).");
+}
+
 }  // namespace
 
 std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose) {
@@ -129,12 +151,12 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
 
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value) {
   const RecordKind* kind = record_kind_of_key(key);
-  if (reader.scope == AccessScope::kEverything || is_open(kind)) return {};
+  if (reader.scope == AccessScope::kEverything || is_open(kind) || is_public_total(reader, kind, key)) return {};
   // Any client may look up the owner of a public key that it already has.
   if (kind != nullptr && kind->type == v1::KeyRecord::descriptor()) return {};
   if (reader.scope == AccessScope::kWithoutDollars) {
     const bool whole = kind == nullptr || !value || !has_dollar_fields(*kind->type);
-    return whole ? may_observe(reader, key, kind, value) : access_denied(reader, key, "a participant");
+    return whole ? may_observe(reader, key, kind, value) : audit_denied(key);
   }
   if (reader.scope == AccessScope::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
@@ -178,7 +200,27 @@ Result<void> may_list_records(const Reader& reader, std::string_view prefix) {
 }
 
 Result<void> may_read_log(const Reader& reader) {
-  return reader.scope == AccessScope::kEverything ? Result<void>() : access_denied(reader, "log", "a participant");
+  if (reader.scope == AccessScope::kEverything) return {};
+  if (reader.scope == AccessScope::kWithoutDollars) return audit_denied("log");
+  return access_denied(reader, "log", "a participant");
+}
+
+bool may_read_refusals(const Reader& reader) {
+  return reader.scope == AccessScope::kEverything && !reader.is_observer;
+}
+
+bool may_open_values(const Reader& reader) {
+  return reader.is_local && !reader.is_relayed;
+}
+
+bool may_open_values(const Reader& reader, const v1::CertificateRecord& certificate) {
+  return may_open_values(reader) || (reader.is_local_trader && names_trader(certificate, reader));
+}
+
+std::unexpected<Error> values_denied(std::string_view what) {
+  return fail(Reason::NOT_A_PARTICIPANT, std::string(what),
+              "values are confidential on this network. A node shows them only to its own government, and to that "
+              "government's traders whom the certificate names. Use such a key, and connect to your own node.");
 }
 
 }  // namespace kimberlite::access

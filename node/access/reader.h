@@ -11,11 +11,20 @@
 #include "proto/base/types.h"
 #include "proto/ed25519.h"
 
+namespace kimberlite::v1 {
+class CertificateRecord;
+}
+
 namespace kimberlite::access {
+
+/// A proven total becomes public this many quarters after the end of its span, as in the view `published`.
+inline constexpr int kProvenTotalDelayQuarters = 2;
 
 /// The part of the ledger that a reader may see.
 enum class AccessScope {
-  kEverything,      ///< Members, and every client if the log is public.
+  /// Members, observers if the network has confidential values, and every client if the log is public. It does not
+  /// include decrypted values, for which may_open_values() is the gate.
+  kEverything,
   kWithoutDollars,  ///< Observers: everything except dollar amounts and unpublished review reports.
   kOwnParcels,  ///< Traders: the certificates that name them, their licences and trade notes, and the public records.
   kOwnApplication,  ///< Applicants: their own reviews and the public records.
@@ -34,6 +43,14 @@ struct Reader {
   std::string unrecognized_host = {};
   /// True for an office of the node's own participant, and for a program on the node's machine.
   bool is_local = false;
+  /// True if a local program without an access token may be passing the response on (Caller::may_be_relayed).
+  bool is_relayed = false;
+  /// True for a trader of the node's own participant. On a public log, its scope is kEverything too.
+  bool is_local_trader = false;
+  /// True for an observer that has the scope kEverything because the network has confidential values.
+  bool is_observer = false;
+  /// The ledger's time, for a reader with a limited scope on a network with confidential values. Otherwise 0.
+  TimeMs ledger_time = {};
 };
 
 /// Checks whether a reader may make a request. Fails with NOT_A_PARTICIPANT, naming the kind of key required.
@@ -44,7 +61,8 @@ using AccessCheck = std::function<Result<void>(const Reader&)>;
 std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose);
 
 /// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it
-/// does not exist. Fails with NOT_A_PARTICIPANT.
+/// does not exist. Every client may see a proven total once kProvenTotalDelayQuarters have passed. Fails with
+/// NOT_A_PARTICIPANT.
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value);
 /// Returns the record as the reader may see it, which for observers is without dollar amounts. A trader sees only
 /// its own participant's entries in a list of recorded certificates. Fails with NOT_A_PARTICIPANT if the reader may not
@@ -59,5 +77,17 @@ Result<void> may_dry_run(const Reader& reader, std::string_view key);
 Result<void> may_list_records(const Reader& reader, std::string_view prefix);
 /// Checks that the reader may read log entries. They contain all data, so they require full access.
 Result<void> may_read_log(const Reader& reader);
+/// Returns true if the reader may see the envelopes that this node has refused, which are not on the log.
+bool may_read_refusals(const Reader& reader);
+
+/// Returns true if the reader may see every confidential value that this node can decrypt, with its seed. That is true
+/// only for the node's own government and for programs on its machine, even if the log is public. An address in the
+/// setting `access.readers` is not enough, because it may belong to a mirror or a proxy.
+bool may_open_values(const Reader& reader);
+/// Returns true if the reader may see the decrypted values of this certificate. It also passes the traders of the
+/// node's participant whom the certificate names. REQUIRES: the certificate is from the ledger, not from a dry run.
+bool may_open_values(const Reader& reader, const v1::CertificateRecord& certificate);
+/// Returns the NOT_A_PARTICIPANT error for a reader that fails may_open_values(). `what` names the requested data.
+std::unexpected<Error> values_denied(std::string_view what);
 
 }  // namespace kimberlite::access

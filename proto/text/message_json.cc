@@ -11,6 +11,7 @@
 #include <limits>
 #include <optional>
 
+#include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/civil_time.h"
@@ -158,6 +159,12 @@ Result<std::string> text_of(const boost::json::value& value, const std::string& 
   return fail(Reason::BAD_REQUEST, path, "expected text in quotes");
 }
 
+/// Returns true for the dollars of a proven total, which are negative if its span corrects an earlier one.
+bool can_be_negative(const FieldDescriptor& field) {
+  return field.containing_type() == v1::StatsProve::descriptor() ||
+         field.containing_type() == v1::ProvenTotalRecord::descriptor();
+}
+
 Result<std::int64_t> number_from_json(const boost::json::value& value, const FieldDescriptor& field,
                                       const std::string& path, Notation notation) {
   const Shape shape = shape_of(field);
@@ -190,8 +197,13 @@ Result<std::int64_t> number_from_json(const boost::json::value& value, const Fie
     case Shape::kTime:
       return named(parse_time(text));
     default:
-      return named(as_number ? parse_hundredths(text) : parse_typed_amount(text, notation, unit_of(field)));
+      break;
   }
+  const bool is_negative = text.starts_with('-') && can_be_negative(field);
+  const std::string_view digits = std::string_view(text).substr(is_negative ? 1 : 0);
+  TRY_ASSIGN(const std::int64_t amount,
+             named(as_number ? parse_hundredths(digits) : parse_typed_amount(digits, notation, unit_of(field))));
+  return is_negative ? -amount : amount;
 }
 
 /// Splits the text into list entries, and appends them to the repeated field. In a list of origins, the entry
@@ -323,7 +335,8 @@ Result<void> set_value(const boost::json::value& value, const FieldDescriptor& f
 
 std::string names_of_fields(const google::protobuf::Descriptor& type) {
   std::vector<std::string> names;
-  for (int index = 0; index < type.field_count(); ++index) names.push_back(json_name(*type.field(index)));
+  for (int index = 0; index < type.field_count(); ++index)
+    if (is_typed_by_users(*type.field(index))) names.push_back(json_name(*type.field(index)));
   return names.empty() ? "none" : absl::StrJoin(names, ", ");
 }
 
@@ -435,6 +448,7 @@ std::vector<FieldHelp> fields_of(const google::protobuf::Descriptor& type) {
   std::vector<FieldHelp> fields;
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);
+    if (!is_typed_by_users(field)) continue;
     fields.push_back(
         {json_name(field), (field.is_repeated() ? "list; each entry: " : "") + describe_value(field), help_of(field)});
   }

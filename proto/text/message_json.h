@@ -53,7 +53,7 @@ struct FieldHelp {
   std::string value;  ///< the format of its value, such as "text" or "whole number"
   std::string help;   ///< its meaning and default
 };
-/// Returns the help for all fields of a type, in field order.
+/// Returns the help for the fields of a type that users can type, in field order.
 std::vector<FieldHelp> fields_of(const google::protobuf::Descriptor& type);
 
 /// Converts one entry of a repeated field from user input to JSON. If the entry is a message, the text lists its values

@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
@@ -28,9 +29,15 @@ boost::json::object record_to_json(const Message& record) {
   constexpr std::array<int, 3> kReceipt{Certificate::kReceivedCenticaratsFieldNumber,
                                         Certificate::kReceivedValueCentsFieldNumber,
                                         Certificate::kReceivedParcelsFieldNumber};
+  constexpr std::array<int, 2> kConfidentialReceipt{Certificate::kReceivedCenticaratsFieldNumber,
+                                                    Certificate::kReceivedParcelsFieldNumber};
+  if (record.GetDescriptor() == v1::ProvenTotalRecord::descriptor())
+    return message_to_json(record, std::array<int, 1>{v1::ProvenTotalRecord::kValueCentsFieldNumber});
   const auto* certificate = dynamic_cast<const Certificate*>(&record);
-  const bool received = certificate != nullptr && certificate->received_ms() != 0;
-  return received ? message_to_json(record, kReceipt) : message_to_json(record);
+  if (certificate == nullptr || certificate->received_ms() == 0) return message_to_json(record);
+  // If the values are confidential, 0 dollars mean that the value is unknown.
+  return certificate->has_declared_value() ? message_to_json(record, kConfidentialReceipt)
+                                           : message_to_json(record, kReceipt);
 }
 
 }  // namespace kimberlite

@@ -48,6 +48,9 @@ json::object field_to_json(const FieldDescriptor& field, json::object& messages)
   if (option.form() != v1::FieldOption::ANY) object["form"] = lower(v1::FieldOption::Form_Name(option.form()));
   if (option.optional()) object["optional"] = true;
   if (option.asked()) object["asked"] = true;
+  if (option.price()) object["price"] = true;
+  if (option.confidential_only()) object["confidential_only"] = true;
+  if (!is_typed_by_users(field)) object["computed"] = true;
   if (option.since() != 0) object["since"] = option.since();
   if (option.bytes_max() != 0) object["bytes_max"] = option.bytes_max();
   if (!option.help().empty()) object["help"] = option.help();
@@ -136,6 +139,8 @@ json::object schema_to_json() {
       later.push_back(
           json::object{{"signer", lower(v1::EventOption::Signer_Name(one.signer()))}, {"since", one.since()}});
     if (!later.empty()) event["later_signed_by"] = std::move(later);
+    if (option.confidential_only()) event["confidential_only"] = true;
+    if (kind.encrypted_value_field != nullptr) event["encrypted_value"] = true;
     if (!option.decides().empty()) event["decides"] = option.decides();
     if (!option.on().empty()) event["on"] = option.on();
     if (!option.from().empty()) event["from"] = states_to_json(option.from());

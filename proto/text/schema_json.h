@@ -14,7 +14,11 @@ namespace kimberlite {
 /// - "states": {"issued": {"verdict", "text", "next": [{"event", "duty"}, ...]}, ...}, for each certificate state.
 /// - "verdicts": [{"name", "colour", "title", "order", "text", "crosses"}, ...], from best to worst.
 /// - "messages": {"CertificateIssue": [{"number", "name", "json", "kind", ...}, ...], ...}. Options that a field does
-///   not set are omitted. "default" describes the value that is filled in before signing.
+///   not set are omitted. "default" describes the value that is filled in before signing. A field with "computed"
+///   is listed so that clients can decode it, and must not be offered as an input.
+///
+/// Events and fields that only a network with confidential values accepts have "confidential_only". On such a network,
+/// a field with "price" must be empty, and an event with "encrypted_value" carries the amount in that field.
 boost::json::object schema_to_json();
 
 /// Converts a list of certificate states to their names, such as ["shipped", "lost"].

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -165,6 +166,10 @@ bool is_truncated_number(std::string_view text) {
 }
 
 }  // namespace
+
+bool is_typed_by_users(const google::protobuf::FieldDescriptor& field) {
+  return field.message_type() != v1::ConfidentialValue::descriptor();
+}
 
 std::string_view trimmed(std::string_view text) {
   while (!text.empty()) {

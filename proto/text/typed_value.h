@@ -11,6 +11,10 @@
 
 #include "proto/base/error.h"
 
+namespace google::protobuf {
+class FieldDescriptor;
+}
+
 namespace kimberlite {
 
 namespace v1 {
@@ -26,6 +30,10 @@ struct Notation {
 
 /// The unit that an amount is expected to have.
 enum class AmountUnit { kAny, kCarats, kDollars };
+
+/// Returns false for a field that only programs fill in, which is an event's encrypted value. Commands, forms and help
+/// must not offer such a field. JSON may still contain it.
+bool is_typed_by_users(const google::protobuf::FieldDescriptor& field);
 
 /// Removes Unicode white space from both ends.
 std::string_view trimmed(std::string_view text);

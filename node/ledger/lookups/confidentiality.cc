@@ -10,8 +10,12 @@
 
 namespace kimberlite::ledger {
 
+bool has_confidential_values(const v1::NetworkRecord& network) {
+  return network.parameters().confidential_values();
+}
+
 bool has_confidential_values(const Context& context) {
-  return context.network.parameters().confidential_values();
+  return has_confidential_values(context.network);
 }
 
 Result<void> check_confidentiality(const Context& context, const EventContent& event) {

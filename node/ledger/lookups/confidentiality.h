@@ -9,6 +9,7 @@
 namespace kimberlite::ledger {
 
 /// Returns true if the network was founded with confidential values.
+bool has_confidential_values(const v1::NetworkRecord& network);
 bool has_confidential_values(const Context& context);
 
 /// With confidential values, fails with VALUE_NOT_ENCRYPTED if the event has a plaintext price. With plaintext values,
