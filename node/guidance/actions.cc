@@ -14,9 +14,11 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/empty_field.h"
+#include "node/guidance/encryption.h"
 #include "node/guidance/placeholders.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
+#include "proto/confidential/prices.h"
 #include "proto/envelope.h"
 #include "proto/event.h"
 #include "proto/text/event_json.h"
@@ -41,11 +43,12 @@ bool fits_state(const EventKind& event, const std::optional<v1::CertificateRecor
   return certificate && std::ranges::find(from, static_cast<int>(certificate->state())) != from.end();
 }
 
-std::vector<std::string> missing_fields(const EventContent& event) {
+std::vector<std::string> missing_fields(const EventContent& event, bool is_confidential) {
   std::vector<std::string> names;
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     const v1::FieldOption& option = field_option(field);
+    if (is_confidential && option.price() && event.kind->encrypted_value_field == nullptr) continue;
     const bool wanted = option.asked() || (option.form() != v1::FieldOption::ANY && !option.optional());
     if (wanted && is_empty(*event.message, field)) names.push_back(json_name(field));
   }
@@ -55,12 +58,16 @@ std::vector<std::string> missing_fields(const EventContent& event) {
 /// Dry-runs events for one signing key against one ledger state.
 class ActionFinder {
  public:
-  ActionFinder(const StateReader& state, const ledger::BlockInfo& place, const PublicKey& key, v1::KeyRecord signer)
+  /// `revealed` supplies the default values, and `state` is for the dry runs.
+  ActionFinder(const StateReader& state, const StateReader& revealed, const ledger::BlockInfo& place,
+               const PublicKey& key, v1::KeyRecord signer)
       : state_(state),
+        revealed_(revealed),
         place_(place),
         key_(key),
         signer_(std::move(signer)),
-        now_(ledger::ledger_time(state, place.time_ms)) {}
+        now_(ledger::ledger_time(state, place.time_ms)),
+        is_confidential_(has_confidential_values(state)) {}
 
   /// Returns the action for `event`, or nullopt if the rules would reject the event whatever the signer fills in.
   [[nodiscard]] std::optional<Action> action_for(const EventKind& event, const json::object& in_key) const {
@@ -70,10 +77,10 @@ class ActionFinder {
     if (!begun) return std::nullopt;
     // The office has no party, because the record's key already has the id, which completion must not replace.
     const v1::Event completed =
-        complete(state_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
+        complete(revealed_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
     const auto content = open_event(completed);
     if (!content || !could_be_accepted(*content, in_key)) return std::nullopt;
-    Action action{&event, event_to_json(completed), missing_fields(*content)};
+    Action action{&event, event_to_json(completed), missing_fields(*content, is_confidential_)};
     action.values.erase("action");
     return action;
   }
@@ -101,7 +108,8 @@ class ActionFinder {
     const std::unique_ptr<google::protobuf::Message> tried(event.message->New());
     tried->CopyFrom(*event.message);
     fill_with_placeholders(*tried, now_);
-    const auto outcome = dry_run(make_event(*tried));
+    const auto outcome = dry_run(
+        is_confidential_ ? with_confidential_placeholders(state_, now_, signer_.party(), *tried) : make_event(*tried));
     if (outcome) return true;
     // An error in a field that the signer fills in does not rule out the event, because the signer can correct it.
     // Fields that come from the record's state key cannot be changed.
@@ -110,10 +118,12 @@ class ActionFinder {
   }
 
   const StateReader& state_;
+  const StateReader& revealed_;
   const ledger::BlockInfo& place_;
   const PublicKey& key_;
   const v1::KeyRecord signer_;
   const TimeMs now_;
+  const bool is_confidential_;
 };
 
 bool is_importers_event(const EventKind& event) {
@@ -195,10 +205,11 @@ std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, Unconn
 }
 
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
-                               const PublicKey& key) {
+                               const PublicKey& key, const ValueOpener& open) {
   auto signer = load<v1::KeyRecord>(state, ledger::signing_key_key(key.view()));
   if (!signer) return {};
-  const ActionFinder finder(state, place, key, *std::move(signer));
+  const RevealedState revealed(state, open);
+  const ActionFinder finder(state, open ? revealed : state, place, key, *std::move(signer));
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
                                ? load<v1::CertificateRecord>(state, record)
                                : std::nullopt;

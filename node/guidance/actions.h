@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/rules.h"
+#include "proto/confidential/value.h"
 #include "proto/ed25519.h"
 #include "proto/schema.h"
 #include "proto/state_reader.h"
@@ -33,8 +34,9 @@ struct DueStep {
 /// Returns the events that `key` can sign on the record with the state key `record`. An event qualifies if the schema
 /// applies it to this kind of record and the rules would accept it. For a motion, the result includes the event that
 /// the motion authorizes. Events that are due next come first, and the others follow in schema order.
+/// The default values include the confidential prices of the record that `open` opens. It may be empty.
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
-                               const PublicKey& key);
+                               const PublicKey& key, const ValueOpener& open = {});
 
 /// The sides of a certificate that have no key on the ledger.
 struct UnconnectedSides {

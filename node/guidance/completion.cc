@@ -17,6 +17,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/release.h"
+#include "proto/confidential/prices.h"
 #include "proto/event.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
@@ -39,7 +40,7 @@ class Completion {
   json::value value_of(const FieldDescriptor& field, const Message& event) {
     switch (field_option(field).default_()) {
       case v1::FieldOption::AS_DECLARED:
-        return as_declared(field, event);
+        return field_option(field).price() && is_encrypted() ? json::value() : as_declared(field, event);
       case v1::FieldOption::OFFICE_DAY:
         return json::value(format_date(issue_day()));
       case v1::FieldOption::VALIDITY:
@@ -56,6 +57,9 @@ class Completion {
   }
 
  private:
+  /// Returns true if the event already has its encrypted value, so that it must not get a plaintext price.
+  [[nodiscard]] bool is_encrypted() const { return encrypted_value_of(*event_.kind, *event_.message) != nullptr; }
+
   const v1::Parameters& parameters() {
     if (!parameters_) parameters_ = parameters_in_force(state_, ledger_time_);
     return *parameters_;
@@ -74,9 +78,16 @@ class Completion {
     json::value value = *found;
     // If the certificate has only one HS line (customs tariff line), copy the event's weight and value into that line,
     // so that it still matches the totals.
-    if (auto* list = value.if_array(); list != nullptr && list->size() == 1 && list->front().is_object())
-      for (const auto& [name, figure] : message_to_json(event))
-        if (auto* own = list->front().get_object().if_contains(name)) *own = figure;
+    auto* list = value.if_array();
+    if (list == nullptr || field.message_type() == nullptr) return value;
+    if (list->size() == 1)
+      for (const auto& [name, figure] : message_to_json(event)) {
+        json::object& line = list->front().get_object();
+        // A confidential price that does not open is absent from the line.
+        if (line.contains(name) || (name == "usd" && declared_->contains("declared_value"))) line[name] = figure;
+      }
+    if (is_encrypted())
+      for (json::value& line : *list) line.get_object().erase("usd");
     return value;
   }
 

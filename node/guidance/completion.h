@@ -34,7 +34,8 @@ struct Completed {
 /// states no origin gets `origin` if its sources have one known origin, and otherwise `origins` and `unknown_origin`.
 ///
 /// A field stays empty if the ledger lacks the data, such as the figures of an unknown certificate. The rules then
-/// report the problem. REQUIRES: the genesis state is applied.
+/// report the problem. An event that has an encrypted value gets no plaintext price. REQUIRES: the genesis state is
+/// applied.
 Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
                    const boost::json::object& typed);
 

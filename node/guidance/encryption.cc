@@ -9,8 +9,8 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/record.h"
-#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/confidential/prices.h"
 #include "proto/event.h"
@@ -95,7 +95,8 @@ Result<std::string> dropped_price(const EncryptionContext& context, const v1::Ev
 }  // namespace
 
 bool has_confidential_values(const StateReader& state) {
-  return ledger::load_network(ledger::Transaction(state)).parameters().confidential_values();
+  const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
+  return network && ledger::has_confidential_values(*network);
 }
 
 Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Event& event) {

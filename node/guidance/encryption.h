@@ -19,7 +19,7 @@
 
 namespace kimberlite::guidance {
 
-/// Returns true if the network has confidential values. REQUIRES: the genesis state is applied.
+/// Returns true if the network has confidential values.
 bool has_confidential_values(const StateReader& state);
 
 struct Encrypted {

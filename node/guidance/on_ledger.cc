@@ -67,6 +67,17 @@ json::value sorted_origins(const json::value& origins) {
   return json::array(codes.begin(), codes.end());
 }
 
+/// Removes the dollars from two lists of goods lines, unless both have them.
+void drop_unknown_prices(json::value& typed, json::value& kept) {
+  const auto has_prices = [](const json::value& lines) {
+    return std::ranges::all_of(lines.get_array(),
+                               [](const json::value& line) { return line.get_object().contains("usd"); });
+  };
+  if (has_prices(typed) && has_prices(kept)) return;
+  for (json::value* lines : {&typed, &kept})
+    for (json::value& line : lines->get_array()) line.get_object().erase("usd");
+}
+
 bool matches_record(const EventContent& event, const v1::CertificateRecord& certificate) {
   const std::string_view kind = event.kind->name;
   const auto history = std::views::reverse(certificate.history());
@@ -74,11 +85,19 @@ bool matches_record(const EventContent& event, const v1::CertificateRecord& cert
   if (line == history.end() || is_undone(certificate, kind)) return false;
   auto event_fields = message_to_json(*event.message);
   if (auto* origins = event_fields.if_contains("origins")) *origins = sorted_origins(*origins);
-  const auto record = message_to_json(certificate);
+  auto record = message_to_json(certificate);
+  const bool is_confidential = certificate.has_declared_value();
+  if (is_confidential && event_fields.contains("hs") && record.contains("hs"))
+    drop_unknown_prices(event_fields.at("hs"), record.at("hs"));
+  // Equal amounts have different encrypted values, so only opened amounts are compared.
+  const bool is_encrypted = event_fields.erase("encrypted_value") > 0;
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     const std::string name = json_name(field);
     const json::value* value = event_fields.if_contains(name);
+    const bool is_hidden_price = is_confidential && field_option(field).price();
+    if (is_hidden_price && ((value == nullptr && is_encrypted) || !record.contains(name_in_record(kind, name))))
+      continue;
     if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
       value = record.if_contains(name);
     if (value == nullptr || !is_stored(certificate, kind, name)) continue;

@@ -14,6 +14,9 @@ namespace kimberlite::guidance {
 /// is then compared. Supports only cert.issue, cert.ship, cert.arrive, receipt.confirm and the events of
 /// kimberlite/v1/recording.proto, and returns false for other events. `party` is the signer's party, without which the
 /// printed number of a recorded certificate is not found.
+///
+/// Confidential prices are compared only if both the event and `state` have them in plaintext. For a reader who cannot
+/// open a value, the result therefore does not depend on the price.
 bool is_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party = {});
 
 }  // namespace kimberlite::guidance

@@ -2,15 +2,23 @@
 
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/reviews.pb.h"
 #include "node/guidance/empty_field.h"
+#include "node/guidance/encryption.h"
+#include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
+#include "proto/confidential/prices.h"
 #include "proto/digest.h"
 #include "proto/ed25519.h"
 #include "proto/envelope.h"
+#include "proto/event.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
 
@@ -72,6 +80,23 @@ void set_placeholder(Message& message, const FieldDescriptor& field, TimeMs now)
   }
 }
 
+bool is_published(const StateReader& state, const std::string& review) {
+  const auto record = ledger::Transaction(state).find<v1::ReviewRecord>(review);
+  return record && record->state() == v1::REVIEW_STATE_PUBLISHED;
+}
+
+/// Gives each goods line one cent, and the event their sum, or one cent if it has no lines.
+void set_smallest_prices(const EventKind& kind, Message& message) {
+  const auto& reflection = *message.GetReflection();
+  int lines = 0;
+  for (const FieldDescriptor* field : kind.price_fields)
+    for (; field->is_repeated() && lines < reflection.FieldSize(message, field); ++lines) {
+      Message& line = *reflection.MutableRepeatedMessage(&message, field, lines);
+      line.GetReflection()->SetInt64(&line, price_field_of(*field->message_type()), 1);
+    }
+  reflection.SetInt64(&message, price_field_of(*kind.type), std::max(lines, 1));
+}
+
 }  // namespace
 
 void fill_with_placeholders(Message& message, TimeMs now) {
@@ -81,9 +106,31 @@ void fill_with_placeholders(Message& message, TimeMs now) {
     const Form& option = field_option(field);
     // Fill optional free text too, because a rule may accept a `cause` in place of another requirement.
     const bool plain_text = option.form() == Form::ANY && field.cpp_type() == FieldDescriptor::CPPTYPE_STRING;
-    if (is_empty(message, field) && (plain_text || (option.form() != Form::ANY && !option.optional())))
+    // A review's comment is optional only in the schema. The rules require it or its digest.
+    const bool asked_text = option.form() == Form::SET && option.asked();
+    if (is_empty(message, field) && (plain_text || asked_text || (option.form() != Form::ANY && !option.optional())))
       set_placeholder(message, field, now);
   }
+}
+
+v1::Event with_confidential_placeholders(const StateReader& state, TimeMs now, const std::string& party,
+                                         Message& message) {
+  if (auto* signature = dynamic_cast<v1::ReviewSign*>(&message)) {
+    if (is_published(state, signature->id())) signature->set_dissent("A");
+  } else if (auto* comment = dynamic_cast<v1::ReviewComment*>(&message)) {
+    comment->set_digest(std::string(Digest::kSize, '\1'));
+    if (!is_published(state, comment->id())) comment->clear_text();
+  }
+  const EventKind& kind = *event_kind_of(*message.GetDescriptor());
+  clear_prices(kind, message);
+  v1::Event without_prices = make_event(message);
+  if (kind.encrypted_value_field == nullptr) return without_prices;
+  set_smallest_prices(kind, message);
+  const std::string chain_id(Digest::kSize, '\1');
+  const auto opens_nothing = [](const v1::ConfidentialValue&) { return std::optional<OpenedValue>(); };
+  auto encrypted = encrypt_prices({state, now, chain_id, party, opens_nothing}, make_event(message));
+  if (!encrypted) return without_prices;
+  return std::move(encrypted->event);
 }
 
 }  // namespace kimberlite::guidance

@@ -6,6 +6,7 @@
 
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/encryption.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/trade_warnings.h"
 #include "node/ledger/transaction.h"
@@ -24,12 +25,20 @@ constexpr std::int64_t kWeightFactor = 10;
 
 struct Figures {
   std::int64_t weight_centicarats{};
-  std::int64_t value_cents{};
+  std::optional<std::int64_t> value_cents;  ///< Empty if the value is confidential and has not been opened.
 };
 
 template <typename Event>
-Figures figures_of(const Event& event) {
+Figures figures_of(const Event& event, bool is_confidential) {
+  if (event.value_cents() == 0 && (is_confidential || event.has_encrypted_value()))
+    return {event.weight_centicarats(), std::nullopt};
   return {event.weight_centicarats(), event.value_cents()};
+}
+
+/// Returns the figures of an event. It reads the state only for an event without a value.
+template <typename Event>
+Figures stated_figures(const StateReader& state, const Event& event) {
+  return figures_of(event, event.value_cents() == 0 && has_confidential_values(state));
 }
 
 EventWarning make_warning(std::string_view name,
@@ -47,8 +56,8 @@ EventWarning make_warning(std::string_view name,
 
 void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std::vector<EventWarning>& warnings) {
   if (!usual || figures.weight_centicarats <= 0) return;
-  const std::int64_t price = figures.value_cents * 100 / figures.weight_centicarats;
-  if (usual->carat_cents > 0 &&
+  const std::int64_t price = figures.value_cents.value_or(0) * 100 / figures.weight_centicarats;
+  if (figures.value_cents && usual->carat_cents > 0 &&
       (price > kPriceFactor * usual->carat_cents || price * kPriceFactor < usual->carat_cents))
     warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}},
                                     "The price per carat is US$ ", ", but the usual price is US$ ",
@@ -72,7 +81,10 @@ void add_differences(const StateReader& state, const Receipt& receipt, std::vect
   warnings.push_back(
       less > 0 ? make_warning("less", {{"less", less}}, "The received weight is ", " ct less than declared.")
                : make_warning("more", {{"more", -less}}, "The received weight is ", " ct more than declared."));
-  if (!kAdds && receipt.value_cents() == certificate->value_cents())
+  // If values are confidential, 0 dollars mean unknown, and an acknowledgement carries no value.
+  const bool states_value = !certificate->has_declared_value() ||
+                            (receipt.value_cents() != 0 && !std::is_same_v<Receipt, v1::ReceiptAcknowledge>);
+  if (!kAdds && states_value && receipt.value_cents() == certificate->value_cents())
     warnings.push_back(
         make_warning("value", {{"usd", receipt.value_cents()}},
                      "The weight differs, but the received value still equals the declared value of US$ ", "."));
@@ -113,9 +125,9 @@ Usual usual_among(const std::vector<const v1::Event*>& events) {
   for (const v1::Event* event : events) {
     v1::CertificateRecordPrinted record;
     const Figures figures =
-        event->other().UnpackTo(&record) ? figures_of(record) : figures_of(event->certificate_issue());
+        event->other().UnpackTo(&record) ? figures_of(record, false) : figures_of(event->certificate_issue(), false);
     if (figures.weight_centicarats <= 0) continue;
-    prices.push_back(figures.value_cents * 100 / figures.weight_centicarats);
+    if (figures.value_cents) prices.push_back(*figures.value_cents * 100 / figures.weight_centicarats);
     weights.push_back(figures.weight_centicarats);
   }
   const auto median = [](std::vector<std::int64_t>& values) {
@@ -130,8 +142,10 @@ Usual usual_among(const std::vector<const v1::Event*>& events) {
 std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event,
                                          const UsualLookup& lookup_usual, const std::optional<SigningParty>& signer) {
   std::vector<EventWarning> warnings;
-  if (event.has_certificate_issue()) add_unusual(figures_of(event.certificate_issue()), lookup_usual(""), warnings);
-  if (event.has_certificate_correct()) add_unusual(figures_of(event.certificate_correct()), lookup_usual(""), warnings);
+  if (event.has_certificate_issue())
+    add_unusual(stated_figures(state, event.certificate_issue()), lookup_usual(""), warnings);
+  if (event.has_certificate_correct())
+    add_unusual(stated_figures(state, event.certificate_correct()), lookup_usual(""), warnings);
   if (event.has_receipt_confirm()) {
     add_importers_report(state, event.receipt_confirm(), warnings);
     add_differences(state, event.receipt_confirm(), warnings);
@@ -139,10 +153,10 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   if (event.has_receipt_acknowledge()) add_differences(state, event.receipt_acknowledge(), warnings);
   if (event.has_receipt_supplement()) add_differences(state, event.receipt_supplement(), warnings);
   if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record))
-    add_unusual(figures_of(record), lookup_usual(record.exporter()), warnings);
+    add_unusual(stated_figures(state, record), lookup_usual(record.exporter()), warnings);
   if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
     if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
-      add_unusual(figures_of(amendment), lookup_usual(record->exporter()), warnings);
+      add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
   if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt)) add_differences(state, receipt, warnings);
   if (signer) add_trade_warnings(state, event, *signer, warnings);
   return warnings;

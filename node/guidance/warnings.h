@@ -46,7 +46,8 @@ struct SigningParty {
 };
 
 /// Returns the warnings about a completed event. `state` is the state before the event. Without `signer`, only the
-/// event's figures are checked. With it, the genesis state must be applied.
+/// event's figures are checked. With it, the genesis state must be applied. A confidential price that the event
+/// or the state does not have in plaintext causes no warning.
 std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event, const UsualLookup& usual,
                                          const std::optional<SigningParty>& signer = {});
 

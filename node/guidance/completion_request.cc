@@ -1,0 +1,319 @@
+#include "node/guidance/completion_request.h"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/completion.h"
+#include "node/guidance/dry_run.h"
+#include "node/guidance/encryption.h"
+#include "node/guidance/on_ledger.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/base/json_object.h"
+#include "proto/base/printable.h"
+#include "proto/base/stale_node.h"
+#include "proto/event.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+namespace json = boost::json;
+
+/// A state whose records come from a function.
+class StateView final : public StateReader {
+ public:
+  using Get = std::function<std::optional<std::string>(std::string_view)>;
+  explicit StateView(Get read) : read_(std::move(read)) {}
+  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override { return read_(key); }
+
+ private:
+  const Get read_;
+};
+
+json::object refusal_to_json(const Error& error) {
+  return {
+      {"reason", reason_name(error.reason)}, {"field", printable(error.field)}, {"message", printable(error.message)}};
+}
+
+/// Converts the path of a field in an event's message, such as "hs_lines[0].value_cents", to "hs[0].usd".
+std::string typed_path(const EventKind& kind, const std::string& field) {
+  return json_field_path("events[0]." + kind.path + "." + field);
+}
+
+std::unique_ptr<google::protobuf::Message> copy_of(const EventContent& event) {
+  std::unique_ptr<google::protobuf::Message> message(event.message->New());
+  message->CopyFrom(*event.message);
+  return message;
+}
+
+bool states_a_price(const TypedEvent& one) {
+  if (!one.event) return false;
+  const auto content = open_event(*one.event);
+  return content && !find_plaintext_price(*content->kind, *content->message).empty();
+}
+
+/// Completes the events of one request, in order.
+class RequestCompleter {
+ public:
+  RequestCompleter(const CompletionContext& context, const CompletionRequest& request)
+      : context_(context),
+        request_(request),
+        now_(context.status.ledger_time),
+        is_confidential_(has_confidential_values(context.state)) {
+    if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
+    party_ = is_party_code(request.key) ? request.key : signer_.party();
+  }
+  RequestCompleter(const RequestCompleter&) = delete;
+  RequestCompleter& operator=(const RequestCompleter&) = delete;
+
+  [[nodiscard]] bool exposes_prices_to_host() const {
+    return is_confidential_ && !context_.host_party.empty() && context_.host_party != party_ &&
+           std::ranges::any_of(request_.events, states_a_price);
+  }
+
+  Result<json::object> entry_for(const TypedEvent& one) {
+    if (!one.event)
+      return json::object{{"event", one.typed},
+                          {"filled", json::array()},
+                          {"doubts", json::array()},
+                          {"refusal", refusal_to_json(one.event.error())}};
+    const Office office{.holder = signer_.holder(), .day = request_.day, .party = party_};
+    const Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
+    json::array filled;
+    for (const auto& field : completed.filled) filled.emplace_back(field.key());
+    std::vector<EventWarning> warnings = warnings_about(
+        revealed_, completed.event, [this](const std::string& exporter) { return usual_for(exporter); },
+        SigningParty{party_, now_});
+    if (is_confidential_ && cannot_repeat_declared_value(completed.event))
+      warnings.push_back({"unopened",
+                          {},
+                          "The declared value cannot be decrypted, so this receipt states a new value. Check it "
+                          "against the printed certificate."});
+    json::object entry{{"event", event_to_json(completed.event)},
+                       {"filled", std::move(filled)},
+                       {"doubts", warnings_to_json(warnings)}};
+
+    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, entry) : completed.event;
+    Result<void> outcome;
+    if (!to_sign)
+      outcome = std::unexpected(to_sign.error());
+    else if (request_.dry_run_key)
+      outcome = apply(*to_sign, *request_.dry_run_key);
+    if (outcome) return entry;
+    if (request_.dry_run_key && is_repeated(*one.event, completed.event))
+      entry["on_ledger"] = true;
+    else if (request_.dry_run_key && !context_.status.is_progressing)
+      return std::unexpected(stale_node_error(context_.status.why));
+    else
+      entry["refusal"] = refusal_to_json(outcome.error());
+    return entry;
+  }
+
+ private:
+  /// Returns a record after the events that the dry run has applied so far.
+  [[nodiscard]] std::optional<std::string> pending_record(std::string_view key) const {
+    const auto change = changes_.find(key);
+    return change == changes_.end() ? context_.state.get(key) : change->second;
+  }
+
+  [[nodiscard]] std::optional<std::string> redacted(std::string_view key, std::optional<std::string> value) const {
+    if (!context_.redact_record) return value;
+    return context_.redact_record(key, std::move(value));
+  }
+
+  /// Returns a record as the sender may see it, with the prices that the sender may open.
+  [[nodiscard]] std::optional<std::string> shown(const StateReader& state, std::string_view key) const {
+    const StateView visible([&](std::string_view name) { return redacted(name, state.get(name)); });
+    return is_confidential_ ? RevealedState(visible, opener_for(std::string(key))).get(key) : visible.get(key);
+  }
+
+  [[nodiscard]] std::optional<std::string> record_for_encryption(std::string_view key) const {
+    if (context_.proven_state == nullptr) return redacted(key, pending_record(key));
+    std::optional<std::string> proven = context_.proven_state->get(key);
+    const auto change = changes_.find(key);
+    if (!proven && change != changes_.end()) return change->second;
+    return proven;
+  }
+
+  /// Returns true if the sender may open a value of the certificate at the state key `key`. The filter sees the
+  /// certificate as it is on the ledger, because a dry run can change its traders, or copy a value into a new one.
+  [[nodiscard]] bool may_open(const std::string& key, const v1::ConfidentialValue& value) const {
+    if (!context_.open) return false;
+    if (!context_.may_open) return true;
+    v1::CertificateRecord certificate;
+    const auto stored =
+        key.starts_with(ledger::key_of<v1::CertificateRecord>()) ? context_.state.get(key) : std::nullopt;
+    return stored && certificate.ParseFromString(*stored) && context_.may_open(certificate) &&
+           std::ranges::any_of(values_of(certificate), [&](const auto* own) { return is_same_value(*own, value); });
+  }
+
+  [[nodiscard]] ValueOpener opener_for(std::string key) const {
+    return [this, certificate_key = std::move(key)](const v1::ConfidentialValue& value) -> std::optional<OpenedValue> {
+      if (const auto seed = seeds_.find(value.commitment()); seed != seeds_.end())
+        return open_value(value, context_.status.chain_id, seed->second);
+      return may_open(certificate_key, value) ? context_.open(value) : std::nullopt;
+    };
+  }
+
+  /// Returns true for a receipt whose declared value does not open, although the sender may open it.
+  [[nodiscard]] bool cannot_repeat_declared_value(const v1::Event& event) const {
+    if (!event.has_receipt_confirm() && !event.other().Is<v1::ReceiptRecordPrinted>()) return false;
+    const auto content = open_event(event);
+    if (!content || encrypted_value_of(*content->kind, *content->message) != nullptr) return false;
+    const std::string key = required_record_key(*content);
+    v1::CertificateRecord certificate;
+    const auto stored = revealed_.get(key);
+    return stored && certificate.ParseFromString(*stored) && certificate.value_cents() == 0 &&
+           may_open(key, certificate.declared_value());
+  }
+
+  std::optional<Usual> usual_for(const std::string& exporter) {
+    const auto [known, is_new] = usual_.try_emplace(exporter);
+    std::optional<Usual>& usual = known->second;
+    if (!is_new || !context_.usual) return usual;
+    usual = context_.usual(exporter.empty() ? party_ : exporter);
+    if (!usual || usual->carat_cents != 0) return usual;
+    // A new exporter has no price history, so compare the events in this request with each other.
+    std::vector<const v1::Event*> events;
+    for (const TypedEvent& one : request_.events)
+      if (one.event) events.push_back(&*one.event);
+    const Usual among = usual_among(events);
+    usual->carat_cents = among.carat_cents;
+    if (usual->weight_centicarats == 0) usual->weight_centicarats = among.weight_centicarats;
+    return usual;
+  }
+
+  /// Returns the event to sign, and writes the keys for confidential values into `entry`. Fails like encrypt_prices().
+  Result<v1::Event> encrypt(const v1::Event& completed, json::object& entry) {
+    TRY_ASSIGN(const EventContent content, open_event(completed));
+    const EventKind& kind = *content.kind;
+    if (kind.price_fields.empty()) return completed;
+    json::object plaintext = event_to_json(completed);
+    plaintext.erase("encrypted_value");
+    entry["plaintext"] = std::move(plaintext);
+
+    const StateView state([this](std::string_view key) { return record_for_encryption(key); });
+    Result<Encrypted> encrypted = encrypt_prices(
+        {state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))}, completed);
+    if (!encrypted) {
+      const auto without_prices = copy_of(content);
+      clear_prices(kind, *without_prices);
+      entry["event"] = event_to_json(make_event(*without_prices));
+      return fail(encrypted.error().reason, typed_path(kind, encrypted.error().field), encrypted.error().message);
+    }
+    entry["event"] = event_to_json(encrypted->event);
+    if (!encrypted->dropped_field.empty()) entry["dropped"] = typed_path(kind, encrypted->dropped_field);
+    if (!encrypted->seed.empty()) {
+      entry["seed"] = to_hex(encrypted->seed);
+      TRY_ASSIGN(const EventContent result, open_event(encrypted->event));
+      seeds_.emplace(encrypted_value_of(kind, *result.message)->commitment(), encrypted->seed);
+    }
+    return std::move(encrypted->event);
+  }
+
+  /// Applies the event in an envelope of its own, as if `key` had signed it. Fails with the refusal.
+  Result<void> apply(const v1::Event& event, const PublicKey& key) {
+    auto envelope = std::make_unique<v1::Envelope>();
+    envelope->set_chain_id(context_.status.chain_id);
+    envelope->set_participant(signer_.party());
+    envelope->set_nonce(std::string(kNonceBytes, '\0'));
+    envelope->set_not_after_ms(ledger::ledger_time(pending_, context_.status.block.time_ms).value);
+    *envelope->add_events() = event;
+    if (const auto shape = check_envelope_shape(*envelope); !shape)
+      return fail(shape.error().reason, json_field_path(shape.error().field), shape.error().message);
+    const OpenedEnvelope opened({}, Digest{}, key, std::move(envelope));
+    auto applied = dry_run(pending_, context_.status.block, context_.genesis_time, opened);
+    if (!applied) {
+      const ledger::Refusal refusal =
+          context_.redact_refusal ? context_.redact_refusal(pending_, opened, applied.error()) : applied.error();
+      return fail(refusal.reason, json_field_path(refusal.field), refusal.message);
+    }
+    for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
+    return {};
+  }
+
+  /// Returns true if the event was on the ledger before this request.
+  [[nodiscard]] bool is_repeated(const v1::Event& typed, const v1::Event& completed) const {
+    const StateView state([this](std::string_view key) { return shown(context_.state, key); });
+    const auto content = open_event(typed);
+    const auto resolved = open_event(completed);
+    if (!is_confidential_ || !content || !resolved) return is_on_ledger(state, typed, party_);
+    const auto revealed = copy_of(*content);
+    reveal_prices(*content->kind, *revealed, opener_for(required_record_key(*resolved)));
+    return is_on_ledger(state, make_event(*revealed), party_);
+  }
+
+  const CompletionContext& context_;
+  const CompletionRequest& request_;
+  const TimeMs now_;
+  const bool is_confidential_;
+  StateChanges changes_;
+  /// The seeds in the response so far, by commitment. A later event of the request may need their values.
+  std::map<std::string, std::string> seeds_;
+  std::map<std::string, std::optional<Usual>> usual_;
+  const StateView pending_{[this](std::string_view key) { return pending_record(key); }};
+  const StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
+  v1::KeyRecord signer_;
+  std::string party_;
+};
+
+}  // namespace
+
+Result<CompletionRequest> parse_completion_request(const std::string& body) {
+  TRY_ASSIGN(auto object, parse_object(body, "body"));
+  CompletionRequest parsed{.key = text_at(object, "key"), .dry_run_key = {}, .day = 0, .events = {}};
+  const auto key = from_hex(parsed.key);
+  const auto* dry_run_flag = object.if_contains("try");
+  if (dry_run_flag != nullptr && !dry_run_flag->is_bool())
+    return fail(Reason::BAD_REQUEST, "try", "expected true or false, without quotes");
+  if (dry_run_flag != nullptr && dry_run_flag->get_bool()) {
+    parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
+    if (!parsed.dry_run_key)
+      return fail(Reason::BAD_REQUEST, "key", "a dry run requires the signer's public key (64 hex digits)");
+  }
+  if (key && key->size() == PublicKey::kSize)
+    parsed.key = to_hex(*key);
+  else if (!is_party_code(parsed.key))
+    return fail(Reason::BAD_REQUEST, "key",
+                "expected the signer's public key (64 hex digits) or party code (such as BW)");
+  const auto day = parse_date(text_at(object, "day"));
+  if (!day) return fail(Reason::BAD_REQUEST, "day", "expected the signer's local date, such as 2007-01-31");
+  parsed.day = *day;
+  auto* events = object.if_contains("events");
+  if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
+    return fail(Reason::BAD_REQUEST, "events",
+                "expected a list of at most " + std::to_string(kCompletedEventsMax) +
+                    R"( events such as {"action":"cert.ship"})");
+  for (json::value& one : events->get_array()) {
+    const std::string place = "events[" + std::to_string(parsed.events.size()) + "]";
+    if (!one.is_object())
+      return fail(Reason::BAD_REQUEST, place, R"(expected an object such as {"action":"cert.ship"})");
+    auto event = event_from_json(one.get_object());
+    if (!event && !parsed.dry_run_key)
+      return fail(event.error().reason, place + "." + event.error().field, event.error().message);
+    parsed.events.push_back({std::move(one.get_object()), std::move(event)});
+  }
+  return parsed;
+}
+
+Result<json::object> complete_events(const CompletionContext& context, const CompletionRequest& request) {
+  RequestCompleter completer(context, request);
+  json::array events;
+  for (const TypedEvent& one : request.events) {
+    TRY_ASSIGN(json::object entry, completer.entry_for(one));
+    events.push_back(std::move(entry));
+  }
+  json::object response{{"events", std::move(events)}};
+  if (completer.exposes_prices_to_host()) response["prices_seen_by"] = context.host_party;
+  return response;
+}
+
+}  // namespace kimberlite::guidance
