@@ -89,7 +89,13 @@ async function start(): Promise<void> {
     if (!chosen?.live) return;
     // Skip the redraw while a form, preview or spreadsheet is open, so that the user's input is not lost.
     const again = async () => page.querySelector('form,.preview,.drop .work:not(:empty)') ? undefined : draw();
-    const ended = () => page.prepend(h('p', {class: 'doubt', role: 'status'}, translate('news_ended')));
+    // Traders and anonymous users of a members-only network never expect to read the log, so they get no notice.
+    const ended = (wasFollowing: boolean) => {
+      if (wasFollowing)
+        page.prepend(h('p', {class: 'doubt', role: 'status'}, translate('news_ended')));
+      else if (ledger.key?.kind === 'observer')
+        append(page, h('p', {class: 'help'}, translate('observer_no_log')));
+    };
     await followLog(ledger, subject, signal, again, ended);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);

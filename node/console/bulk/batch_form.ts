@@ -1,4 +1,5 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
+import {isConfidential} from '../confidential/network';
 import {typedList} from '../formats/codes';
 import {plainAmount} from '../formats/values';
 import {certificateLink, papersLink} from '../parts/certificate_link';
@@ -43,7 +44,7 @@ export const batchKinds: Record<string, BatchKind> = {
 export interface Line {
   parcel: Parcel;
   input: HTMLInputElement;
-  usd: HTMLInputElement;  ///< the value in dollars; shown only if the weight differs from the declared weight
+  usd: HTMLInputElement;  ///< the value in dollars; shown if the weight differs or the declared value is unknown
   note: HTMLElement;
 }
 
@@ -160,7 +161,9 @@ export class BatchForm {
                                         row?.warnings.map((warning) => h('p', {class: 'doubt'}, warning));
       const isAnother = this.kind.field === 'carats' && row !== undefined && !row.fault &&
           Number(hundredths(String(row.event['carats']))) !== parcel['weight_centicarats'];
-      replace(note, notes, valueField(usd, isAnother));
+      const isUnknown = this.kind.field === 'carats' && row !== undefined && isConfidential(this.ledger) &&
+          parcel['value_cents'] === undefined;
+      replace(note, notes, valueField(usd, isAnother || isUnknown));
     }
   }
 

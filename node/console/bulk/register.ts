@@ -1,5 +1,6 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
+import {afterPriceWarning} from '../confidential/network';
 import {append, h, replace} from '../parts/dom';
 import {Ledger} from '../parts/ledger';
 import {saveFile} from '../parts/save_file';
@@ -150,7 +151,7 @@ class RegisterImport {
         rowTable(rows));
     if (open.length === 0) return;
     append(this.rows, [
-      h('h3', {}, translate('preview')), isReport ? null : sumOf(open),
+      h('h3', {}, translate('preview')), isReport ? null : sumOf(this.ledger, open),
       h('p', {class: 'help'}, translate('preview_text')), progress,
       workButton({}, translate(isReport ? 'register_sign_reports' : 'register_sign', {count: open.length}), sign)
     ]);
@@ -227,7 +228,9 @@ export function registerUpload(ledger: Ledger, offersTemplate = true): HTMLEleme
     try {
       const participants = await ledger.query('participants');
       const roll = new Map(participants.map(({code, name}) => [String(code), String(name)]));
-      await new RegisterImport(ledger, place, await Register.open(ledger, file, roll), [...roll.values()]).read();
+      const register = await Register.open(ledger, file, roll);
+      const upload = () => new RegisterImport(ledger, place, register, [...roll.values()]).read();
+      await afterPriceWarning(ledger, place, upload);
     } catch (error) {
       replace(place, faultOf(error));
     }

@@ -1,9 +1,11 @@
 // Handles the rows of a register of imports whose certificates exist only on paper. Such a row first records the
 // certificate, and then confirms its receipt unless the ledger has put the goods on hold.
+import {isConfidential} from '../confidential/network';
 import {printedNumberOf} from '../formats/codes';
 import {forEachConcurrently} from '../parts/batches';
 import {wasUnconnected} from '../parts/connection';
 import {Ledger, Row as TableRow} from '../parts/ledger';
+import {fetchSeeds, revealRecord} from '../parts/openings';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';
 
@@ -50,7 +52,13 @@ export async function excludeVoidedRows(ledger: Ledger, rows: Row[], voided: Tab
   await forEachConcurrently(recording, async (row) => {
     const printed = row.record?.event ?? {};
     for (const {number} of voided.filter((one) => one['printed_number'] === printed['number'])) {
-      const record = await ledger.record(`certificate/${number}`) ?? {};
+      const stored = await ledger.record(`certificate/${number}`) ?? {};
+      // A value that cannot be decrypted here does not tell the two apart.
+      const record = isConfidential(ledger) ? {
+        usd: printed['usd'] ?? '',
+        ...revealRecord(stored, ledger.status.chain_id, await fetchSeeds(ledger, String(number)))
+      } as Fields :
+                                              stored;
       if (['issue_date', 'carats', 'usd', 'parcels'].some((name) => record[name] !== printed[name])) continue;
       if (originsText(record) === originsText(printed)) row.fault = translate('register_voided', {id: String(number)});
     }

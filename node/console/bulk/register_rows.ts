@@ -1,10 +1,13 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
 // review.
+import {EncryptionCheck} from '../confidential/encryption';
+import {isConfidential} from '../confidential/network';
+import {isUnset} from '../confidential/prices';
 import {batches, forEachConcurrently} from '../parts/batches';
 import {certificateLink, papersLink} from '../parts/certificate_link';
-import {complete} from '../parts/completion';
+import {complete, Completed} from '../parts/completion';
 import {append, h} from '../parts/dom';
-import {Ledger, refusalMessage} from '../parts/ledger';
+import {Ledger, Refusal, refusalMessage} from '../parts/ledger';
 import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
@@ -18,11 +21,13 @@ const requestRowsMax = 250;
 const shownMax = 100;
 
 export interface Row {
-  line: number;  ///< line number in the file
-  event: Fields;
-  fault: string;       ///< why the row cannot be signed; empty if it is valid
-  field: string;       ///< the field that caused the error
-  reason: string;      ///< the reason code of the ledger's refusal; empty if there is none
+  line: number;   ///< line number in the file
+  event: Fields;  ///< the event in plaintext
+  toSign?:
+      Fields;      ///< the event with its price encrypted, if the network requires that; absent if the row is not valid
+  fault: string;   ///< why the row cannot be signed; empty if it is valid
+  field: string;   ///< the field that caused the error
+  reason: string;  ///< the reason code of the ledger's refusal; empty if there is none
   warnings: string[];  ///< localised warnings
   onLedger: boolean;
   signed?: Uint8Array;  ///< the signed envelope, which may already have been sent
@@ -30,6 +35,20 @@ export interface Row {
 }
 
 export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
+
+/// Copies the result of the dry run into the row. An encrypted value that fails its check makes the row faulty.
+async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
+  const {event, warnings, refusal, onLedger} = completed;
+  const {field = '', reason = ''} = refusal ?? {};
+  Object.assign(row, {event, warnings, fault: refusalMessage(refusal), field, reason, onLedger});
+  if (refusal || onLedger) return;
+  try {
+    row.toSign = await check.eventToSign(completed);
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.reason === 'UNAVAILABLE') throw error;
+    row.fault = error.message;
+  }
+}
 
 async function dryRunEvents(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
   const {party = '', holder = ''} = ledger.key ?? {};
@@ -46,18 +65,12 @@ async function dryRunEvents(ledger: Ledger, lines: Line[], onProgress: (done: nu
     };
   });
   const open = rows.filter(({fault}) => !fault);
+  const check = new EncryptionCheck(ledger);
   let done = 0;
   await forEachConcurrently(
       batches(open, ({event}) => bytesOf(event), requestBytesMax, requestRowsMax), async (some) => {
         const completed = await complete(ledger, some.map(({event}) => event), 'try');
-        completed.forEach(({event, warnings, refusal, onLedger}, at) => Object.assign(some[at] as Row, {
-          event,
-          warnings,
-          fault: refusalMessage(refusal),
-          field: refusal?.field ?? '',
-          reason: refusal?.reason ?? '',
-          onLedger
-        }));
+        await forEachConcurrently([...completed.entries()], ([at, one]) => applyResult(check, some[at] as Row, one));
         onProgress(done += some.length);
       });
   return rows;
@@ -104,13 +117,14 @@ function sum(rows: Row[], field: string): bigint {
 }
 
 /// Renders the totals of the rows to be signed: certificates, carats, dollars, parcels and the range of issue dates.
-export function sumOf(rows: Row[]): HTMLElement {
+export function sumOf(ledger: Ledger, rows: Row[]): HTMLElement {
+  const lacksPrices = isConfidential(ledger) && rows.some((row) => isUnset(valuesOf(row)['usd']));
   const days = rows.map((row) => String(valuesOf(row)['issue_date'] ?? '')).filter(Boolean).sort();
   const parcels = rows.reduce((all, row) => all + Number(valuesOf(row)['parcels'] ?? 0), 0);
   const parts: [string, string][] = [
     [translate('register_certificates'), count(rows.length)],
     [translate('carats'), amount(Number(sum(rows, 'carats')))],
-    [translate('usd'), amount(Number(sum(rows, 'usd')))],
+    [translate('usd'), lacksPrices ? translate('name_not_known') : amount(Number(sum(rows, 'usd')))],
     [translate('parcels'), count(parcels)],
     [translate('register_days'), [...new Set([days[0], days[days.length - 1]])].map((one) => day(one)).join(' – ')],
   ];

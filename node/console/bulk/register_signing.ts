@@ -1,5 +1,6 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
+import {signWithoutPrices} from '../confidential/encryption';
 import {batches, forEachConcurrently} from '../parts/batches';
 import {Ledger, refusalMessage} from '../parts/ledger';
 
@@ -10,7 +11,8 @@ const sentBytesMax = 110 * 1024;
 const sentRowsMax = 150;
 /// Size of an envelope without its event: the key, signature and chain id. Base64 adds a third to the total.
 const envelopeBytes = 250;
-const sentBytesOf = ({event}: Row) => (bytesOf(event) + envelopeBytes) * 4 / 3;
+const eventToSign = ({event, toSign = event}: Row) => toSign;
+const sentBytesOf = (row: Row) => (bytesOf(eventToSign(row)) + envelopeBytes) * 4 / 3;
 
 /// Records the printed certificates of the rows that need it, and dry-runs their receipts, which can then name the ids.
 async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
@@ -37,7 +39,7 @@ export async function signRows(ledger: Ledger, rows: Row[], onProgress: (done: n
   let last = 0;
   await forEachConcurrently(batches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {
     const unsigned = some.filter(({signed}) => !signed);
-    const envelopes = await ledger.sign(unsigned.map(({event}) => [event]));
+    const envelopes = await signWithoutPrices(ledger, unsigned.map((row) => [eventToSign(row)]));
     unsigned.forEach((row, at) => row.signed = envelopes[at] as Uint8Array);
     const outcomes = await ledger.sendAll(some.map(({signed}) => signed as Uint8Array));
     outcomes.forEach(({outcome, log_index: logIndex = 0, refusal}, at) => {

@@ -109,12 +109,18 @@ function sentence(row: Row, indicator: Row): string {
   return translateMessage('odd', indicatorsByQuantity.includes(name) ? quantity : name, plain, values);
 }
 
+/// Returns the number of confidential values that a price indicator could not include, as a sentence, or "".
+function leftOut({detail}: Row): string {
+  const omitted = /; confidential values left out: (\d+)$/.exec(String(detail))?.[1];
+  return omitted ? ` ${translate('odd_left_out', {count: count(omitted)})}` : '';
+}
+
 function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLElement {
   const level = String(row['level']);
   return h(
       'li', {}, h('span', {class: `badge ${level}`}, translateMessage('odd', level, level)), ' ',
       h('strong', {}, subjectLink(row, nameOf)), row['period'] ? ` · ${periodName(String(row['period']))}` : '',
-      h('br'), sentence(row, indicator));
+      h('br'), sentence(row, indicator), leftOut(row));
 }
 
 /// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query

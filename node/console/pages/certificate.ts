@@ -1,4 +1,6 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
+import {CertificateValues} from '../confidential/certificate_values';
+import {isConfidential} from '../confidential/network';
 import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
 import {idsOf} from '../parts/border_check';
 import {badge} from '../parts/certificate_link';
@@ -16,15 +18,18 @@ import {showVerification} from '../parts/verification';
 import {vouchingNotes} from '../parts/vouching';
 import {amount, count, day, historyLabel, moment, TextKey, translate, translateName} from '../words/words';
 
-function figures(certificate: Row): HTMLElement {
+function figures(certificate: Row, values: CertificateValues): HTMLElement {
   const weighed = certificate['received'] !== undefined;
   const declared = Number(certificate['weight_centicarats']);
   const received = Number(certificate['received_centicarats']);
   const row = (name: TextKey, one: string, other: string) =>
       h('tr', {}, h('th', {scope: 'row'}, translate(name)), h('td', {class: 'number'}, one),
         weighed ? h('td', {class: 'number'}, other) : null);
-  const price = (cents: string|number|undefined, carats: number) =>
-      carats > 0 ? amount(Number(cents) * 100 / carats) : '';
+  const {value_cents: declaredCents, received_value_cents: receivedCents} = certificate;
+  const dollars = (role: 'declared'|'received', cents: Row[string]) => values.hiddenText(role) || amount(cents);
+  const price = (cents: Row[string], carats: number) => cents === undefined ? '–' :
+      carats > 0                                                            ? amount(Number(cents) * 100 / carats) :
+                                                                              '';
   const less = declared - received;
   return h(
       'section', {}, h('h2', {}, translate('goods')),
@@ -32,13 +37,14 @@ function figures(certificate: Row): HTMLElement {
         h('tr', {}, h('td'), h('th', {class: 'number'}, translate('declared')),
           weighed ? h('th', {class: 'number'}, translate('received')) : null),
         row('carats', amount(declared), amount(received)),
-        // Observers may not see the value of individual certificates.
-        certificate['value_cents'] === undefined ?
+        // With plaintext values, observers may not see the value of individual certificates.
+        declaredCents === undefined && !values.hiddenText('declared') ?
             null :
             [
-              row('usd', amount(certificate['value_cents']), amount(certificate['received_value_cents'])),
-              row('a_carat', price(certificate['value_cents'], declared),
-                  price(certificate['received_value_cents'], received))
+              row('usd', dollars('declared', declaredCents), dollars('received', receivedCents)),
+              declaredCents === undefined && !receivedCents ?
+                  null :
+                  row('a_carat', price(declaredCents, declared), price(receivedCents, received))
             ],
         row('parcels', count(certificate['parcels']), count(certificate['received_parcels']))),
       weighed && less !== 0 ?
@@ -234,37 +240,44 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
   const draw = async(): Promise<void> => {
     const openForm = () => page.querySelector('form,.preview');
     const formBefore = openForm();
-    const [certificate, kinds, seals, steps, participants, possible] = await Promise.all([
+    const [certificate, kinds, seals, steps, participants, possible, valueRows] = await Promise.all([
       loadCertificate(ledger, number),
       ledger.query('certificates_hs', {key: number}),
       ledger.query('certificates_seals', {key: number}),
       ledger.query('history', {number, order: 'step'}),
       ledger.query('participants'),
       actionsOn(ledger, `certificate/${number}`),
+      CertificateValues.load(ledger, number),
     ]);
     if (!certificate) throw new Refusal('NOT_FOUND', 'number', translate('nothing'));
     const [custody, [checked]] = await Promise.all(
         [loadCustody(ledger, number), certificate['presented_twice'] ? ledger.query('check', {number}) : []]);
     const known = namesByCode(participants);
+    const values = new CertificateValues(certificate, valueRows, known);
     const actions = withRecording(
-        withCorrection(possible, certificate), certificate, namesByCode(participants.filter(isUnconnected)));
+        withCorrection(values.withDeclaredValue(possible), certificate), certificate,
+        namesByCode(participants.filter(isUnconnected)));
     const own = steps.filter((step) => step['by'] === ledger.key?.party).map((step) => String(step['public_key']));
     const signers = await namesOf(ledger, own).catch(() => new Map<string, string>());
     const earlier = await earlierAcknowledgements(ledger, number, steps);
+    const lacksProofs =
+        ledger.key?.kind === 'observer' && !isConfidential(ledger) && certificate['value_cents'] === undefined;
     const place = h('div', {class: 'work'});
     const trust = h('div', {'aria-live': 'polite'});
     const buttons = await actionButtons(ledger, actions, place, () => void draw());
     // Keep the page as it is if the user opened a form while the data was loading.
     if (openForm() && openForm() !== formBefore) return;
     replace(
-        page, summary(certificate, known), recordWarnings(certificate, checked), dispute(certificate),
-        importerReport(certificate, earlier), nextSteps(possible, known), buttons,
+        page, summary(certificate, known), recordWarnings(certificate, checked), values.advice(ledger),
+        dispute(certificate), importerReport(certificate, earlier), nextSteps(possible, known), buttons,
         h('p', {class: 'buttons'}, paperLink(certificate), ' ',
-          h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
-            translate('proof'))),
-        place, trust, figures(certificate), particulars(certificate, kinds, seals, known),
+          lacksProofs ? null :
+                        h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
+                          translate('proof'))),
+        place, trust, figures(certificate, values), particulars(certificate, kinds, seals, known),
         history(steps, signers, known), custodySections(custody, known), notesSection(ledger, number));
     openConfirmation(page, certificate);
+    if (lacksProofs) return replace(trust, h('p', {class: 'doubt'}, translate('observer_no_proof')));
     const again = async () => {
       const next = await loadCertificate(ledger, number);
       if (JSON.stringify(next) !== JSON.stringify(certificate) && !openForm()) void draw();

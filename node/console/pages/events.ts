@@ -1,5 +1,7 @@
 // The page for signing events that do not concern a certificate: motions, objections, statistics, reports and keys. The
 // schema lists the events and who may sign them.
+import {isAccepted, isConfidential} from '../confidential/network';
+import {startTradeReport} from '../confidential/trade_report';
 import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Presets} from '../parts/form';
@@ -33,6 +35,8 @@ function grouped(kinds: EventKind[], line: (kind: EventKind) => HTMLElement): HT
 function isOffered(kind: EventKind, ledger: Ledger, chair: boolean): boolean {
   // These events are started from a certificate's page, or from /new.
   if (kind.on?.startsWith('certificate/') || kind.name === 'cert.issue') return false;
+  // The trade report includes its proofs.
+  if (kind.name === 'stats.prove') return false;
   // A delegate signs the Chair's events only for the participant that is in the Chair.
   if (kind.signed_by === 'chair' && ledger.key?.kind === 'delegate' && !chair) return false;
   const later = (kind.later_signed_by ?? []).filter((one) => ledger.supports(one)).map(({signer}) => signer);
@@ -74,11 +78,19 @@ function presetsOf({key}: Ledger, name: string, values: Fields): Presets {
   return {values: {...values, kind: 'trader'}, hidden: ['kind', 'exporting', 'importing']};
 }
 
+/// Shows the command that registers a viewing key. The page cannot do that, because the node needs the secret key.
+function showRotationHelp({key}: Ledger, place: HTMLElement, kind: EventKind): void {
+  replace(
+      place, h('h2', {}, actionLabel(kind.name, kind.help)), h('p', {}, translate('viewing_key_help')),
+      h('p', {}, h('code', {dir: 'ltr'}, `kimberlite key rotate-viewing --as ${key?.party}`)));
+  place.scrollIntoView({block: 'nearest'});
+}
+
 /// Shows the page. A `subject` such as "stats.trade/2007Q1" opens that event's form with its first field filled in.
 export async function showEvents(ledger: Ledger, page: HTMLElement, subject: string): Promise<void> {
   const [schema, [office]] = await Promise.all([ledger.schema(), ledger.query('chair')]);
   const offered = schema.events.filter(
-      (kind) => ledger.supports(kind) && isOffered(kind, ledger, office?.['chair'] === ledger.key?.party));
+      (kind) => isAccepted(ledger, kind) && isOffered(kind, ledger, office?.['chair'] === ledger.key?.party));
   const place = h('div', {class: 'work', 'aria-live': 'polite'});
   const input = h('input', {
     type: 'file',
@@ -95,10 +107,14 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
     },
   });
   const signed = () => replace(place, h('p', {class: 'verdict good'}, translate('sent')));
-  const begin = async (name: string, values: Fields) => name === 'cert.record' ?
-      navigate('/import') :
-      startEvent(ledger, place, name, presetsOf(ledger, name, values), signed);
-  const line = (kind: EventKind, click = () => void begin(kind.name, {})) => {
+  const begin = async (kind: EventKind, values: Fields) => {
+    const {name} = kind;
+    if (name === 'cert.record') return navigate('/import');
+    if (name === 'key.viewing') return showRotationHelp(ledger, place, kind);
+    if (name === 'stats.trade' && isConfidential(ledger)) return startTradeReport(ledger, place, kind, values, signed);
+    return startEvent(ledger, place, name, presetsOf(ledger, name, values), signed);
+  };
+  const line = (kind: EventKind, click = () => void begin(kind, {})) => {
     const button = h('button', {type: 'button', class: 'quiet', click}, actionLabel(kind.name, kind.help));
     return h('li', {}, button, h('small', {}, ` ${kind.name}`));
   };
@@ -117,5 +133,5 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
   const [name = '', about = ''] = subject.split('/');
   const requested = offered.find((kind) => kind.name === name);
   const field = requested && schema.messages[requested.message]?.[0]?.json;
-  if (requested && field) await begin(requested.name, {[field]: about});
+  if (requested && field) await begin(requested, {[field]: about});
 }

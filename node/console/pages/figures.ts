@@ -3,6 +3,7 @@
 import {showAnomalies} from '../charts/anomalies';
 import {bars, Figure} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
+import {isConfidential} from '../confidential/network';
 import {hasPartialTotals} from '../parts/connection';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
@@ -102,13 +103,15 @@ async function mapPart(ledger: Ledger, choice: Query, whose: string, width: numb
   ];
 }
 
-function otherTables(choice: Query): HTMLElement {
+function otherTables(ledger: Ledger, choice: Query): HTMLElement {
   const {year, participant} = choice;
   const quarters: Query = year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
   return h(
       'p', {class: 'buttons noprint'}, link(tablePage('summary', choice), translateName('summary')),
       link(tablePage('goods', choice), translateName('goods')),
-      link(tablePage('dollars', {...participant ? {participant} : {}, ...quarters}), translateName('dollars')));
+      isConfidential(ledger) ?
+          link(tablePage('totals', choice), translate('table_totals')) :
+          link(tablePage('dollars', {...participant ? {participant} : {}, ...quarters}), translateName('dollars')));
 }
 
 /// Draws the charts for the participant and year in the URL. `span` is the period of each bar when no year is selected:
@@ -137,8 +140,9 @@ async function drawChoice(
       (participant ? isPartial(participant) : partial.length > 0) ?
           h('p', {class: 'doubt'}, translate('partial_totals')) :
           null,
-      h('div', {class: 'columns'}, exported, imported), map, otherTables(choice), h('h2', {}, translate('odd_title')),
-      h('p', {}, translate('odd_text')), anomalies,
+      h('div', {class: 'columns'}, exported, imported), map, otherTables(ledger, choice),
+      h('h2', {}, translate('odd_title')), h('p', {}, translate('odd_text')),
+      isConfidential(ledger) ? h('p', {class: 'help'}, translate('odd_confidential')) : null, anomalies,
       h('p', {}, link(tablePage('anomalies', {limit: 1000}), translate('odd_all')), ' · ',
         link(tablePage('indicators'), translateName('indicators'))));
   await showAnomalies(ledger, anomalies, choice, nameOf)

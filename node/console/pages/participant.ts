@@ -1,4 +1,5 @@
 // The page of a participant: its membership dates, the measures against it, and its printable annual reports.
+import {isConfidential} from '../confidential/network';
 import {hasPartialTotals, isUnconnected} from '../parts/connection';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';
@@ -55,5 +56,7 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
                   figure(year, 'production', 'mined_centicarats'),
                   figure(year, 'trade', 'exported_centicarats', 'exports'),
                   figure(year, 'trade', 'imported_centicarats', 'imports')))),
-      h('p', {}, translate('participant_book')));
+      h('p', {}, translate('participant_book')),
+      isConfidential(ledger) ? h('p', {}, link(tablePage('totals', {participant: code}), translate('table_totals'))) :
+                               null);
 }

@@ -1,5 +1,6 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof. Fields that refer to other records are links, and a motion also shows the event that it authorises.
+import {unpublishedFindings} from '../confidential/reviews';
 import {actionButtons, actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
@@ -72,6 +73,7 @@ export async function showRecord(ledger: Ledger, page: HTMLElement, key: string)
           [
             h('p', {class: 'checked'}, translate('trust_record', signed)), recoveryNotes(proven),
             notice(ledger, kind, record), buttons, place,
+            kind === 'review' ? unpublishedFindings(ledger, await ledger.schema(), record) : null,
             kind === 'motion' ? await motionParts(ledger, rest.join('/')) : null, fields(await ledger.schema(), record)
           ] :
           h('p', {}, translate('nothing')),

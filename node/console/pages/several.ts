@@ -1,6 +1,8 @@
 // The page that records one event for several certificates, one per row: /several/receipt.confirm for the weights of
 // arrivals, and /several/cert.ship for the seals of shipments.
 import {BatchForm, batchKinds, Line} from '../bulk/batch_form';
+import {afterPriceWarning} from '../confidential/network';
+import {carriesValue} from '../confidential/prices';
 import {localizedNames} from '../parts/check';
 import {append, h, replace} from '../parts/dom';
 import {formFields} from '../parts/form';
@@ -30,6 +32,14 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
   if (lines.length === 0) return;
   const event = schema.events.find((one) => one.name === name);
   const batch = new BatchForm(ledger, name, kind, lines, event ? formFields(ledger, schema, event) : []);
-  append(page, batch.form((code) => known.get(String(code)) ?? String(code)));
-  lines[0]?.input.focus();
+  const place = h('div');
+  const open = () => {
+    replace(place, batch.form((code) => known.get(String(code)) ?? String(code)));
+    lines[0]?.input.focus();
+  };
+  append(page, place);
+  if (carriesValue(schema, event))
+    await afterPriceWarning(ledger, place, open);
+  else
+    open();
 }

@@ -1,12 +1,13 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
 // See deploy/manual/reference/tables.md.
 import {figureColumns} from '../charts/anomalies';
+import {tableLegend} from '../confidential/table_cells';
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
-import {csvButton, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
+import {csvButton, missingIn, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
 import {isOneSided} from '../parts/vouching';
 import {amount, count, day, moment, TextKey, translate, translateName} from '../words/words';
 
@@ -21,6 +22,7 @@ const titles: Partial<Record<string, TextKey>> = {
   measures: 'table_measures',
   anomalies: 'odd_title',
   published: 'table_published',
+  totals: 'table_totals',
   yearbook: 'nav_figures',
 };
 
@@ -58,7 +60,9 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   // `figureColumns`, whose values already appear in an anomaly's `detail` text.
   const hidden = [...figureColumns, ...title === 'table_certificates' ? redundantColumns(table.rows) : []];
   if (table.rows.some(({origins}) => origins)) hidden.push('origin');
-  const columns = shownColumns(table, table.rows).filter((column) => !(column in filters) && !hidden.includes(column));
+  const missing = missingIn(ledger, name, table);
+  const columns =
+      shownColumns(table, table.rows, missing).filter((column) => !(column in filters) && !hidden.includes(column));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, filters['participant']);
   if (!isBook) page.classList.add('broad');
@@ -82,15 +86,18 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
           [
             await certificateFilter(ledger, sorted),
             h('p', {class: 'lead'}, `${count(all['rows'])} ${translate('register_certificates')} · `,
-              // Observers may not see the value of certificates.
+              // The sum is empty if the user may not see the value of some certificates.
               all['value_cents'] === undefined ?
-                  `${amount(all['weight_centicarats'])} ${translate('carats')}` :
+                  [
+                    `${amount(all['weight_centicarats'])} ${translate('carats')}`,
+                    missing && all['rows'] ? ` · ${translate('confidential_sum')}` : ''
+                  ] :
                   translate('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
           ] :
           null,
       table.rows.some(isPartial) ? h('p', {class: 'doubt'}, translate('partial_rows')) : null,
       table.rows.length === 0 ? h('p', {}, translate('nothing')) :
-          isBook              ? yearbook(table, signs ? officerName(ledger) : '') :
-                                tableOf(table.rows, columns),
-      signs ? officerField(ledger, page) : null);
+          isBook              ? yearbook(table, signs ? officerName(ledger) : '', missing) :
+                                tableOf(table.rows, columns, missing),
+      missing && tableLegend(table.rows, columns, missing), signs ? officerField(ledger, page) : null);
 }

@@ -13,7 +13,11 @@ import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate
 /// Renders a link to the subject of a duty (a pending task): a record, a certificate, or the form for filing a report.
 function aboutLink(duty: Row): HTMLElement {
   const about = String(duty['about']);
-  if (duty['duty'] === 'handover') return link(`/events/${duty['event']}`, about);
+  if (duty['duty'] === 'handover' || duty['event'] === 'key.viewing') return link(`/events/${duty['event']}`, about);
+  if (duty['event'] === 'stats.prove') {
+    const quarter = about.split('-').pop() ?? '';  // the subject is a total, such as BW-export-2007Q2
+    return link(`/events/stats.trade/${quarter}`, quarter);
+  }
   if (duty['record']) return link(`/record/${duty['record']}/${about}`, about);
   const isReport = String(duty['duty']).startsWith('report of ');
   return isReport ? link(`/events/${duty['event']}/${about}`, about) : certificateLink(about);
@@ -24,10 +28,15 @@ const advice: Partial<Record<string, TextKey>> = {
   'confirmation to request': 'advice_confirmation_to_request',
   'contest to answer': 'advice_contest_to_answer',
   'discrepancy': 'advice_discrepancy',
+  'exports to prove': 'advice_to_prove',
+  'imports to prove': 'advice_to_prove',
   'key assigned': 'advice_key_assigned',
   'presented twice': 'advice_presented_twice',
   'recovery key change': 'advice_recovery_key_change',
   'to attest': 'advice_to_attest',
+  'value does not open': 'advice_value_does_not_open',
+  'viewing key to register': 'advice_viewing_key_to_register',
+  'viewing key to renew': 'advice_viewing_key_to_renew',
   'withdrawal': 'advice_withdrawal',
   'write quota': 'advice_write_quota',
 };

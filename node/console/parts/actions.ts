@@ -8,7 +8,7 @@ import {Presets} from './form';
 import {Ledger} from './ledger';
 
 /// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
-export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'>> {
+export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>> {
   event: string;
   values: Fields;    ///< the form's initial values
   decided: boolean;  ///< true if an adopted motion authorises this exact event, so the user must sign it unchanged

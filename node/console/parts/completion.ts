@@ -1,9 +1,12 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
+import {isConfidential, maySendPrices} from '../confidential/network';
+import {hasPrice, valueField} from '../confidential/prices';
 import {Fields} from '../proof/wire';
-import {amount, translateMessage} from '../words/words';
+import {amount, translate, translateMessage} from '../words/words';
 
 import {nowMs} from './clock';
-import {Ledger, RefusalJson} from './ledger';
+import {Ledger, Refusal, RefusalJson} from './ledger';
+import {localConsoleHeaders} from './local_console';
 
 interface Warning {
   doubt: string;
@@ -12,17 +15,22 @@ interface Warning {
 }
 
 export interface Completed {
-  event: Fields;       ///< the event, including the fields that the node filled in
+  typed: Fields;
+  event: Fields;       ///< the event in plaintext, including the fields that the node filled in
   filled: string[];    ///< JSON names of the filled-in fields
   warnings: string[];  ///< localised warnings
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
-  /// instead.
+  /// instead. It is also set without a dry run if the event's price cannot be encrypted.
   refusal?: RefusalJson|undefined;
   onLedger: boolean;
+  encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see confidential/encryption.ts
 }
 /// One event in the node's JSON response.
 interface CompletedJson {
   event?: Fields;
+  plaintext?: Fields;
+  seed?: string;
+  dropped?: string;
   filled?: string[];
   doubts?: Warning[];
   refusal?: RefusalJson;
@@ -46,17 +54,31 @@ function today(): string {
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-/// Returns the events as they would be signed, with defaults filled in by the node. Values that the user entered are
-/// kept unchanged. If `also` is "try", the node also dry-runs the events in order. Throws Refusal.
+function completedFrom(ledger: Ledger, typed: Fields, response: CompletedJson): Completed {
+  const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], refusal} = response;
+  const value = event[valueField] as Fields | undefined;
+  const warnings = doubts.map((warning) => localizeWarning(warning, ledger.key?.party ?? ''));
+  return {
+    typed,
+    event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},
+    filled,
+    warnings: dropped ? [...warnings, translate('price_dropped')] : warnings,
+    refusal,
+    onLedger: response.on_ledger ?? false,
+    encrypted: value && seed ? {value, seed} : undefined,
+  };
+}
+
+/// Returns the events with defaults filled in by the node. Values that the user entered are kept unchanged. If `also`
+/// is "try", the node also dry-runs the events in order. Throws Refusal. It sends no confidential price to another
+/// government's node unless the user has agreed to that.
 export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): Promise<Completed[]> {
+  const schema = maySendPrices(ledger) ? undefined : await ledger.schema();
+  if (schema && typed.some((event) => hasPrice(schema, event)))
+    throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
   const request = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
-  const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)));
+  const headers = isConfidential(ledger) ? localConsoleHeaders() : {};
+  const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)), {headers});
   const {events} = response as unknown as {events: CompletedJson[]};
-  return events.map(({event = {}, filled = [], doubts: warnings = [], refusal, on_ledger: onLedger = false}, at) => ({
-                      event: {...typed[at], ...Object.fromEntries(filled.map((name) => [name, event[name] ?? null]))},
-                      filled,
-                      warnings: warnings.map((warning) => localizeWarning(warning, ledger.key?.party ?? '')),
-                      refusal,
-                      onLedger,
-                    }));
+  return events.map((one, at) => completedFrom(ledger, typed[at] ?? {}, one));
 }

@@ -1,25 +1,60 @@
 // The workflow from a form to a signed event: the user fills in the form, reviews a preview with any warnings, and
 // signs.
-import {EventKind, Fields, Json} from '../proof/wire';
+import {EncryptionCheck} from '../confidential/encryption';
+import {afterPriceWarning, isConfidential} from '../confidential/network';
+import {carriesValue, valueField, withoutPrices} from '../confidential/prices';
+import {PrivateText, reviewPresets, savePrivateText, withoutPrivateText} from '../confidential/reviews';
+import {EventKind, Fields, Json, Schema} from '../proof/wire';
 import {actionLabel, moment, translate, translateName} from '../words/words';
 
 import {localizedNames} from './check';
 import {complete} from './completion';
-import {h, replace} from './dom';
+import {Child, h, replace} from './dom';
 import {shareDraft} from './drafts';
 import {eventTable} from './event_table';
 import {eventForm, Presets} from './form';
-import {Ledger} from './ledger';
+import {Ledger, Refusal} from './ledger';
 import {parameterDefaults} from './parameter_defaults';
 import {SavedInput} from './saved_input';
 import {Submission} from './submission';
 
+/// What the user reviews before signing.
+export interface Preview {
+  kind: EventKind;
+  event: Fields;     ///< the event in plaintext
+  signed: Fields[];  ///< the events of the envelope
+  content: Child;
+  records: Record<string, Fields>;  ///< the result of the dry run
+  warnings: string[];
+  text?: PrivateText|undefined;  ///< a text that is saved as a file when the user signs
+  hasNoDraft?: boolean;          ///< true if a colleague cannot open `event` in a form
+}
+
+/// Completes a typed event, encrypts its price if the network requires that, and dry-runs it. Throws Refusal.
+async function prepare(ledger: Ledger, schema: Schema, kind: EventKind, typed: Fields): Promise<Preview> {
+  const {event: sent, text} = await withoutPrivateText(ledger, typed);
+  const [[completed], known] = await Promise.all([complete(ledger, [sent]), localizedNames(ledger)]);
+  if (!completed) throw new Refusal('UNAVAILABLE', '', translate('no_answer'));
+  const signed = await new EncryptionCheck(ledger).eventToSign(completed);
+  const {records} = await ledger.dryRun([signed]);
+  const isEncrypted = valueField in signed;
+  const plain = isConfidential(ledger) && !isEncrypted ? withoutPrices(schema, completed.event) : completed.event;
+  const content = [
+    eventTable(schema, kind, {...plain, ...text?.fields}, known),
+    isEncrypted ? h('p', {class: 'checked'}, translate('encryption_checked')) : null,
+    text ? h('p', {class: 'doubt'}, translate('review_file_saved', {name: text.fileName})) : null
+  ];
+  // A draft must have the text and not its digest, because the colleague's page chooses another salt.
+  return {kind, event: text ? typed : plain, signed: [signed], content, records, warnings: completed.warnings, text};
+}
+
 /// Shows an event's form, followed by its preview and signature. Calls `done` once the event is on the ledger.
 export async function startEvent(
-    ledger: Ledger, place: HTMLElement, name: string, given: Presets, done: (event: Fields) => void): Promise<void> {
+    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: (event: Fields) => void): Promise<void> {
   const schema = await ledger.schema();
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
+  const given = reviewPresets(ledger, schema, name, presets);
   const about = given.about ?? (given.hidden?.includes('number') ? String(given.values['number']) : '');
   const title = () => heading(kind, given.label);
   const typed = await SavedInput.open(ledger, name, about);
@@ -31,24 +66,21 @@ export async function startEvent(
     const values = {...given.values, ...before};
     const form = eventForm(ledger, schema, kind, {...given, values}, async (filled) => {
       const typed = given.finish ? given.finish(filled.read()) : filled.read();
-      const [[completed], known] = await Promise.all([complete(ledger, [typed]), localizedNames(ledger)]);
-      const {event, warnings} = completed ?? {event: typed, warnings: []};
-      const dryRun = await ledger.dryRun([event]);
-      const table = eventTable(schema, kind, event, known);
-      showPreview(ledger, kind, event, table, dryRun.records, warnings, place, title(), form.element, signed);
+      showPreview(ledger, await prepare(ledger, schema, kind, typed), place, title(), form.element, signed);
     });
     if (!given.draft) form.element.addEventListener('input', () => typed.save({...before, ...form.typed()}));
     replace(place, title(), form.element);
     place.querySelector<HTMLElement>('input,select,button')?.focus();
   };
   const found = given.draft ? undefined : await typed.load();
-  if (found)
-    offerSavedInput(place, title(), found.time, () => open(found.fields), () => {
-      typed.forget();
-      open({});
-    });
-  else
+  const begin = () => found ? offerSavedInput(place, title(), found.time, () => open(found.fields), () => {
+    typed.forget();
     open({});
+  }) : open({});
+  if (carriesValue(schema, kind))
+    await afterPriceWarning(ledger, place, begin);
+  else
+    begin();
   place.scrollIntoView({block: 'nearest'});
 }
 
@@ -86,9 +118,9 @@ export async function carryOut(
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
   const event = {action: name, ...values};
-  const [known, dryRun] = await Promise.all([localizedNames(ledger), ledger.dryRun([event])]);
-  const table = eventTable(schema, kind, event, known);
-  showPreview(ledger, kind, event, table, dryRun.records, [], place, h('p'), h('p'), done);
+  const [known, {records}] = await Promise.all([localizedNames(ledger), ledger.dryRun([event])]);
+  const content = eventTable(schema, kind, event, known);
+  showPreview(ledger, {kind, event, signed: [event], content, records, warnings: []}, place, h('p'), h('p'), done);
 }
 
 /// Asks whether to restore saved input, so that the user does not unknowingly sign values from an earlier session.
@@ -135,10 +167,12 @@ function stateAfter({action, number}: Fields, records: Record<string, Fields>): 
   return records[`certificate/${entries[entries.length - 1]?.['id'] ?? number}`]?.['state'];
 }
 
-function showPreview(
-    ledger: Ledger, kind: EventKind, event: Fields, table: HTMLElement, records: Record<string, Fields>,
-    warnings: string[], place: HTMLElement, title: HTMLElement, form: HTMLElement,
+/// Shows the preview in `place`, with a button that returns to `title` and `form`. Calls `done` once the event is on
+/// the ledger.
+export function showPreview(
+    ledger: Ledger, preview: Preview, place: HTMLElement, title: HTMLElement, form: HTMLElement,
     done: (event: Fields) => void): void {
+  const {kind, event, signed, content, records, warnings, text, hasNoDraft} = preview;
   const problem = h('p', {class: 'fault', role: 'alert'});
   const after = stateAfter(event, records);
   const step = title.textContent || actionLabel(kind.name, kind.help);
@@ -146,7 +180,8 @@ function showPreview(
       void shareDraft(ledger, event)
           .then((shared) => shared && replace(place, h('p', {class: 'verdict good'}, translate('draft_shared'))))
           .catch((error: unknown) => replace(problem, String(error instanceof Error ? error.message : error)));
-  const submission = new Submission(ledger, event);
+  // A private text has a new salt each time, so an earlier envelope would not match the file that is saved now.
+  const submission = new Submission(ledger, text ? signed[0] ?? event : event, signed);
   const signedBefore = h('div');
   void submission.isUnanswered().then(
       (found) => found && replace(signedBefore, h('p', {class: 'doubt'}, translate('preview_unanswered'))));
@@ -162,6 +197,7 @@ function showPreview(
         click: () => {
           sign.disabled = true;
           replace(problem);
+          if (text) savePrivateText(text);
           submission.send().then(accepted, (error: unknown) => {
             replace(problem, translate('failed', {why: error instanceof Error ? error.message : String(error)}));
             sign.disabled = false;
@@ -174,13 +210,13 @@ function showPreview(
   replace(
       place,
       h('section', {class: 'preview', 'aria-live': 'polite', 'data-mark': translate('draft_mark')}, read,
-        h('p', {}, after ? translate('becomes', {step, state: translateName(String(after))}) : step), table,
+        h('p', {}, after ? translate('becomes', {step, state: translateName(String(after))}) : step), content,
         warnings.map((warning) => h('p', {class: 'doubt'}, warning)), signedBefore,
         h('p', {class: 'help'}, translate('preview_accepted'), ' ', translate('preview_text')), problem,
         irreversibleCheckbox(kind.name, sign),
         h('p', {class: 'buttons noprint'}, sign,
           h('button', {type: 'button', class: 'quiet', click: () => print()}, translate('print')),
-          h('button', {type: 'button', class: 'quiet', click: share}, translate('draft_save')),
+          hasNoDraft ? null : h('button', {type: 'button', class: 'quiet', click: share}, translate('draft_save')),
           h('button', {type: 'button', class: 'quiet', click: () => replace(place, title, form)}, translate('back')))));
   read.focus();
 }

@@ -1,4 +1,6 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
+import {isAccepted, isConfidential} from '../confidential/network';
+import {carriesValue, isUnset, valueField} from '../confidential/prices';
 import {plainCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCount} from '../formats/values';
@@ -18,6 +20,8 @@ export interface Presets {
   required?: string[];  ///< JSON names of optional fields that the user must fill in this time
   label?: string;       ///< replaces the event's usual title
   notice?: string;      ///< an explanation to show above the fields
+  info?: string;        ///< like `notice`, for a text that is not a warning
+  extra?: HTMLElement;  ///< further controls to show below the fields
   about?: string;       ///< the subject under which unfinished input is saved; the default is a hidden number
   draft?: boolean;      ///< true if the values come from a colleague's draft
   finish?: (typed: Fields) => Fields;  ///< derives further fields from the visible ones
@@ -109,7 +113,8 @@ function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: 
   const id = `field-${++inputCount}`;
   const required = !field.optional && !field.default && (field.form !== undefined || field.asked === true);
   const common = {id, name, required, 'aria-describedby': `${id}-help`};
-  const given = preset === undefined || preset === null ? undefined : String(preset);
+  const isUnknown = field.price && isConfidential(ledger) && isUnset(preset);
+  const given = preset === undefined || preset === null || isUnknown ? undefined : String(preset);
   const text = field.kind === 'time' && given ? localTime(given) : given;
   if (field.choices && field.choices.length > 0) {
     const values = field.choices.map((choice) => Array.isArray(choice) ? choice[1] : choice);
@@ -194,8 +199,9 @@ export function fieldInput(ledger: Ledger, field: Field): Pick<Input, 'element'|
 }
 
 /// Creates the input for a repeated field: a text box of separated values, or one row of inputs per nested message.
-function listInput(
-    ledger: Ledger, schema: Schema, field: Field, preset: Json|undefined, name: string, all: () => Fields): Input {
+/// `parts` are the nested message's fields.
+function listInput(ledger: Ledger, field: Field, parts: Field[], preset: Json|undefined, all: () => Fields): Input {
+  const {name} = field;
   const entries = Array.isArray(preset) ? preset : [];
   if (field.kind !== 'message') {
     const input = valueInput(ledger, {...field, optional: true}, entries.join('; ') || undefined, name, all);
@@ -212,7 +218,6 @@ function listInput(
       typed: () => [input.typed()]
     };
   }
-  const parts = (schema.messages[field.message ?? ''] ?? []).filter((part) => ledger.supports(part));
   const lines: {row: HTMLElement, inputs: [Field, Input][]}[] = [];
   const body = h('div', {class: 'lines'});
   const add = (values: Fields) => {
@@ -248,7 +253,8 @@ function listInput(
   const addUp = () => {
     if (!parts.some(({json}) => json === 'carats')) return;
     try {
-      replace(together, translate('sum', {carats: amount(Number(sum('carats'))), usd: amount(Number(sum('usd')))}));
+      const text = parts.some(({json}) => json === 'usd') ? 'sum' : 'sum_carats';
+      replace(together, translate(text, {carats: amount(Number(sum('carats'))), usd: amount(Number(sum('usd')))}));
     } catch {
       replace(together);  // an amount is still incomplete
     }
@@ -286,6 +292,21 @@ function listInput(
   return {element, read, typed};
 }
 
+/// Creates the inputs for a single nested message, whose fields are `parts`.
+function groupInput(ledger: Ledger, field: Field, parts: Field[], preset: Fields, all: () => Fields): Input {
+  const inputs = parts.map(
+      (part): [Field, Input] => [part, valueInput(ledger, part, preset[part.json], `${field.name}.${part.name}`, all)]);
+  const element =
+      h('fieldset', {}, h('legend', {}, translateName(field.json)),
+        h('div', {class: 'line'}, inputs.map(([part, input]) => label({...part, help: ''}, input))),
+        h('p', {class: 'fault', role: 'alert', 'data-field': field.name}));
+  const read = () => Object.fromEntries(inputs.flatMap(([part, input]) => {
+    const value = input.read();
+    return value === undefined ? [] : [[part.json, value]];
+  }));
+  return {element, read, typed: () => Object.fromEntries(inputs.map(([part, input]) => [part.json, input.typed()]))};
+}
+
 /// If a list of goods has a single entry that gives only the HS code, copies the event's total weight and value into
 /// that entry.
 function completeGoods(schema: Schema, fields: Field[], event: Fields): void {
@@ -319,9 +340,19 @@ function keyProofHelp(ledger: Ledger, {name}: EventKind): HTMLElement {
       h('code', {dir: 'ltr'}, `kimberlite keys prove FILE --party ${party} --for ${keyUses[name]}`));
 }
 
-/// Returns the fields that the user can fill in under the network's rules version. A nested event is never typed.
-export function formFields(ledger: Ledger, schema: Schema, {message}: EventKind): Field[] {
-  const fields = (schema.messages[message] ?? []).filter((field) => ledger.supports(field) && field.form !== 'event');
+/// Returns the fields of `message`, which is the event or a part of it, that the user can fill in on this network. A
+/// nested event is never typed, and neither is a confidential price that the event cannot carry.
+function typedFields(ledger: Ledger, schema: Schema, kind: EventKind, message = kind.message): Field[] {
+  const dropsPrices = isConfidential(ledger) && !carriesValue(schema, kind);
+  return (schema.messages[message] ?? [])
+      .filter(
+          (field) => isAccepted(ledger, field) && field.form !== 'event' && field.json !== valueField &&
+              !(field.price && dropsPrices));
+}
+
+/// Returns the fields of an event's form.
+export function formFields(ledger: Ledger, schema: Schema, kind: EventKind): Field[] {
+  const fields = typedFields(ledger, schema, kind);
   // The schema marks proofs as optional for the sake of older rules versions. They became mandatory for all keys in the
   // version that added one to node.register.
   const needsProof = schema.messages['NodeRegister']?.some((field) => isKeyProof(field) && ledger.supports(field)) &&
@@ -401,19 +432,22 @@ export function eventForm(
   void loadParticipantNames(ledger).catch(() => undefined);  // country codes can be parsed without the list
   const summary = h('p', {class: 'fault', role: 'alert'});
   const element =
-      h('form', {novalidate: true, class: 'event'}, presets.notice ? h('p', {class: 'doubt'}, presets.notice) : null);
+      h('form', {novalidate: true, class: 'event'}, presets.notice ? h('p', {class: 'doubt'}, presets.notice) : null,
+        presets.info ? h('p', {}, presets.info) : null);
   for (const field of formFields(ledger, schema, kind)) {
     const preset = presets.values[field.json];
     if (presets.hidden?.includes(field.json)) continue;
-    const input = field.list ? listInput(ledger, schema, field, preset, field.name, all) :
-                               valueInput(ledger, field, preset, field.name, all);
+    const parts = typedFields(ledger, schema, kind, field.message ?? '');
+    const input = field.list     ? listInput(ledger, field, parts, preset, all) :
+        field.kind === 'message' ? groupInput(ledger, field, parts, (preset ?? {}) as Fields, all) :
+                                   valueInput(ledger, field, preset, field.name, all);
     inputs.push([field, input]);
-    append(element, field.list && field.kind === 'message' ? input.element : label(field, input));
+    append(element, field.kind === 'message' ? input.element : label(field, input));
     if (isKeyProof(field)) append(element, keyProofHelp(ledger, kind));
   }
   followBasis(ledger, element, all);
   const button = h('button', {type: 'submit'}, translate('go_on'));
-  append(element, [summary, button]);
+  append(element, [presets.extra, summary, button]);
   const typed = () => inputs.map(([field, input]): [string, Json] => [field.json, input.typed()]);
   const first = new Map(typed().map(([name, value]) => [name, JSON.stringify(value)]));
   const form: EventForm = {
@@ -426,7 +460,8 @@ export function eventForm(
       const at = refusals.map((refusal) => {
         // The node names a field by its path in the envelope. Strip the prefix, so that
         // "events[0].certificate_issue.hs_lines[0].code" becomes this form's "hs_lines[0].code".
-        const field = refusal.field.replace(/^events\[\d+\]\.\w+\./, '');
+        const path = refusal.field.replace(/^events\[\d+\]\.\w+\./, '');
+        const field = inputs.find(([{json}]) => json === path)?.[0].name ?? path;  // /v1/complete uses JSON names
         const place = places.find((one) => one.dataset['field'] === field) ??
             places.find((one) => field.startsWith(one.dataset['field'] ?? '?'));
         replace(place ?? summary, refusal.message);

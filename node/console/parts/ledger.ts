@@ -59,6 +59,7 @@ export interface Status {
   peers: {participant: string, address: string, connected?: boolean}[];
   away: string[];
   public_address: string;  ///< the public URL of this node's web console; empty if none is configured
+  confidential_values?: boolean;
 }
 
 const dayMs = 86_400_000;

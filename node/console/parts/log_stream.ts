@@ -126,10 +126,11 @@ async function readWithSlot(stream: LogStream, signal: AbortSignal, onConnected:
 }
 
 /// Calls the callback `changed` shortly after each log entry that contains the text `about`, until `signal` aborts.
-/// Reconnects automatically. Calls the callback `ended` if the user loses the right to read the log.
+/// Reconnects automatically. Calls the callback `ended` if the user may not read the log, with true if the user could
+/// before.
 export async function followLog(
     ledger: Ledger, about: string, signal: AbortSignal, changed: () => Promise<void>,
-    ended: () => void): Promise<void> {
+    ended: (wasFollowing: boolean) => void): Promise<void> {
   let pauseMs = pauseMsMin;
   let timer: ReturnType<typeof setTimeout>|undefined;
   let drawByMs: number|undefined;
@@ -169,9 +170,7 @@ export async function followLog(
       // If the stream had started, a refused access token has probably just expired. Give up only if a new token is
       // refused too.
       const final = reason === 'NOT_A_PARTICIPANT' || (reason === 'PASS_REFUSED' && connections === before);
-      // Show no notice to users who never had access to the log, such as traders and anonymous users of a members-only
-      // network.
-      if (final && !signal.aborted) return connections > 0 ? ended() : undefined;
+      if (final && !signal.aborted) return ended(connections > 0);
     }
     ledger.discardAccessToken();
     await pause(pauseMs, signal);

@@ -1,6 +1,7 @@
 // Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
+import {signWithoutPrices} from '../confidential/encryption';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
 import {Ledger, refusalFrom} from './ledger';
@@ -14,7 +15,8 @@ export class Submission {
   private readonly name: string;
   private signed: Uint8Array|undefined;
 
-  constructor(private readonly ledger: Ledger, private readonly event: Fields) {
+  /// `events` are signed together. `event` is their plaintext, which stays the same if they are encrypted again.
+  constructor(private readonly ledger: Ledger, event: Fields, private readonly events: Fields[]) {
     this.name = JSON.stringify(Object.keys(event).sort().map((field) => [field, event[field]]));
   }
 
@@ -30,7 +32,7 @@ export class Submission {
     // Signing again is safe if the earlier envelope has expired: had the ledger accepted it, the outcome would be
     // "final" at any age.
     if (!outcome || outcome.refusal?.reason === 'ENVELOPE_EXPIRED')
-      outcome = await this.sendAndRemember((await this.ledger.sign([[this.event]]))[0] as Uint8Array);
+      outcome = await this.sendAndRemember((await signWithoutPrices(this.ledger, [this.events]))[0] as Uint8Array);
     if (outcome.refusal) throw refusalFrom(outcome.refusal);
     await this.ledger.waitForTablesIfReachable(outcome.log_index ?? 0);
   }

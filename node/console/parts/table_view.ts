@@ -1,4 +1,7 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
+import {isConfidential} from '../confidential/network';
+import {isStatusColumn, Missing, missingDollars} from '../confidential/table_cells';
+import {asStatus, statusBadge} from '../confidential/totals';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
@@ -21,10 +24,19 @@ export function nameOf(column: string): string {
   return [what ? translateName(what) : '', translate(unit === 'cents' ? 'usd' : 'carats')].filter(Boolean).join(', ');
 }
 
-/// Returns the columns in which some row has a value other than zero. Omits the column "key" if a column "number",
-/// "code" or "id" has the same information.
-export function shownColumns({columns}: Table, rows: Row[]): string[] {
-  const nonEmpty = columns.filter((column) => rows.some((row) => row[column] !== undefined && row[column] !== 0));
+/// Returns the explanations for a table's empty cells. Only a network with confidential values has any.
+export function missingIn(ledger: Ledger, name: string, {columns}: Table): Missing|undefined {
+  return isConfidential(ledger) ? missingDollars(name, columns) : undefined;
+}
+
+/// Returns the columns in which some row has a value other than zero, or an explanation from `missing`. Omits the
+/// column "key" if a column "number", "code" or "id" has the same information.
+export function shownColumns({columns}: Table, rows: Row[], missing: Missing|undefined): string[] {
+  // With plaintext values, no figure is proven, so the status beside each figure would add nothing.
+  const nonEmpty = columns.filter((column) => missing || column === 'status' || !isStatusColumn(column))
+                       .filter(
+                           (column) => rows.some(
+                               (row) => (row[column] !== undefined && row[column] !== 0) || missing?.(row, column)));
   return nonEmpty.filter(
       (column) => column !== 'key' || !nonEmpty.some((other) => ['number', 'code', 'id'].includes(other)));
 }
@@ -41,9 +53,12 @@ export function originsCell(row: Row): HTMLElement {
   return h('td', {class: names.length > narrowOriginsMax && 'origins'}, names.join(', '));
 }
 
-function cell(row: Row, column: string): HTMLElement {
+function cell(row: Row, column: string, missing: Missing|undefined): HTMLElement {
   const value = row[column];
-  if (value === undefined) return h('td');
+  const why = missing?.(row, column);
+  if (value === undefined) return why ? h('td', {class: 'number help'}, why) : h('td');
+  const status = missing && isStatusColumn(column) && asStatus(value);
+  if (status) return h('td', {}, statusBadge(status));
   const text = String(value);
   const whole = (shown: Child) => h('td', {class: 'whole'}, shown);
   if (flagColumns.includes(column)) return whole(value ? translate('yes') : '');
@@ -59,19 +74,19 @@ function cell(row: Row, column: string): HTMLElement {
   return /\s/.test(shown) ? h('td', {}, shown) : whole(shown);
 }
 
-export function tableOf(rows: Row[], columns: string[]): HTMLElement {
+export function tableOf(rows: Row[], columns: string[], missing: Missing|undefined): HTMLElement {
   const isNumber = (column: string) =>
-      !flagColumns.includes(column) && rows.some((row) => typeof row[column] === 'number');
+      !flagColumns.includes(column) && rows.some((row) => typeof row[column] === 'number' || missing?.(row, column));
   return h(
       'table', {class: 'wide'},
       h('thead', {},
         h('tr', {},
           columns.map((column) => h('th', {scope: 'col', class: isNumber(column) ? 'number' : ''}, nameOf(column))))),
-      h('tbody', {}, rows.map((row) => h('tr', {}, columns.map((column) => cell(row, column))))));
+      h('tbody', {}, rows.map((row) => h('tr', {}, columns.map((column) => cell(row, column, missing))))));
 }
 
 /// Renders a participant's annual report: a heading and a table per section, and a signature line.
-export function yearbook(table: Table, officer: string): HTMLElement[] {
+export function yearbook(table: Table, officer: string, missing: Missing|undefined): HTMLElement[] {
   const parts = new Map<string, Row[]>();
   for (const row of table.rows) {
     const name = participantName(String(row['participant']), String(row['name'] ?? row['participant']));
@@ -85,8 +100,8 @@ export function yearbook(table: Table, officer: string): HTMLElement[] {
     const first = heading === year ? [] : [h('h2', {}, heading)];
     year = heading;
     const columns =
-        shownColumns(table, rows).filter((one) => !['participant', 'name', 'year', 'section'].includes(one));
-    return [...first, h('section', {}, h('h3', {}, translateName(section)), tableOf(rows, columns))];
+        shownColumns(table, rows, missing).filter((one) => !['participant', 'name', 'year', 'section'].includes(one));
+    return [...first, h('section', {}, h('h3', {}, translateName(section)), tableOf(rows, columns, missing))];
   });
   return [...all, h('p', {class: 'signature'}, translate('table_signature'), h('span', {class: 'officer'}, officer))];
 }
@@ -99,10 +114,11 @@ function csvCell(value: string|number|undefined, column: string): string {
 /// Downloads all rows of a query as CSV.
 async function saveTable(ledger: Ledger, name: string, query: Query): Promise<void> {
   const all = await ledger.fullTable(name, query);
-  const columns = shownColumns(all, all.rows);
+  const missing = missingIn(ledger, name, all);
+  const columns = shownColumns(all, all.rows, missing);
   const lines = [
     columns.map((column) => csvCell(nameOf(column), '')),
-    ...all.rows.map((row) => columns.map((column) => csvCell(row[column], column)))
+    ...all.rows.map((row) => columns.map((column) => csvCell(row[column] ?? missing?.(row, column), column)))
   ];
   // The byte order mark makes spreadsheet programs read the file as UTF-8.
   saveFile(`${name}.csv`, ['\ufeff', ...lines.map((cells) => `${cells.join(',')}\r\n`)], 'text/csv');

@@ -16,6 +16,8 @@ export interface Field {
   optional?: boolean;
   asked?: boolean;
   since?: number;
+  price?: boolean;              ///< true for dollars that a network with confidential values refuses in plaintext
+  confidential_only?: boolean;  ///< true if only a network with confidential values accepts the field
   bytes_max?: number;
   help?: string;
   default?: string;  ///< a description of the value that the node fills in if the field is empty
@@ -27,6 +29,7 @@ export interface Field {
 export interface EventKind {
   name: string;
   since: number;
+  confidential_only?: boolean;
   signed_by: string;
   also_signed_by?: string[];
   later_signed_by?: {signer: string, since: number}[];  ///< kinds of key that may sign from a later rules version on

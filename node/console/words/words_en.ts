@@ -195,6 +195,17 @@ export const english = {
   name_decided: 'decided',
   name_proposed_by: 'proposed by',
   name_used_for: 'used for',
+  name_exported_status: 'status of exports',
+  name_imported_status: 'status of imports',
+  name_mined_status: 'status of production',
+  name_produced_status: 'status of production',
+  name_exported_part: 'published part of exports',
+  name_imported_part: 'published part of imports',
+  name_exported_periods: 'periods covered, exports',
+  name_imported_periods: 'periods covered, imports',
+  name_recorded_entries: 'recorded certificates included',
+  name_omitted_entries: 'values not included',
+  name_computed_by: 'who can compute it',
   name_flow: 'direction',
   name_quarter: 'quarter',
   name_first_quarter: 'from quarter',
@@ -282,6 +293,14 @@ export const english = {
       'Your recovery key is about to change. If you did not sign this change, your root key may be stolen. Replace it at once.',
   advice_withdrawal:
       'Your participant is about to leave the scheme. To cancel the withdrawal, replace the root key with the recovery key.',
+  advice_to_prove:
+      'These totals can now be published with a proof. Open the trade report of that quarter, and sign it.',
+  advice_value_does_not_open:
+      'The value was encrypted wrongly. Hold the goods and ask for a correction, or confirm the value on the printed certificate.',
+  advice_viewing_key_to_register:
+      'Without a viewing key, your offices cannot issue certificates, confirm receipts or read values.',
+  advice_viewing_key_to_renew:
+      'A stolen viewing key exposes every value that was encrypted to it, so replace it once a year.',
   advice_write_quota:
       'Your participant has used much of its write quota. If you did not expect this, find out which key signs so much.',
   root_key_uses: 'Signed with the root key in the last 30 days: {count}',
@@ -373,6 +392,8 @@ export const english = {
   doubt_banned:
       'The importer ({importer}) bans these goods and may refuse them. Its ban concerns {origin}: {instrument}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
+  doubt_unopened:
+      'The declared value cannot be decrypted, so this receipt states a new value. Check it against the printed certificate.',
   doubt_held: 'The goods will be held. Cause: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
   draft_save: 'Let a colleague sign',
@@ -398,9 +419,87 @@ export const english = {
       'This importer ({who}) does not use the ledger. Leave the importing trader empty, or give a pseudonym, never the company’s name. You will record the import confirmation yourself.',
   left_empty: '“{field}” was left empty.',
   sum: 'together {carats} carats, {usd} US dollars',
+  sum_carats: 'together {carats} carats',
   typed_found: 'You began this on {time}, and did not sign it.',
   typed_go_on: 'Go on with it',
   typed_drop: 'Begin anew',
+
+  foreign_node_title: 'This node sees the prices that you type',
+  foreign_node_text:
+      'The node that serves this page belongs to another government ({who}). It encrypts the value for you, so it can read the value. No price has been sent to it yet.',
+  foreign_node_advice:
+      'To keep prices confidential, open this page on your own government’s node. If that node is offline, run the local console, which encrypts on your computer:',
+  foreign_node_accept: 'Use this node and let it see the prices',
+  encryption_checked: '✓ The value is encrypted. This browser has checked that it contains the amounts shown here.',
+  encryption_differs:
+      'The encrypted value from the node does not contain the amounts that you typed, so nothing was signed. Tell the node’s operator, and use the local console meanwhile.',
+  encryption_other_keys:
+      'The value was not encrypted to the current viewing keys, so nothing was signed. Try again in a minute. If this happens again, tell the node’s operator.',
+  encryption_missing:
+      'This event contains a price that is not encrypted, so nothing was signed. Fill in the form again.',
+  price_dropped:
+      'This event cannot carry a confidential price. It is signed without the US dollars of individual shipments or partners.',
+  viewing_key_help:
+      'Your node needs the secret part of the new viewing key, so this page cannot create it. Ask your node’s operator to run this command once a year:',
+  confidential_short: 'Confidential',
+  confidential_cells:
+      'Confidential: only the exporting and importing governments and their traders can read a certificate’s value. A sum is confidential if it includes such a value.',
+  confidential_sum: 'no sum in US dollars, because some values are confidential',
+  value_declared:
+      'Declared value: {usd} US dollars. The value is confidential, so your acknowledgement does not repeat it.',
+  value_invalid: 'The value cannot be decrypted',
+  value_invalid_received:
+      'The value in the receipt was encrypted wrongly. The importer should withdraw the receipt and confirm it again.',
+  value_elsewhere: 'Your government can read this value, but only on its own node. Open this page there.',
+  value_key_missing: 'This node lacks the viewing key for this value. Ask the node’s operator to restore that key.',
+  observer_no_proof:
+      'Observers cannot verify a certificate on this network. Its proof contains the price in plaintext, which only the participants may read. This page shows what the node reports, so compare it with another participant’s node.',
+  observer_no_log:
+      'Observers cannot read the log of this network, because it contains prices in plaintext. This page therefore does not update by itself. Reload it to see changes.',
+  odd_confidential:
+      'Price indicators cover only the values that you can read on this node. They show nothing about the prices of other governments.',
+  odd_left_out: 'Confidential values that are not included: {count}.',
+  table_totals: 'Totals in US dollars: proven, reported or held back',
+  total_partial: 'partial',
+  total_in_span: 'part of a longer total',
+  total_not_reported: 'not reported',
+  total_partial_text: 'Partial: the sum is proven, but it lacks values that were not encrypted for this participant.',
+  total_proven: 'proven',
+  total_reported: 'reported',
+  total_held_back: 'held back',
+  total_proven_text: 'Proven: every node has checked that this is the sum of the signed values.',
+  total_reported_text: 'Reported: the participant states this figure, and the nodes have not checked it.',
+  total_held_back_text:
+      'Held back: the figure is not published yet, because it could reveal the price of a single certificate.',
+  trade_drafted:
+      'Your node fills in the figures from the ledger, and proves the totals in US dollars where it can. You see them before you sign.',
+  trade_type: 'Type the figures instead',
+  trade_typed: 'Typed figures are marked as reported, not as proven. Leave the US dollars empty to hold them back.',
+  trade_own_node: 'Only your own government’s node can fill in this report. Open this page there, or type the figures.',
+  trade_nothing: 'There is nothing more to report or prove for this quarter.',
+  trade_overrule: 'Publish what is held back',
+  trade_disclose_warning:
+      'These totals cover few certificates or few trading partners. Other members may work out the price of a single certificate from them. This cannot be undone.',
+  trade_disclose_agree: 'I accept that prices may become known.',
+  trade_disclose: 'Include the totals',
+  review_confidential: 'Findings are confidential until publication',
+  review_confidential_text:
+      'The ledger has only their digest. If the team’s leader sent you the findings file, open it to read and check it. The file stays on your computer.',
+  review_stays_here:
+      'Until the report is published, the text that you type stays in this browser. The ledger gets only its digest.',
+  review_file_saved:
+      'The ledger gets only the digest of the text. When you sign, the text is saved as the file {name}. Keep it, and send it to the review team privately. Findings cannot be published without their file.',
+  review_file_open: 'Open the findings file',
+  review_file_wanted:
+      'Open the findings file that the team’s leader saved. The node sees the findings when you go on, and all members can read them after you sign.',
+  review_file_bad: 'This is not a findings file. Ask the team’s leader for the file whose name ends in .findings.json.',
+  review_file_same: '✓ These findings match the digest on the ledger.',
+  review_file_differs:
+      'These findings do not match the digest on the ledger. Ask the team’s leader for the latest file.',
+  review_text_or_digest:
+      'Before the report is published, give either the text or the digest of a document, but not both.',
+  review_too_long: '“{field}” is longer than {most} bytes. Shorten it.',
+  review_too_many: 'A report has at most {most} findings. Combine some of them.',
 
   table_certificates: 'Certificates',
   table_measures: 'Measures',
@@ -656,6 +755,11 @@ export const english = {
   duty_confirmation_to_request: 'import confirmations to request',
   duty_contest_to_answer: 'contested certificates to answer',
   duty_to_attest: 'recorded certificates to attest',
+  duty_value_does_not_open: 'values that cannot be decrypted',
+  duty_viewing_key_to_register: 'viewing key to register',
+  duty_viewing_key_to_renew: 'viewing key to renew',
+  duty_exports_to_prove: 'export totals to prove',
+  duty_imports_to_prove: 'import totals to prove',
   duty_presented_twice: 'numbers presented twice',
   desk_key: 'Your key',
   draft_mark: 'DRAFT',

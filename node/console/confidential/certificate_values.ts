@@ -1,0 +1,59 @@
+// The parts of a certificate's page that concern its confidential values.
+import {Actions} from '../parts/actions';
+import {Child, h} from '../parts/dom';
+import {Ledger, Row} from '../parts/ledger';
+import {confidentialText} from '../parts/openings';
+import {amount, translate} from '../words/words';
+
+import {isConfidential} from './network';
+
+export class CertificateValues {
+  /// `values` are rows of the table `certificates_values`. `known` maps participant codes to names.
+  constructor(
+      private readonly certificate: Row, private readonly values: Row[], private readonly known: Map<string, string>) {}
+
+  /// Returns the rows for the constructor. A network with plaintext values has none.
+  static async load(ledger: Ledger, number: string): Promise<Row[]> {
+    return isConfidential(ledger) ? ledger.query('certificates_values', {key: number}) : [];
+  }
+
+  /// Returns "Confidential: known to ..." if the user cannot read the value with this role. Otherwise returns "".
+  hiddenText(role: 'declared'|'received'): string {
+    const value = this.values.find((row) => row['role'] === role);
+    if (!value || this.certificate[role === 'declared' ? 'value_cents' : 'received_value_cents'] !== undefined)
+      return '';
+    if (this.isInvalid(role)) return translate('value_invalid');
+    const name = (side: string) => this.known.get(String(this.certificate[side])) ?? String(this.certificate[side]);
+    const boxes = {exporter_box: Boolean(value['exporter_serial']), importer_box: Boolean(value['importer_serial'])};
+    return confidentialText(boxes, name('exporter'), name('importer'));
+  }
+
+  private isInvalid(role: string): boolean {
+    return this.values.some((row) => row['role'] === role && row['invalid_for']);
+  }
+
+  /// Renders what to do about a value that does not open, or that the user's government can read only elsewhere.
+  advice({key, status}: Ledger): Child {
+    if (this.isInvalid('declared') || this.isInvalid('received')) {
+      return h(
+          'section', {id: 'invalid-value', class: 'verdict amber'}, h('strong', {}, translate('value_invalid')),
+          h('p', {}, translate(this.isInvalid('declared') ? 'advice_value_does_not_open' : 'value_invalid_received')));
+    }
+    const side = ['exporter', 'importer'].find((one) => this.certificate[one] === key?.party);
+    const hasBox = this.values.some((row) => row['role'] === 'declared' && row[`${side}_serial`]);
+    if (!hasBox || !this.hiddenText('declared')) return null;
+    return h(
+        'p', {class: 'doubt'}, translate(key?.party === status.participant ? 'value_key_missing' : 'value_elsewhere'));
+  }
+
+  /// Shows the declared value in the form of an acknowledgement, which cannot state a value of its own.
+  withDeclaredValue({next, actions}: Actions): Actions {
+    if (this.values.length === 0) return {next, actions};
+    const info =
+        this.hiddenText('declared') || translate('value_declared', {usd: amount(this.certificate['value_cents'])});
+    return {
+      next,
+      actions: actions.map((action) => action.event === 'receipt.acknowledge' ? {...action, info} : action)
+    };
+  }
+}

@@ -1,0 +1,86 @@
+// Builds and checks the event to sign on a network with confidential values. The node or the local console encrypts the
+// price. The page takes only the encrypted value from its response, and opens that value again with the returned seed.
+import {Completed} from '../parts/completion';
+import {Ledger, Refusal, refusalFrom} from '../parts/ledger';
+import {prove} from '../parts/verification';
+import {OpenedValue, openValue} from '../proof/value';
+import {encode, Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
+import {translate} from '../words/words';
+
+import {isConfidential} from './network';
+import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from './prices';
+
+/// Returns true if the opened value has the event's prices. If `isPartial` is set, the event may omit some of them.
+function hasAmounts(event: Fields, {cents, lineCents}: OpenedValue, isPartial: boolean): boolean {
+  const agrees = (usd: Json|undefined, opened: bigint|undefined) =>
+      isUnset(usd) ? isPartial : hundredths(String(usd)) === opened;
+  const lines = (event['hs'] ?? []) as Fields[];
+  return agrees(event['usd'], cents) && (lines.length === 0 || lines.length === lineCents.length) &&
+      lines.every((line, at) => agrees(line['usd'], lineCents[at]));
+}
+
+/// Checks completed events before they are signed. It caches proofs, so create one for each form submission or upload.
+export class EncryptionCheck {
+  private readonly serials = new Map<string, Promise<number>>();
+
+  constructor(private readonly ledger: Ledger) {}
+
+  /// Returns the event to sign, which is the completed event itself on a network with plaintext values. Throws Refusal
+  /// if the price could not be encrypted, or if the encrypted value fails a check.
+  async eventToSign({typed, event, refusal, encrypted}: Completed): Promise<Fields> {
+    if (!isConfidential(this.ledger)) return event;
+    if (refusal) throw refusalFrom(refusal);
+    const schema = await this.ledger.schema();
+    const bare = withoutPrices(schema, event);
+    if (!carriesValue(schema, kindOf(schema, event))) return bare;
+    const opened = encrypted && openValue(encrypted.value, this.ledger.status.chain_id, encrypted.seed);
+    if (!opened || !hasAmounts(event, opened, false) || !hasAmounts(typed, opened, true))
+      throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
+    await this.checkSerials(schema, event, encrypted.value);
+    return {...bare, [valueField]: encrypted.value};
+  }
+
+  /// Throws Refusal unless the value names the current viewing keys of the certificate's two sides.
+  private async checkSerials(schema: Schema, event: Fields, value: Fields): Promise<void> {
+    const certificate = await this.certificateOf(event);
+    // An earlier event of the same batch creates the certificate. The rules check its serials.
+    if (!certificate) return;
+    // A receipt may repeat the declared value, whichever keys that has.
+    const bytesOf = (one: Json|undefined) => toHex(encode(schema, 'ConfidentialValue', (one ?? {}) as Fields));
+    if (bytesOf(value) === bytesOf(certificate['declared_value'])) return;
+    const [exporter, importer] = await Promise.all([
+      certificate['printed_number'] ? 0 : this.serialOf(String(certificate['exporter'])),
+      this.serialOf(String(certificate['importer']))
+    ]);
+    if (Number(value['exporter_serial'] ?? 0) !== exporter || Number(value['importer_serial'] ?? 0) !== importer)
+      throw new Refusal('VIEWING_KEY', '', translate('encryption_other_keys'));
+  }
+
+  /// Returns the event's certificate. For a new one, only the fields that determine the recipients are set.
+  private async certificateOf({action, number = '', importer = ''}: Fields): Promise<Fields|undefined> {
+    const own = this.ledger.key?.party ?? '';
+    if (action === 'cert.issue') return {exporter: own, importer};
+    if (action === 'cert.record') return {printed_number: number, importer: own};
+    return this.ledger.record(`certificate/${number}`);
+  }
+
+  /// Returns the serial number of a participant's current viewing key from a proof, or 0 if it has none.
+  private serialOf(code: string): Promise<number> {
+    const known = this.serials.get(code) ?? this.provenSerial(code);
+    this.serials.set(code, known);
+    return known;
+  }
+
+  private async provenSerial(code: string): Promise<number> {
+    return Number((await prove(this.ledger, `viewing-key/${code}`)).record?.['serial'] ?? 0);
+  }
+}
+
+/// Signs an envelope for each list of events. On a network with confidential values, throws and signs nothing if an
+/// event has a plaintext price.
+export async function signWithoutPrices(ledger: Ledger, all: Fields[][]): Promise<Uint8Array[]> {
+  const schema = await ledger.schema();
+  if (isConfidential(ledger) && all.flat().some((event) => hasPrice(schema, event)))
+    throw new Error(translate('encryption_missing'));
+  return ledger.sign(all);
+}

@@ -1,0 +1,44 @@
+// Explains the empty dollars in tables. On a network with confidential values, an empty cell is never a zero.
+import {Child, h} from '../parts/dom';
+import {Row} from '../parts/ledger';
+import {translate} from '../words/words';
+
+import {asStatus, statusLegend} from './totals';
+
+/// Returns the text that replaces an empty cell, or "" if the cell has a value or none applies.
+export type Missing = (row: Row, column: string) => string;
+
+/// The tables of published figures, whose dollars are empty only if a participant has not published them.
+const publishedTables = ['published', 'vintages', 'totals', 'statistics', 'event_stats_trade'];
+/// Dollars that exist only in some rows, or that such a network does not have.
+const optionalColumn = /^(acknowledgement_value|proven|\w+_part)_cents$/;
+
+export const isStatusColumn = (column: string) => /^((mined|produced|exported|imported)_)?status$/.test(column);
+
+/// Returns the explanations for the table `name`.
+export function missingDollars(name: string, columns: string[]): Missing {
+  return (row, column) => {
+    const prefix = /^(\w+?_)??(?:value_)?cents$/.exec(column);
+    if (!prefix || row[column] !== undefined || optionalColumn.test(column)) return '';
+    const what = prefix[1]?.replace(/^value_$/, '') ?? '';
+    const weight = [`${what}centicarats`, `${what}weight_centicarats`].find((one) => columns.includes(one));
+    if (weight && !row[weight]) return '';
+    if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
+    const status = asStatus(row[`${what}status`] ?? 'held_back');
+    if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
+    return translate(
+        status === 'held_back'   ? 'total_held_back' :
+            status === 'partial' ? 'total_partial' :
+                                   'total_in_span');
+  };
+}
+
+/// Renders the explanations of the marks and the confidential cells in these rows and columns.
+export function tableLegend(rows: Row[], columns: string[], missing: Missing): Child {
+  const texts = new Set(rows.flatMap((row) => columns.map((column) => missing(row, column))));
+  const marks = rows.flatMap((row) => columns.filter(isStatusColumn).map((column) => row[column]));
+  return [
+    texts.has(translate('confidential_short')) ? h('p', {class: 'help'}, translate('confidential_cells')) : null,
+    statusLegend([...marks, texts.has(translate('total_held_back')) && 'held_back'])
+  ];
+}

@@ -1,0 +1,110 @@
+// The quarterly trade report on a network with confidential values. The participant's own node drafts the report and
+// the proofs of its totals (/v1/trade-draft), and the officer signs them in one envelope.
+import {localizedNames} from '../parts/check';
+import {append, Child, h, replace} from '../parts/dom';
+import {eventTable} from '../parts/event_table';
+import {showPreview, startEvent} from '../parts/event_workflow';
+import {eventForm} from '../parts/form';
+import {Ledger, Refusal} from '../parts/ledger';
+import {EventKind, Fields, hundredths, Schema} from '../proof/wire';
+import {actionLabel, amount, periodName, translate, translateName} from '../words/words';
+
+import {isUnset, withoutPrices} from './prices';
+import {Status, statusBadge, statusLegend} from './totals';
+
+interface Flow {
+  flow: 'export'|'import';
+  status: Status;
+  from_period?: string;
+  period?: string;
+  usd?: string|null;
+  reason?: string;  ///< in English
+}
+interface TradeDraft {
+  events: Fields[];
+  flows: Flow[];
+}
+
+const flowFields = ['exports', 'imports'];
+
+function flowTable(flows: Flow[]): HTMLElement {
+  const row = ({flow, status, from_period: first, period, usd, reason}: Flow) =>
+      h('tr', {}, h('th', {scope: 'row'}, translateName(`${flow}s`)),
+        h('td', {}, [...new Set([first, period])].flatMap((one) => one ? periodName(one) : []).join(' … ')),
+        h('td', {class: 'number'}, usd && status !== 'held_back' ? amount(Number(hundredths(usd))) : '–'),
+        h('td', {}, statusBadge(status), reason ? h('p', {class: 'help'}, h('bdi', {}, reason)) : null));
+  return h(
+      'table', {class: 'wide flows'},
+      h('tr', {}, h('td'), h('th', {scope: 'col'}, translateName('period')),
+        h('th', {scope: 'col', class: 'number'}, translate('usd')), h('th', {scope: 'col'}, translateName('status'))),
+      flows.map(row));
+}
+
+/// Returns the report without the zeros that stand for dollars that it does not state.
+function withoutZeros(schema: Schema, report: Fields): Fields {
+  const shown = withoutPrices(schema, report);
+  for (const name of flowFields) {
+    const {usd, ...rest} = (shown[name] ?? {}) as Fields;
+    if (isUnset(usd)) shown[name] = {certs: 0, ...rest};
+  }
+  return shown;
+}
+
+/// Renders the control that overrules the holding back. The callback `disclose` drafts the report again.
+function overrule(disclose: () => Promise<void>): HTMLElement {
+  const problem = h('p', {class: 'fault', role: 'alert'});
+  const click = () => void disclose().catch((error: Error) => replace(problem, error.message));
+  const button = h('button', {type: 'button', class: 'quiet', disabled: true, click}, translate('trade_disclose'));
+  const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
+  return h(
+      'details', {class: 'noprint'}, h('summary', {}, translate('trade_overrule')),
+      h('p', {class: 'doubt'}, translate('trade_disclose_warning')),
+      h('p', {}, h('label', {}, box, ' ', translate('trade_disclose_agree'))), h('p', {}, button), problem);
+}
+
+async function fetchDraft(ledger: Ledger, period: string, discloses: boolean): Promise<TradeDraft> {
+  const query = new URLSearchParams({period, ...discloses ? {disclose: 'true'} : {}});
+  const draft = await ledger.request(`/v1/trade-draft?${query}`).catch((error: unknown) => {
+    const isForbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
+    throw isForbidden ? new Refusal(error.reason, '', translate('trade_own_node')) : error;
+  }) as unknown as TradeDraft;
+  if (draft.events.length === 0) throw new Refusal('ALREADY_REPORTED', 'period', translate('trade_nothing'));
+  return draft;
+}
+
+/// Asks for the quarter, and shows the drafted report for signing. Calls `done` once it is on the ledger.
+export async function startTradeReport(
+    ledger: Ledger, place: HTMLElement, kind: EventKind, values: Fields, done: () => void): Promise<void> {
+  const schema = await ledger.schema();
+  const title = h('h2', {}, actionLabel(kind.name, kind.help));
+  const preview = async({period, cause}: Fields, discloses: boolean): Promise<void> => {
+    // Another government's node would draft that government's report.
+    if (ledger.key?.party !== ledger.status.participant) throw new Refusal('', '', translate('trade_own_node'));
+    const draft = await fetchDraft(ledger, String(period), discloses);
+    const events =
+        draft.events.map((one) => withoutPrices(schema, one['action'] === kind.name && cause ? {...one, cause} : one));
+    const [known, {records}] = await Promise.all([localizedNames(ledger), ledger.dryRun(events)]);
+    const report = events.find(({action}) => action === kind.name);
+    const isHeldBack = draft.flows.some(({status}) => status === 'held_back');
+    const content: Child = [
+      flowTable(draft.flows), statusLegend(draft.flows.map(({status}) => status)),
+      isHeldBack && !discloses ? overrule(() => preview(form.read(), true)) : null,
+      report && eventTable(schema, kind, withoutZeros(schema, report), known)
+    ];
+    const warnings = discloses ? [translate('trade_disclose_warning')] : [];
+    const event = {action: kind.name, events};
+    showPreview(
+        ledger, {kind, event, signed: events, content, records, warnings, hasNoDraft: true}, place, title, form.element,
+        done);
+  };
+  const hidden = [...flowFields, 'exports_to', 'imports_from'];
+  const presets = {values, hidden, info: translate('trade_drafted')};
+  const form = eventForm(ledger, schema, kind, presets, (filled) => preview(filled.read(), false));
+  const byHand = () => void startEvent(
+      ledger, place, kind.name, {values: {...values, ...form.typed()}, info: translate('trade_typed')}, done);
+  append(
+      form.element, h('p', {}, h('button', {type: 'button', class: 'quiet', click: byHand}, translate('trade_type'))));
+  replace(place, title, form.element);
+  place.querySelector<HTMLElement>('input')?.focus();
+  place.scrollIntoView({block: 'nearest'});
+}
