@@ -52,6 +52,12 @@ std::string quarter_of(std::int32_t day) {
   return date.substr(0, 4) + 'Q' + static_cast<char>('0' + (month + 2) / 3);
 }
 
+std::string previous_quarter(std::string_view quarter) {
+  // A quarter has at most 92 days.
+  constexpr std::int32_t kDaysBeforeEnd = 93;
+  return quarter_of(day_of(end_of_period(quarter)) - kDaysBeforeEnd);
+}
+
 std::string next_quarter(std::string_view quarter) {
   return quarter_of(day_of(end_of_period(quarter)));
 }

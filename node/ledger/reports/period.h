@@ -20,5 +20,7 @@ TimeMs end_of_period(std::string_view period);
 std::string quarter_of(std::int32_t day);
 /// Returns the quarter that follows `quarter`. REQUIRES: it is a valid quarter before 9999Q4.
 std::string next_quarter(std::string_view quarter);
+/// Returns the quarter before `quarter`. REQUIRES: it is a valid quarter after 1970Q1.
+std::string previous_quarter(std::string_view quarter);
 
 }  // namespace kimberlite::ledger

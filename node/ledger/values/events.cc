@@ -6,11 +6,9 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/reports/period.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
 #include "node/ledger/values/totals.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/commitment.h"
 #include "proto/confidential/viewing_key.h"
@@ -21,42 +19,6 @@ namespace {
 
 /// The most earlier viewing keys that a record lists. Every new value reads the record, so it must stay small.
 constexpr int kEarlierViewingKeysMax = 32;
-
-/// Returns the quarters that a `stats.prove` covers, in order.
-Result<std::vector<std::string>> quarters_to_prove(const Context& context, const v1::StatsProve& event) {
-  const std::string& first = event.from_period().empty() ? event.period() : event.from_period();
-  const char* first_field = event.from_period().empty() ? "period" : "from_period";
-  const bool is_last_valid = kind_of_period(event.period()) == PeriodKind::kQuarter;
-  if (!is_last_valid || kind_of_period(first) != PeriodKind::kQuarter)
-    return fail(Reason::BAD_DATES, is_last_valid ? first_field : "period",
-                "the period must be a quarter. Write it like 2007Q1.");
-  if (first > event.period())
-    return fail(
-        Reason::BAD_DATES, first_field,
-        concat({"the first quarter, ", first, ", is after the last one, ", event.period(), ". Exchange them."}));
-  // Quarters sort as text. Comparing them first keeps years such as 0000 and 9999 out of the calendar arithmetic.
-  const std::string earliest = quarter_of(day_of(joined_ledger_at(context, context.signer.party())));
-  if (first < earliest)
-    return fail(Reason::BAD_DATES, first_field,
-                concat({context.signer.party(), " joined the ledger in ", earliest,
-                        ", so no earlier total can be proven. Begin with that quarter or a later one."}));
-  if (event.period() > quarter_of(day_of(context.now)))
-    return fail(Reason::PERIOD_NOT_ENDED, "period",
-                concat({"the quarter ", event.period(), " has not begun. Name a quarter that has ended."}));
-  if (const TimeMs closes = closing_time(context, event.period()); context.now < closes)
-    return fail(Reason::PERIOD_NOT_ENDED, "period",
-                concat({"the quarter ", event.period(), " accepts late entries until ", format_time(closes),
-                        ". Prove its total after that time."}));
-  std::vector<std::string> quarters{first};
-  while (quarters.back() != event.period()) {
-    if (quarters.size() == kProvenQuartersMax)
-      return fail(Reason::BAD_DATES, first_field,
-                  concat({"one proof can cover at most ", std::to_string(kProvenQuartersMax),
-                          " quarters. Choose a later first quarter."}));
-    quarters.push_back(next_quarter(quarters.back()));
-  }
-  return quarters;
-}
 
 Result<void> check_opening(const v1::StatsProve& event) {
   if (event.value_cents() < -kValueMaxCents || event.value_cents() > kValueMaxCents)
@@ -97,7 +59,8 @@ Result<void> apply(Context& context, const v1::KeyViewing& event) {
 
 Result<void> apply(Context& context, const v1::StatsProve& event) {
   TRY(require_participant(context));
-  TRY_ASSIGN(const std::vector<std::string> quarters, quarters_to_prove(context, event));
+  TRY_ASSIGN(const std::vector<std::string> quarters,
+             provable_quarters(context, context.signer.party(), event.from_period(), event.period()));
   TRY(check_opening(event));
   const std::string& participant = context.signer.party();
   v1::ProvenTotalRecord proven;

@@ -8,9 +8,6 @@
 
 namespace kimberlite::ledger {
 
-/// The most quarters that one `stats.prove` can cover.
-inline constexpr std::size_t kProvenQuartersMax = 40;
-
 /// Handles `key.viewing`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED (not a root key), VIEWING_KEY (a weak
 /// key) or KEY_EXISTS (one of the participant's own keys).
 Result<void> apply(Context& context, const v1::KeyViewing& event);

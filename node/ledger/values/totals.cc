@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/reports/period.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -14,6 +15,13 @@
 
 namespace kimberlite::ledger {
 namespace {
+
+/// Returns the time at which a quarter closes under the current parameters.
+TimeMs closing_time(const Context& context, std::string_view quarter) {
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int32_t days = parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;
+  return TimeMs{end_of_period(quarter).value + days * kDayMs};
+}
 
 /// Books one side of one certificate.
 class SideBooks {
@@ -39,7 +47,7 @@ class SideBooks {
     for (const v1::ConfidentialValue* value : values) {
       v1::Booking& booking = *bookings.Add();
       booking.set_flow(flow_);
-      std::string stated = stated_quarter();
+      std::string stated = is_supplement(value) ? current_quarter() : stated_quarter();
       booking.set_period(is_open(stated) ? std::move(stated) : current_quarter());
       booking.set_commitment(value->commitment());
       booking.set_omitted(lacks_box(*value));
@@ -62,6 +70,10 @@ class SideBooks {
     return (is_export() ? value.exporter_box() : value.importer_box()).empty();
   }
   [[nodiscard]] std::string current_quarter() const { return quarter_of(day_of(context_.now)); }
+  /// A supplement has no date of its own, so it counts when it is entered.
+  [[nodiscard]] bool is_supplement(const v1::ConfidentialValue* value) const {
+    return !is_export() && value != &certificate_.received_values(0);
+  }
   /// Returns the quarter in which the statistics count the goods.
   [[nodiscard]] std::string stated_quarter() const {
     return quarter_of(is_export() ? certificate_.ship_day() : certificate_.receipt_day());
@@ -82,7 +94,7 @@ class SideBooks {
     });
     if (match == values.end()) return false;
     if (const std::string stated = stated_quarter();
-        stated != booking.period() && is_open(stated) && is_open(booking.period()))
+        !is_supplement(*match) && stated != booking.period() && is_open(stated) && is_open(booking.period()))
       return false;
     values.erase(match);
     return true;
@@ -129,10 +141,43 @@ void store_total(Context& context, const v1::TotalRecord& total) {
                             total);
 }
 
-TimeMs closing_time(const Context& context, std::string_view quarter) {
-  const v1::Parameters& parameters = context.network.parameters();
-  const std::int32_t days = parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;
-  return TimeMs{end_of_period(quarter).value + days * kDayMs};
+std::string first_provable_quarter(const Context& context, const std::string& participant) {
+  return quarter_of(day_of(joined_ledger_at(context, participant)));
+}
+
+Result<std::vector<std::string>> provable_quarters(const Context& context, const std::string& participant,
+                                                   const std::string& from_period, const std::string& period) {
+  const std::string& first = from_period.empty() ? period : from_period;
+  const char* first_field = from_period.empty() ? "period" : "from_period";
+  const bool is_last_valid = kind_of_period(period) == PeriodKind::kQuarter;
+  if (!is_last_valid || kind_of_period(first) != PeriodKind::kQuarter)
+    return fail(Reason::BAD_DATES, is_last_valid ? first_field : "period",
+                "the period must be a quarter. Write it like 2007Q1.");
+  if (first > period)
+    return fail(Reason::BAD_DATES, first_field,
+                concat({"the first quarter, ", first, ", is after the last one, ", period, ". Exchange them."}));
+  // Quarters sort as text. Comparing them first keeps years such as 0000 and 9999 out of the calendar arithmetic.
+  const std::string earliest = first_provable_quarter(context, participant);
+  if (first < earliest)
+    return fail(Reason::BAD_DATES, first_field,
+                concat({participant, " joined the ledger in ", earliest,
+                        ", so no earlier total can be proven. Begin with that quarter or a later one."}));
+  if (period > quarter_of(day_of(context.now)))
+    return fail(Reason::PERIOD_NOT_ENDED, "period",
+                concat({"the quarter ", period, " has not begun. Name a quarter that has ended."}));
+  if (const TimeMs closes = closing_time(context, period); context.now < closes)
+    return fail(Reason::PERIOD_NOT_ENDED, "period",
+                concat({"the quarter ", period, " accepts late entries until ", format_time(closes),
+                        ". Prove its total after that time."}));
+  std::vector<std::string> quarters{first};
+  while (quarters.back() != period) {
+    if (quarters.size() == kProvenQuartersMax)
+      return fail(Reason::BAD_DATES, first_field,
+                  concat({"one proof can cover at most ", std::to_string(kProvenQuartersMax),
+                          " quarters. Choose a later first quarter."}));
+    quarters.push_back(next_quarter(quarters.back()));
+  }
+  return quarters;
 }
 
 void book_values(Context& context, v1::CertificateRecord& certificate) {

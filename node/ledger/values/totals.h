@@ -3,14 +3,20 @@
 // state.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
+#include "proto/base/error.h"
 
 namespace kimberlite::ledger {
+
+/// The most quarters that one `stats.prove` can cover.
+inline constexpr std::size_t kProvenQuartersMax = 40;
 
 /// Returns the id of a TotalRecord or ProvenTotalRecord, such as "BW-export-2007Q1".
 std::string total_id(std::string_view participant, v1::TradeFlow flow, std::string_view quarter);
@@ -19,8 +25,12 @@ v1::TotalRecord load_total(const Context& context, const std::string& participan
                            const std::string& quarter);
 void store_total(Context& context, const v1::TotalRecord& total);
 
-/// Returns the time at which a quarter closes under the current parameters. REQUIRES: the quarter is valid.
-TimeMs closing_time(const Context& context, std::string_view quarter);
+/// Returns the quarter in which the participant joined the ledger.
+std::string first_provable_quarter(const Context& context, const std::string& participant);
+/// Returns the quarters of a span in order. An empty `from_period` stands for `period`. Fails with BAD_DATES unless
+/// they are at most kProvenQuartersMax quarters since the participant joined, and with PERIOD_NOT_ENDED if one is open.
+Result<std::vector<std::string>> provable_quarters(const Context& context, const std::string& participant,
+                                                   const std::string& from_period, const std::string& period);
 
 /// Brings the certificate's bookings and the totals in line with its values. The exporter's total contains the declared
 /// value of a shipped certificate, and the importer's contains the received values. Does nothing if the certificate's
