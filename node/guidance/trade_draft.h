@@ -1,0 +1,71 @@
+// Drafts a participant's quarterly report on a network with confidential values: `stats.trade`, and a `stats.prove` for
+// each total that can be published without revealing a single price.
+//
+// A total is held back while its trading partners could subtract their own certificates from it and be left with fewer
+// than kTotalCertificatesMin. It is then carried into the next quarter, and proven for the whole span. Dollars are
+// never drafted for a part of a span, or by partner or HS code. This is no defence against a coalition.
+//
+// Thread-safe if the state reader and the callbacks are.
+#pragma once
+
+#include <boost/json.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/reports.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "proto/base/error.h"
+#include "proto/base/types.h"
+#include "proto/confidential/value.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// The number of certificates that a span needs, besides those with the partner that has the most.
+inline constexpr std::size_t kTotalCertificatesMin = 3;
+
+enum class FigureStatus : std::uint8_t { kProven, kReported, kHeldBack };
+
+/// What the draft does with the dollars of the exports or the imports.
+struct FlowDraft {
+  v1::TradeFlow flow{};
+  FigureStatus status{};
+  std::string from_period = {};  ///< The first quarter of the span.
+  std::string period = {};       ///< Its last quarter.
+  /// The span's total in cents, or nullopt if it is unknown. It is set even if it is held back.
+  std::optional<std::int64_t> cents = {};
+  std::string reason = {};  ///< Sentences for the officer; empty if there is nothing to explain.
+};
+
+struct TradeDraft {
+  std::vector<v1::Event> events;  ///< To be signed together. Empty if nothing is left to publish.
+  std::vector<FlowDraft> flows;   ///< Exports, then imports.
+};
+
+struct TradeDraftRequest {
+  const StateReader& state;
+  TimeMs ledger_time;
+  std::string participant;
+  std::string period;  ///< A quarter, such as "2007Q1".
+  /// The quarter's certificates and carats, as the view `flows` counts them. Their dollars are ignored.
+  v1::TradeFigures exports = {};
+  v1::TradeFigures imports = {};
+  bool discloses_thin_totals{};  ///< If true, nothing is held back for having too few certificates.
+  ValueOpener open = {};
+  /// Calls its argument with at least every certificate that the participant has exported or imported.
+  std::function<Result<void>(const std::function<void(const v1::CertificateRecord&)>&)> for_each_certificate = {};
+};
+
+/// Returns the draft. Fails with NOT_CONFIDENTIAL, BAD_DATES (not a quarter, or before the participant joined),
+/// PERIOD_NOT_ENDED (the quarter is still open), or the error of `for_each_certificate`.
+Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request);
+
+/// Returns the draft as `/v1/trade-draft` responds with it.
+boost::json::object trade_draft_to_json(const TradeDraft& draft);
+
+}  // namespace kimberlite::guidance
