@@ -34,6 +34,12 @@ target_sources(unit_tables PRIVATE rules_4/partial_world.cc rules_4/rules_4_worl
 kimberlite_unit_test(partial_adoption 1 test_ledger kimberlite_tables)
 target_sources(unit_partial_adoption PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc
   tables/year_tables.cc)
+# Tests confidential values: the construction, the rules, and the totals of the scenario year.
+kimberlite_unit_test(confidential 1 kimberlite_guidance test_ledger Boost::headers)
+if(TARGET unit_confidential)
+  target_sources(unit_confidential PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc
+    rules_4/partial_world.cc rules_4/rules_4_world.cc)
+endif()
 # Tests `trace`, both its tables and the command.
 kimberlite_unit_test(custody 1 test_ledger kimberlite_cli)
 target_sources(unit_custody PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
@@ -48,6 +54,7 @@ kimberlite_unit_test(api 1 kimberlite_api)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
+target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules

@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "node/guidance/encryption.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/genesis_state.h"
@@ -17,6 +18,7 @@
 #include "proto/digest.h"
 #include "proto/event.h"
 #include "proto/strict.h"
+#include "tests/world/confidential.h"
 #include "tests/world/evidence.h"
 #include "tests/world/genesis.h"
 
@@ -177,6 +179,18 @@ Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& 
                                                           RulesFeature::kEveryKeyProvesPossession);
   for (const v1::Event& event : events)
     *envelope->add_events() = adds_proofs ? with_key_proofs(event, world_chain_id(), signer.party) : event;
+  if (encrypts_prices && network.parameters().confidential_values()) {
+    const Digest chain_id = world_chain_id();
+    const auto open = [&](const v1::ConfidentialValue& value) {
+      return keyring_of({signer.party}, chain_id).open(value);
+    };
+    for (v1::Event& event : *envelope->mutable_events()) {
+      const auto encrypted = guidance::encrypt_prices({state_, now(), chain_id.view(), signer.party, open}, event);
+      if (!encrypted)
+        return {ledger::Refusal{encrypted.error().reason, 0, encrypted.error().field, encrypted.error().message}};
+      event = encrypted->event;
+    }
+  }
   const Digest id = sha256("envelope", signer.public_key().view(), envelope->SerializeAsString());
   // Set after the id is computed, because the golden state roots depend on ids without it.
   envelope->set_chain_id(std::string(world_chain_id().view()));

@@ -97,6 +97,9 @@ class World {
 
   /// If true, submit() applies with_key_proofs() to each event, under the rules versions that require proofs.
   bool adds_key_proofs = true;
+  /// If true, submit() encrypts the prices in each event as a client does, on a network with confidential values. It
+  /// uses the signer's viewing keys from confidential.h, and reports a client's error as a refusal.
+  bool encrypts_prices = true;
   /// Called with each accepted envelope and its state changes.
   std::function<void(const EnvelopePtr&, const StateChanges&)> applied;
 
