@@ -1,8 +1,8 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
-import {isConfidential} from '../confidential/network';
 import {typedList} from '../formats/codes';
 import {plainAmount} from '../formats/values';
 import {certificateLink, papersLink} from '../parts/certificate_link';
+import {isConfidential} from '../parts/confidentiality';
 import {append, Child, h, replace} from '../parts/dom';
 import {fieldInput} from '../parts/form';
 import {Ledger, Row as Parcel} from '../parts/ledger';

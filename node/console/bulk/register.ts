@@ -1,6 +1,6 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
-import {afterPriceWarning} from '../confidential/network';
+import {afterPriceWarning} from '../parts/confidentiality';
 import {append, h, replace} from '../parts/dom';
 import {Ledger} from '../parts/ledger';
 import {saveFile} from '../parts/save_file';

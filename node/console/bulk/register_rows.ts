@@ -1,13 +1,13 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
 // review.
-import {EncryptionCheck} from '../confidential/encryption';
-import {isConfidential} from '../confidential/network';
-import {isUnset} from '../confidential/prices';
 import {batches, forEachConcurrently} from '../parts/batches';
 import {certificateLink, papersLink} from '../parts/certificate_link';
 import {complete, Completed} from '../parts/completion';
+import {isConfidential} from '../parts/confidentiality';
 import {append, h} from '../parts/dom';
+import {EncryptionCheck} from '../parts/encryption';
 import {Ledger, Refusal, refusalMessage} from '../parts/ledger';
+import {isUnset} from '../proof/prices';
 import {Fields, hundredths} from '../proof/wire';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 

@@ -1,11 +1,10 @@
 // The parts of a certificate's page that concern its confidential values.
 import {Actions} from '../parts/actions';
+import {isConfidential} from '../parts/confidentiality';
 import {Child, h} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {confidentialText} from '../parts/openings';
 import {amount, translate} from '../words/words';
-
-import {isConfidential} from './network';
 
 export class CertificateValues {
   /// `values` are rows of the table `certificates_values`. `known` maps participant codes to names.

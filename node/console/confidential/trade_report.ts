@@ -6,11 +6,10 @@ import {eventTable} from '../parts/event_table';
 import {showPreview, startEvent} from '../parts/event_workflow';
 import {eventForm} from '../parts/form';
 import {Ledger, Refusal} from '../parts/ledger';
+import {Status, statusBadge, statusLegend} from '../parts/table_cells';
+import {isUnset, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, hundredths, Schema} from '../proof/wire';
 import {actionLabel, amount, periodName, translate, translateName} from '../words/words';
-
-import {isUnset, withoutPrices} from './prices';
-import {Status, statusBadge, statusLegend} from './totals';
 
 interface Flow {
   flow: 'export'|'import';

@@ -1,12 +1,12 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
+import {custodySections, loadCustody} from '../charts/custody';
 import {CertificateValues} from '../confidential/certificate_values';
-import {isConfidential} from '../confidential/network';
 import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
 import {idsOf} from '../parts/border_check';
 import {badge} from '../parts/certificate_link';
 import {namesByCode, showChecked} from '../parts/check';
+import {isConfidential} from '../parts/confidentiality';
 import {isUnconnected} from '../parts/connection';
-import {custodySections, loadCustody} from '../parts/custody';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Refusal, Row} from '../parts/ledger';
 import {namesOf, notesSection} from '../parts/notes';

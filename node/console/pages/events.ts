@@ -1,7 +1,7 @@
 // The page for signing events that do not concern a certificate: motions, objections, statistics, reports and keys. The
 // schema lists the events and who may sign them.
-import {isAccepted, isConfidential} from '../confidential/network';
 import {startTradeReport} from '../confidential/trade_report';
+import {isAccepted, isConfidential} from '../parts/confidentiality';
 import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Presets} from '../parts/form';

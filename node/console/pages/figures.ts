@@ -3,7 +3,7 @@
 import {showAnomalies} from '../charts/anomalies';
 import {bars, Figure} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
-import {isConfidential} from '../confidential/network';
+import {isConfidential} from '../parts/confidentiality';
 import {hasPartialTotals} from '../parts/connection';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';

@@ -1,5 +1,5 @@
 // The page of a participant: its membership dates, the measures against it, and its printable annual reports.
-import {isConfidential} from '../confidential/network';
+import {isConfidential} from '../parts/confidentiality';
 import {hasPartialTotals, isUnconnected} from '../parts/connection';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Row, tablePage} from '../parts/ledger';

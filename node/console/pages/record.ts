@@ -1,13 +1,14 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof. Fields that refer to other records are links, and a motion also shows the event that it authorises.
-import {unpublishedFindings} from '../confidential/reviews';
 import {actionButtons, actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
 import {Child, h, link, replace} from '../parts/dom';
 import {eventTable} from '../parts/event_table';
 import {Ledger} from '../parts/ledger';
 import {notesSection} from '../parts/notes';
-import {prove, recoveryNotes} from '../parts/verification';
+import {prove} from '../parts/proofs';
+import {unpublishedFindings} from '../parts/review_texts';
+import {recoveryNotes} from '../parts/verification';
 import {Fields, Json, Schema} from '../proof/wire';
 import {actionLabel, day, moment, TextKey, translate, translateName} from '../words/words';
 

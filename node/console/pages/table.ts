@@ -1,12 +1,12 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
 // See deploy/manual/reference/tables.md.
 import {figureColumns} from '../charts/anomalies';
-import {tableLegend} from '../confidential/table_cells';
 import {papersLink} from '../parts/certificate_link';
 import {h, link, replace} from '../parts/dom';
 import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
+import {tableLegend} from '../parts/table_cells';
 import {csvButton, missingIn, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
 import {isOneSided} from '../parts/vouching';
 import {amount, count, day, moment, TextKey, translate, translateName} from '../words/words';

@@ -1,10 +1,10 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
-import {isConfidential, maySendPrices} from '../confidential/network';
-import {hasPrice, valueField} from '../confidential/prices';
+import {hasPrice, valueField} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {amount, translate, translateMessage} from '../words/words';
 
 import {nowMs} from './clock';
+import {isConfidential, maySendPrices} from './confidentiality';
 import {Ledger, Refusal, RefusalJson} from './ledger';
 import {localConsoleHeaders} from './local_console';
 
@@ -23,7 +23,7 @@ export interface Completed {
   /// instead. It is also set without a dry run if the event's price cannot be encrypted.
   refusal?: RefusalJson|undefined;
   onLedger: boolean;
-  encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see confidential/encryption.ts
+  encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see encryption.ts
 }
 /// One event in the node's JSON response.
 interface CompletedJson {

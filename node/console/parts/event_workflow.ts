@@ -1,20 +1,20 @@
 // The workflow from a form to a signed event: the user fills in the form, reviews a preview with any warnings, and
 // signs.
-import {EncryptionCheck} from '../confidential/encryption';
-import {afterPriceWarning, isConfidential} from '../confidential/network';
-import {carriesValue, valueField, withoutPrices} from '../confidential/prices';
-import {PrivateText, reviewPresets, savePrivateText, withoutPrivateText} from '../confidential/reviews';
+import {carriesValue, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
 import {actionLabel, moment, translate, translateName} from '../words/words';
 
 import {localizedNames} from './check';
 import {complete} from './completion';
+import {afterPriceWarning, isConfidential} from './confidentiality';
 import {Child, h, replace} from './dom';
 import {shareDraft} from './drafts';
+import {EncryptionCheck} from './encryption';
 import {eventTable} from './event_table';
 import {eventForm, Presets} from './form';
 import {Ledger, Refusal} from './ledger';
 import {parameterDefaults} from './parameter_defaults';
+import {PrivateText, reviewPresets, savePrivateText, withoutPrivateText} from './review_texts';
 import {SavedInput} from './saved_input';
 import {Submission} from './submission';
 

@@ -1,12 +1,12 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
-import {isAccepted, isConfidential} from '../confidential/network';
-import {carriesValue, isUnset, valueField} from '../confidential/prices';
 import {plainCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCount} from '../formats/values';
+import {carriesValue, isUnset, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
 import {amount, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';
 
+import {isAccepted, isConfidential} from './confidentiality';
 import {fitsField, isUnconnected} from './connection';
 import {append, h, replace} from './dom';
 import {Ledger, Refusal} from './ledger';

@@ -1,9 +1,9 @@
 // Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
-import {signWithoutPrices} from '../confidential/encryption';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
+import {signWithoutPrices} from './encryption';
 import {Ledger, refusalFrom} from './ledger';
 import {SavedInput} from './saved_input';
 

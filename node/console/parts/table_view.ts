@@ -1,16 +1,15 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
-import {isConfidential} from '../confidential/network';
-import {isStatusColumn, Missing, missingDollars} from '../confidential/table_cells';
-import {asStatus, statusBadge} from '../confidential/totals';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
+import {isConfidential} from './confidentiality';
 import {Child, h, link, replace} from './dom';
 import {Ledger, Query, Row, Table} from './ledger';
 import {originNames, originsIn} from './origins';
 import {saveFile} from './save_file';
+import {asStatus, isStatusColumn, Missing, missingDollars, statusBadge} from './table_cells';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);
 

@@ -73,7 +73,7 @@ add_layers(
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},
-        "cli/local_console": {"node/console", "node/registers"},
+        "cli/local_console": {"node/console", "node/ledger", "node/guidance", "node/registers"},
     },
     {"cli/event": {"node/ledger", "node/guidance"}, "cli/recovery": set()},
     {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},
@@ -91,7 +91,9 @@ MAY_IMPORT = {
     "parts": {"words", "proof", "formats", "keys"},
     "printing": {"words", "formats", "parts"},
     "bulk": {"words", "proof", "formats", "parts"},
-    "pages": {"words", "proof", "parts", "printing", "bulk"},
+    "charts": {"words", "formats", "parts"},
+    "confidential": {"words", "proof", "parts"},
+    "pages": {"words", "proof", "parts", "printing", "bulk", "charts", "confidential"},
 }
 # The modules that may include the generated gRPC stubs.
 RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}

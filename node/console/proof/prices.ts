@@ -1,5 +1,5 @@
 // Finds and removes the fields of an event that the schema marks as prices.
-import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
+import {EventKind, Field, Fields, Json, Schema} from './wire';
 
 /// The field that carries an event's encrypted value. Users never type it.
 export const valueField = 'encrypted_value';

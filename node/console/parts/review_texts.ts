@@ -1,18 +1,18 @@
 // Keeps a review's findings, dissents and comments in the browser until the report is published. The ledger gets a
 // salted digest, and the user gets the text as a file in the format that the command line uses.
-import {Child, h, replace} from '../parts/dom';
-import {eventTable} from '../parts/event_table';
-import {Presets} from '../parts/form';
-import {Ledger, Refusal} from '../parts/ledger';
-import {saveFile} from '../parts/save_file';
-import {readTextFile} from '../parts/text_file';
-import {prove} from '../parts/verification';
+import {kindOf} from '../proof/prices';
 import {sha256} from '../proof/sha2';
 import {encode, Fields, fromHex, Schema, toHex} from '../proof/wire';
 import {translate, translateName} from '../words/words';
 
-import {isConfidential} from './network';
-import {kindOf} from './prices';
+import {isConfidential} from './confidentiality';
+import {Child, h, replace} from './dom';
+import {eventTable} from './event_table';
+import {Presets} from './form';
+import {Ledger, Refusal} from './ledger';
+import {saveFile} from './save_file';
+import {readTextFile} from './text_file';
+import {prove} from './verification';
 
 const saltBytes = 32;
 /// The most findings that `review.publish` can reveal.

@@ -1,9 +1,10 @@
 // Tells whether the network has confidential values, and whether the user may send prices to the node that serves the
 // page.
-import {localizedNames} from '../parts/check';
-import {h, replace} from '../parts/dom';
-import {Ledger} from '../parts/ledger';
 import {translate} from '../words/words';
+
+import {localizedNames} from './check';
+import {h, replace} from './dom';
+import {Ledger} from './ledger';
 
 /// The local console sets this tag if its genesis file has confidential values. It then encrypts prices itself. A
 /// relayed status could deny that values are confidential.

@@ -1,9 +1,27 @@
-// Explains the empty dollars in tables. On a network with confidential values, an empty cell is never a zero.
-import {Child, h} from '../parts/dom';
-import {Row} from '../parts/ledger';
+// Explains the dollars in the tables of a network with confidential values. It marks published totals as proven,
+// reported or held back, and gives the cause of each empty cell, which must not pass for a zero.
 import {translate} from '../words/words';
 
-import {asStatus, statusLegend} from './totals';
+import {Child, h} from './dom';
+import {Row} from './ledger';
+
+/// "partial" is a proven total that lacks some values.
+const statuses = ['proven', 'reported', 'held_back', 'partial'] as const;
+export type Status = typeof statuses[number];
+
+export function asStatus(value: unknown): Status|undefined {
+  return statuses.find((status) => status === value);
+}
+
+export function statusBadge(status: Status): HTMLElement {
+  return h('span', {class: `badge ${status}`}, translate(`total_${status}`));
+}
+
+/// Renders one line of explanation for each status that occurs in `used`.
+export function statusLegend(used: unknown[]): Child {
+  return statuses.filter((status) => used.includes(status))
+      .map((status) => h('p', {class: 'help'}, translate(`total_${status}_text`)));
+}
 
 /// Returns the text that replaces an empty cell, or "" if the cell has a value or none applies.
 export type Missing = (row: Row, column: string) => string;

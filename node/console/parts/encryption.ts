@@ -1,14 +1,14 @@
 // Builds and checks the event to sign on a network with confidential values. The node or the local console encrypts the
 // price. The page takes only the encrypted value from its response, and opens that value again with the returned seed.
-import {Completed} from '../parts/completion';
-import {Ledger, Refusal, refusalFrom} from '../parts/ledger';
-import {prove} from '../parts/verification';
+import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from '../proof/prices';
 import {OpenedValue, openValue} from '../proof/value';
 import {encode, Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
 import {translate} from '../words/words';
 
-import {isConfidential} from './network';
-import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from './prices';
+import {Completed} from './completion';
+import {isConfidential} from './confidentiality';
+import {Ledger, Refusal, refusalFrom} from './ledger';
+import {prove} from './verification';
 
 /// Returns true if the opened value has the event's prices. If `isPartial` is set, the event may omit some of them.
 function hasAmounts(event: Fields, {cents, lineCents}: OpenedValue, isPartial: boolean): boolean {

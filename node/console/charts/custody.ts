@@ -1,12 +1,11 @@
 // Renders where a certificate's goods came from and went to: the chain of custody, the shares of each origin, and the
 // production notes back to the mining licence.
+import {certificateLink} from '../parts/certificate_link';
+import {Child, h, link} from '../parts/dom';
+import {Ledger, Refusal, Row} from '../parts/ledger';
+import {originNames, originsIn, territoryName} from '../parts/origins';
+import {isOneSided} from '../parts/vouching';
 import {amount, day, percent, TextKey, translate, translateName} from '../words/words';
-
-import {certificateLink} from './certificate_link';
-import {Child, h, link} from './dom';
-import {Ledger, Refusal, Row} from './ledger';
-import {originNames, originsIn, territoryName} from './origins';
-import {isOneSided} from './vouching';
 
 /// The rows of the tables `trace`, `shares` and `mining_trace` for one certificate.
 export interface Custody {
