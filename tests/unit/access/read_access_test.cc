@@ -12,6 +12,7 @@
 #include "kimberlite/v1/reviews.pb.h"
 #include "proto/access_token.h"
 #include "proto/base/encoding.h"
+#include "tests/world/confidential.h"
 #include "tests/world/events.h"
 #include "tests/world/keys.h"
 #include "tests/world/ledger.h"
@@ -154,6 +155,73 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
   EXPECT_EQ(asked_as("node.bw.example").scope, AccessScope::kEverything) << "this is the node's registered host name";
   EXPECT_EQ(asked_as("node.ec.example").scope, AccessScope::kOpenRecords)
       << "another participant controls this host name";
+}
+
+World confidential_network() {
+  v1::Genesis genesis = small_genesis();
+  make_confidential(genesis);
+  return World(genesis);
+}
+
+TEST_F(ReadAccessTest, OnlyTheOwnGovernmentAndNamedTradersOpenValues) {
+  world_ = confidential_network();
+  v1::CertificateRecord named;
+  named.set_exporter("BW");
+  named.set_exporter_trader("BW-TRADER-01");
+  named.set_importer("EC");
+  named.set_importer_trader("EC-TRADER-01");
+  v1::CertificateRecord other = named;
+  other.set_exporter_trader("BW-TRADER-02");
+  for (const bool is_public : {false, true}) {
+    for (const test::Signer& own : {root("BW"), office_key("BW"), node("BW")})
+      EXPECT_TRUE(may_open_values(*reader(make_token(own), is_public)));
+    for (const test::Signer& foreign : {root("EC"), office_key("EC"), trader("EC"), observer("WDC")})
+      EXPECT_FALSE(may_open_values(*reader(make_token(foreign), is_public, "127.0.0.1"), named)) << foreign.party;
+    const Reader own_trader = *reader(make_token(trader("BW")), is_public);
+    EXPECT_TRUE(may_open_values(own_trader, named));
+    EXPECT_FALSE(may_open_values(own_trader, other));
+    EXPECT_FALSE(may_open_values(own_trader));
+
+    const auto opens = [&](const char* address, bool forwarded, bool may_be_relayed) {
+      const Caller caller{
+          .address = boost::asio::ip::make_address(address), .forwarded = forwarded, .may_be_relayed = may_be_relayed};
+      const Reader anonymous = *reader(
+          caller, {ReaderAddresses::parse("local").value(), ReaderAddresses::parse("192.0.2.7").value()}, is_public);
+      EXPECT_EQ(anonymous.scope, AccessScope::kEverything);
+      return may_open_values(anonymous, named);
+    };
+    EXPECT_TRUE(opens("127.0.0.1", false, false));
+    EXPECT_FALSE(opens("127.0.0.1", true, false));
+    EXPECT_FALSE(opens("127.0.0.1", false, true));
+    EXPECT_FALSE(opens("192.0.2.7", false, false)) << "a listed address may belong to a mirror";
+  }
+}
+
+TEST_F(ReadAccessTest, ObserversAuditOnlyIfValuesAreConfidential) {
+  const Reader restricted = *reader(make_token(observer("WDC")));
+  for (const Result<void>& refused :
+       {may_read_log(restricted), may_read_record(restricted, "certificate/BW-0000001", "")})
+    EXPECT_THAT(test::error_of(refused).message, HasSubstr("Only a network with confidential values lets observers"));
+  world_ = confidential_network();
+  const Reader auditor = *reader(make_token(observer("WDC")));
+  EXPECT_TRUE(may_read_log(auditor));
+  EXPECT_TRUE(may_read_record(auditor, "certificate/BW-0000001", ""));
+  EXPECT_FALSE(may_read_refusals(auditor));
+  EXPECT_TRUE(may_read_refusals(*reader(make_token(root("EC")))));
+}
+
+TEST_F(ReadAccessTest, AProvenTotalIsPublicAfterSixMonths) {
+  world_ = confidential_network();
+  const auto is_public_at = [&](const char* time, const std::string& key) {
+    world_.set_time(parse_time(time).value());
+    return may_read_record(*reader(""), key, std::nullopt).has_value();
+  };
+  EXPECT_FALSE(is_public_at("2007-09-30T23:59:59.999Z", "proven-total/BW-export-2007Q1"));
+  EXPECT_TRUE(is_public_at("2007-10-01T00:00:00Z", "proven-total/BW-export-2007Q1"));
+  EXPECT_FALSE(is_public_at("2008-06-30T23:59:59.999Z", "proven-total/BW-import-2007Q4"));
+  EXPECT_TRUE(is_public_at("2008-07-01T00:00:00Z", "proven-total/BW-import-2007Q4"));
+  for (const char* key : {"total/BW-export-2007Q1", "proven-total/BW-export-9999Q4", "proven-total/2007H1"})
+    EXPECT_FALSE(is_public_at("2009-01-01T00:00:00Z", key)) << key;
 }
 
 TEST_F(ReadAccessTest, OwnOfficesAndLocalProgramsAreLocal) {

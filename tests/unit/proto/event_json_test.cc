@@ -12,6 +12,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "proto/schema.h"
 #include "proto/text/message_json.h"
+#include "proto/text/record_json.h"
+#include "proto/text/schema_json.h"
 
 namespace kimberlite {
 namespace {
@@ -121,6 +123,35 @@ TEST(MessageJson, FormatsRecords) {
             R"({"number":"BW-0000001","state":"confirmed_short","expiry_date":"2007-03-03","seals":["S1","S2"],)"
             R"("shipped":"2007-01-02T10:40:00Z","received_carats":"12.50","received_usd":"0.99"})");
   EXPECT_EQ(json_text(json::parse(R"(["a",["b"],{"c":1}])")), "a, b, 1");
+}
+
+TEST(EventJson, EncryptedValuesAndNegativeTotalsSurviveTheRoundTrip) {
+  for (const char* text :
+       {R"({"action":"receipt.confirm","number":"BW-0000001","encrypted_value":{"number":"BW-0000001",)"
+        R"("commitment":"00ff","amounts":"01","importer_box":"02","importer_serial":2}})",
+        R"({"action":"stats.prove","flow":"export","period":"2007Q1","usd":"-0.05","blind":"03"})"})
+    EXPECT_EQ(json::serialize(event_to_json(event_from_json(json::parse(text).as_object()).value())), text);
+  EXPECT_EQ(error_of(R"({"action":"stats.prove","usd":"--1.00"})").reason, Reason::BAD_AMOUNT);
+  EXPECT_EQ(error_of(R"({"action":"receipt.confirm","usd":"-1.00"})").reason, Reason::BAD_AMOUNT);
+}
+
+TEST(MessageJson, OmitsAConfidentialPrice) {
+  v1::CertificateRecord record;
+  record.set_received_ms(1);
+  EXPECT_EQ(text_at(record_to_json(record), "received_usd"), "0.00");
+  record.mutable_declared_value()->set_number("BW-0000001");
+  EXPECT_FALSE(record_to_json(record).contains("received_usd"));
+  record.set_received_value_cents(99);
+  EXPECT_EQ(text_at(record_to_json(record), "received_usd"), "0.99");
+}
+
+TEST(MessageJson, DoesNotOfferTheEncryptedValueAsAnInput) {
+  for (const FieldHelp& field : fields_of(*v1::ReceiptConfirm::descriptor())) EXPECT_NE(field.name, "encrypted_value");
+  const json::array fields = schema_to_json().at("messages").at("ReceiptConfirm").as_array();
+  EXPECT_EQ(fields.at(3).at("price"), true);
+  EXPECT_EQ(fields.back().at("json"), "encrypted_value");
+  EXPECT_EQ(fields.back().at("computed"), true);
+  EXPECT_EQ(fields.back().at("confidential_only"), true);
 }
 
 TEST(EventJson, TraderPseudonyms) {

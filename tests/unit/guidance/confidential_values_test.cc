@@ -1,0 +1,215 @@
+// Tests completion, warnings, repeated events and offered actions on a network with confidential values.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/reviews.pb.h"
+#include "node/guidance/actions.h"
+#include "node/guidance/completion_request.h"
+#include "proto/base/encoding.h"
+#include "proto/text/event_json.h"
+#include "tests/unit/rules_4/partial_world.h"
+#include "tests/world/confidential.h"
+
+namespace kimberlite::guidance::confidential_values {
+namespace {
+
+namespace json = boost::json;
+using namespace test;
+using testing::Contains;
+using testing::Not;
+
+/// Stands in for v1::GetStatusResponse.
+struct WorldStatus {
+  TimeMs now;
+  [[nodiscard]] std::int64_t ledger_time_ms() const { return now.value; }
+  [[nodiscard]] std::int64_t block_time_ms() const { return now.value; }
+  [[nodiscard]] static std::uint64_t epoch() { return 1; }
+  [[nodiscard]] static std::string chain_id() { return std::string(world_chain_id().view()); }
+  [[nodiscard]] static bool progressing() { return true; }
+  [[nodiscard]] static std::string why() { return {}; }
+};
+
+class ConfidentialCompletion : public testing::Test {
+ protected:
+  void SetUp() override { accept(world_, office_key("BW"), production(world_, kNumber, "IN"), ship(kNumber)); }
+
+  /// Dry-runs the events for a sender that opens the values of India, if `opens` is set and `may_open` passes.
+  json::array completed(const Signer& signer, const json::array& events, bool opens = true,
+                        RevealedState::Filter may_open = {}) {
+    const json::object body{
+        {"key", signer.public_key().hex()}, {"day", format_date(world_.today())}, {"try", true}, {"events", events}};
+    CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
+    context.usual = [](const std::string&) { return Usual{.carat_cents = 10'000}; };
+    if (opens) context.open = keyring_.opener();
+    context.may_open = std::move(may_open);
+    const CompletionRequest request = parse_completion_request(json::serialize(body)).value();
+    return complete_events(context, request).value().at("events").as_array();
+  }
+  json::object entry(const Signer& signer, const json::object& event, bool opens = true) {
+    return completed(signer, json::array{event}, opens).at(0).as_object();
+  }
+  static json::object receipt(json::object fields = {}) {
+    fields.insert({{"action", "receipt.confirm"}, {"number", kNumber}, {"cause", "the trader is absent"}});
+    return fields;
+  }
+  [[nodiscard]] std::string declared_commitment() const {
+    return to_hex(world_.state().certificate(kNumber).declared_value().commitment());
+  }
+  static std::string commitment_in(const json::object& result) {
+    return text_at(result.at("event").at("encrypted_value").as_object(), "commitment");
+  }
+
+  World world_ = ledger::partial_world(make_confidential);
+  const Keyring keyring_ = keyring_of({"IN"}, world_chain_id());
+};
+
+TEST_F(ConfidentialCompletion, RepeatsTheDeclaredValueInAReceipt) {
+  const json::object result = entry(office_key("IN"), receipt());
+  EXPECT_EQ(result.at("plaintext").at("usd"), "1000000.00");
+  EXPECT_FALSE(result.at("event").as_object().contains("usd"));
+  EXPECT_EQ(commitment_in(result), declared_commitment());
+  EXPECT_EQ(text_at(result, "seed"), to_hex(keyring_.open(world_.state().certificate(kNumber).declared_value())->seed));
+  EXPECT_FALSE(result.contains("refusal"));
+
+  const json::object again = entry(office_key("IN"), result.at("event").as_object());
+  EXPECT_EQ(again.at("event"), result.at("event")) << "an encrypted event passes through";
+  EXPECT_FALSE(again.contains("seed") || again.contains("refusal")) << again;
+  accept(world_, office_key("IN"), event_from_json(result.at("event").as_object()).value());
+}
+
+TEST_F(ConfidentialCompletion, AsksForAValueThatItCannotOpen) {
+  const json::object bare = entry(office_key("IN"), receipt({{"carats", "9000.00"}}), false);
+  EXPECT_EQ(bare.at("refusal").at("field"), "usd");
+  EXPECT_EQ(bare.at("plaintext").at("parcels"), 2);
+  EXPECT_EQ(bare.at("doubts").as_array().size(), 1U) << "only the weight differs: " << bare;
+  const json::object typed = entry(office_key("IN"), receipt({{"usd", "1000000.00"}}), false);
+  EXPECT_NE(commitment_in(typed), declared_commitment());
+  EXPECT_EQ(typed.at("doubts"), json::array());
+
+  json::object correction{{"action", "cert.correct"}, {"number", kNumber}, {"cause", "a typing error"}};
+  EXPECT_EQ(entry(office_key("BW"), correction, false).at("doubts"), json::array()) << "unknown is not US$ 0";
+  correction["usd"] = "5.00";
+  const json::object corrected = entry(office_key("BW"), correction, false);
+  EXPECT_EQ(corrected.at("plaintext").at("hs").at(0).at("usd"), "5.00");
+  EXPECT_EQ(corrected.at("doubts").at(0).at("doubt"), "price");
+}
+
+TEST_F(ConfidentialCompletion, NeverReturnsAPlaintextPriceToSign) {
+  json::object issue = event_to_json(event_of(production(world_, "BW-0000002", "IN")));
+  issue["usd"] = "7.00";
+  const json::object refused = entry(office_key("BW"), issue);
+  EXPECT_EQ(refused.at("refusal").at("reason"), "HS_SUM_MISMATCH");
+  EXPECT_FALSE(json::serialize(refused.at("event")).contains("usd"));
+
+  const json::object dropped =
+      entry(trader("IN"), {{"action", "receipt.acknowledge"}, {"number", kNumber}, {"usd", "7.00"}});
+  EXPECT_EQ(dropped.at("dropped"), "usd");
+  EXPECT_FALSE(dropped.at("event").as_object().contains("usd"));
+}
+
+TEST_F(ConfidentialCompletion, OpensTheValuesOfEarlierEventsInTheRequest) {
+  const json::array results = completed(
+      office_key("IN"),
+      {event_to_json(ledger::record_printed(world_, "AO-0000123", "IN")), receipt({{"number", "AO-0000123"}})}, false);
+  EXPECT_EQ(commitment_in(results.at(1).as_object()), commitment_in(results.at(0).as_object()));
+  EXPECT_FALSE(results.at(1).as_object().contains("refusal"));
+}
+
+TEST_F(ConfidentialCompletion, ComparesARepeatedEventByTheOpenedValue) {
+  const json::object same = event_to_json(event_of(production(world_, kNumber, "IN")));
+  const json::object cheaper = event_to_json(event_of(production(world_.today(), kNumber, "IN", kWeight, kValue - 1)));
+  const json::object lighter = event_to_json(event_of(production(world_, kNumber, "IN", kWeight - 1)));
+  const auto is_repeated = [&](const json::object& event, bool opens) {
+    return entry(office_key("BW"), event, opens).contains("on_ledger");
+  };
+  const auto encrypted = [&](const json::object& event) {
+    return entry(office_key("BW"), event).at("event").as_object();
+  };
+  for (const bool opens : {true, false}) {
+    EXPECT_TRUE(is_repeated(same, opens));
+    EXPECT_TRUE(is_repeated(encrypted(same), opens));
+    EXPECT_EQ(is_repeated(cheaper, opens), !opens);
+    EXPECT_EQ(is_repeated(encrypted(cheaper), opens), !opens);
+    EXPECT_FALSE(is_repeated(lighter, opens));
+  }
+}
+
+// On a public log, a trader may dry-run events with an office's key.
+TEST_F(ConfidentialCompletion, ADryRunDoesNotNameATraderOnACertificate) {
+  const json::object record =
+      event_to_json(with(ledger::record_printed(world_, "AO-0000123", "IN"), {{"importer_trader", nullptr}}));
+  accept(world_, office_key("IN"), event_from_json(record).value());
+  json::object copy = record;
+  copy.erase("usd");
+  copy.at("hs").at(0).as_object().erase("usd");
+  copy["encrypted_value"] = message_to_json(world_.state().certificate("AO-0000123-IN").declared_value());
+  copy["importer_trader"] = "IN-TRADER-01";
+  const json::array events{event_to_json(ledger::void_record("AO-0000123-IN")), copy,
+                           receipt({{"number", "AO-0000123"}})};
+  const auto names_trader = [](const v1::CertificateRecord& one) { return one.importer_trader() == "IN-TRADER-01"; };
+
+  EXPECT_TRUE(json::serialize(completed(office_key("IN"), events)).contains("1000000.00"));
+  EXPECT_FALSE(json::serialize(completed(office_key("IN"), events, true, names_trader)).contains("1000000.00"));
+  EXPECT_TRUE(
+      json::serialize(completed(office_key("IN"), json::array{receipt()}, true, names_trader)).contains("1000000.00"));
+}
+
+std::vector<std::string> offered_events(const World& world, const Signer& signer, const std::string& record) {
+  std::vector<std::string> names;
+  for (const Action& action : actions_on(world.state(), {world.now(), Epoch{1}}, record, signer.public_key()))
+    names.emplace_back(action.event->name);
+  return names;
+}
+
+TEST(ConfidentialActions, AreThoseOfAPlaintextNetwork) {
+  for (const v1::CertificateState state : all_states(4)) {
+    World plaintext = ledger::partial_world();
+    World confidential = ledger::partial_world(make_confidential);
+    const std::string number = certificate_in(plaintext, state);
+    certificate_in(confidential, state);
+    const v1::CertificateRecord certificate = plaintext.state().certificate(number);
+    for (const Signer& signer :
+         {office_key(certificate.exporter()), office_key(certificate.importer()), office_key("IN"), observer("WDC"),
+          trader(certificate.importer(), certificate.importer_trader())})
+      EXPECT_EQ(offered_events(confidential, signer, "certificate/" + number),
+                offered_events(plaintext, signer, "certificate/" + number))
+          << v1::CertificateState_Name(state) << ", " << signer.party;
+  }
+}
+
+TEST(ConfidentialActions, OfferTheStepsOfAReview) {
+  for (const bool is_confidential : {false, true}) {
+    World world = is_confidential ? ledger::partial_world(make_confidential) : ledger::partial_world();
+    v1::ReviewRecord review;
+    review.set_id("RV-1");
+    review.set_participant("ZA");
+    review.set_leader("BW");
+    review.add_governments("IN");
+    review.add_governments("AE");
+    review.set_digest(std::string(Digest::kSize, '\1'));
+    review.set_findings_digest(std::string(Digest::kSize, 'f'));
+    review.set_state(v1::REVIEW_STATE_REPORTED);
+    const auto offered = [&](const char* party) {
+      world.state().put("review/RV-1", review);
+      return offered_events(world, root(party), "review/RV-1");
+    };
+    EXPECT_THAT(offered("ZA"), Contains("review.comment"));
+    EXPECT_THAT(offered("IN"), testing::ElementsAre("review.sign"));
+    constexpr int kMoreThanTheMaximum = 100;
+    for (int count = 0; count < kMoreThanTheMaximum; ++count) review.add_comments();
+    EXPECT_THAT(offered("ZA"), Not(Contains("review.comment")));
+
+    v1::ReviewSignature& dissent = *review.add_signatures();
+    dissent.set_party("IN");
+    dissent.set_dissent_digest(std::string(Digest::kSize, 'd'));
+    review.set_state(v1::REVIEW_STATE_PUBLISHED);
+    EXPECT_EQ(offered("IN").size(), is_confidential ? 1U : 0U) << "a dissenter can add its text";
+    EXPECT_THAT(offered("AE"), testing::IsEmpty());
+  }
+}
+
+}  // namespace
+}  // namespace kimberlite::guidance::confidential_values
