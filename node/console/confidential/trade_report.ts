@@ -77,8 +77,6 @@ export async function startTradeReport(
   const schema = await ledger.schema();
   const title = h('h2', {}, actionLabel(kind.name, kind.help));
   const preview = async({period, cause}: Fields, discloses: boolean): Promise<void> => {
-    // Another government's node would draft that government's report.
-    if (ledger.key?.party !== ledger.status.participant) throw new Refusal('', '', translate('trade_own_node'));
     const draft = await fetchDraft(ledger, String(period), discloses);
     const events =
         draft.events.map((one) => withoutPrices(schema, one['action'] === kind.name && cause ? {...one, cause} : one));

@@ -37,15 +37,18 @@ export async function afterPriceWarning(ledger: Ledger, place: HTMLElement, star
   if (maySendPrices(ledger)) return void await start();
   const {participant} = ledger.status;
   const who = (await localizedNames(ledger)).get(participant) ?? participant;
-  const accept = () => {
+  const accept = (event: Event) => {
+    event.preventDefault();
     agreedKey = ledger.key?.publicKey ?? '';
     replace(place);
     void start();
   };
+  // The warning is a form, because a live page does not redraw while a form is open.
   replace(
       place,
-      h('section', {class: 'verdict amber foreign-node', role: 'alert'},
-        h('strong', {}, translate('foreign_node_title')), h('p', {}, translate('foreign_node_text', {who})),
+      h('form', {class: 'verdict amber foreign-node', submit: accept},
+        h('strong', {role: 'alert'}, translate('foreign_node_title')),
+        h('p', {}, translate('foreign_node_text', {who})),
         h('p', {}, translate('foreign_node_advice'), ' ', h('code', {dir: 'ltr'}, 'kimberlite console')),
-        h('p', {}, h('button', {type: 'button', class: 'quiet', click: accept}, translate('foreign_node_accept')))));
+        h('p', {}, h('button', {type: 'submit', class: 'quiet'}, translate('foreign_node_accept')))));
 }

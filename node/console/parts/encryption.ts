@@ -8,7 +8,7 @@ import {translate} from '../words/words';
 import {Completed} from './completion';
 import {isConfidential} from './confidentiality';
 import {Ledger, Refusal, refusalFrom} from './ledger';
-import {prove} from './verification';
+import {prove} from './proofs';
 
 /// Returns true if the opened value has the event's prices. If `isPartial` is set, the event may omit some of them.
 function hasAmounts(event: Fields, {cents, lineCents}: OpenedValue, isPartial: boolean): boolean {

@@ -10,9 +10,9 @@ import {Child, h, replace} from './dom';
 import {eventTable} from './event_table';
 import {Presets} from './form';
 import {Ledger, Refusal} from './ledger';
+import {prove} from './proofs';
 import {saveFile} from './save_file';
 import {readTextFile} from './text_file';
-import {prove} from './verification';
 
 const saltBytes = 32;
 /// The most findings that `review.publish` can reveal.
