@@ -72,6 +72,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_membership_command(app, context);
   add_node_key_command(app, context);
   add_viewing_key_command(app, context);
+  add_publish_totals_command(app, context);
   add_due_command(app, context);
   add_table_commands(app, context);
   add_local_console_command(app, context);
@@ -80,6 +81,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_evidence_command(app, context);
   add_proof_commands(app, context);
   add_values_commands(app, context);
+  add_check_command(app, context);
   add_audit_commands(app, context);
   add_help_commands(app, context);
 }

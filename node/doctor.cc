@@ -13,6 +13,7 @@
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
+#include <boost/json.hpp>
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
@@ -21,14 +22,17 @@
 #include <string>
 #include <string_view>
 
+#include "kimberlite/v1/genesis.pb.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/startup.h"
+#include "node/runtime/daemon/viewing_key_check.h"
 #include "node/runtime/machine/clock.h"
 #include "node/service_user.h"
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
 #include "proto/genesis_copy.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite {
 namespace {
@@ -39,6 +43,8 @@ namespace http = boost::beast::http;
 class Report {
  public:
   void ok(const char* subject, const std::string& what) const { print("ok", subject, what); }
+  /// Reports something that needs no fix if the operator intended it.
+  void note(const char* subject, const std::string& what) const { print("note", subject, what); }
   void problem(const char* subject, const std::string& what) {
     healthy_ = false;
     print("MEND", subject, what);
@@ -56,9 +62,16 @@ class Report {
   bool healthy_{true};
 };
 
+/// A response of the local node. The body is empty if the node does not respond.
+struct LocalResponse {
+  http::status status{};
+  std::string body = {};
+};
+
 template <typename Stream>
-std::string get_readyz(Stream& stream, boost::beast::tcp_stream& connection, asio::io_context& context) {
-  http::request<http::string_body> request{http::verb::get, "/readyz", 11};
+LocalResponse get_path(const std::string& path, Stream& stream, boost::beast::tcp_stream& connection,
+                       asio::io_context& context) {
+  http::request<http::string_body> request{http::verb::get, path, 11};
   request.set(http::field::host, "localhost");
   http::response<http::string_body> response;
   boost::beast::flat_buffer buffer;
@@ -70,11 +83,10 @@ std::string get_readyz(Stream& stream, boost::beast::tcp_stream& connection, asi
   });
   context.run();
   connection.close();
-  return error ? std::string() : response.body();
+  return error ? LocalResponse() : LocalResponse{response.result(), response.body()};
 }
 
-/// Returns the body of the local node's /readyz response, or an empty string if the node does not respond.
-std::string fetch_readiness(const runtime::Configuration& configuration) {
+LocalResponse fetch_from_node(const runtime::Configuration& configuration, const std::string& path) {
   constexpr std::chrono::seconds kTimeout{10};
   const auto address = parse_host_port(configuration.listen_http, "listen.http");
   if (!address) return {};
@@ -91,9 +103,9 @@ std::string fetch_readiness(const runtime::Configuration& configuration) {
   connection.expires_after(kTimeout);
   connection.connect(endpoints, error);
   if (error) return {};
-  if (configuration.tls_certificate_file.empty()) return get_readyz(connection, connection, context);
+  if (configuration.tls_certificate_file.empty()) return get_path(path, connection, connection, context);
   stream.handshake(asio::ssl::stream_base::client, error);
-  return error ? std::string() : get_readyz(stream, connection, context);
+  return error ? LocalResponse() : get_path(path, stream, connection, context);
 }
 
 /// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
@@ -176,19 +188,60 @@ void examine_genesis_layout(const runtime::Configuration& configuration, Genesis
 }
 
 /// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
-/// store at startup, and keeps changing it.
-void examine_identity_and_store(const runtime::Configuration& configuration, bool running, Report& report) {
+/// store at startup, and keeps changing it. Returns the genesis document, if it is usable.
+std::optional<GenesisDocument> examine_identity_and_store(const runtime::Configuration& configuration, bool running,
+                                                          Report& report) {
   auto identity = runtime::read_identity(configuration);
-  if (!identity) return report.problem("identity", identity.error().to_string());
+  if (!identity) {
+    report.problem("identity", identity.error().to_string());
+    return std::nullopt;
+  }
   examine_genesis_layout(configuration, identity->genesis, report);
   const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
                                   ", network " + identity->genesis.chain_id.hex();
-  if (running) return report.ok("identity", description);
+  if (running) {
+    report.ok("identity", description);
+    return identity->genesis;
+  }
   const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
   report.check("identity", key_owner ? "" : key_owner.error().to_string(), description);
-  if (!height) return report.problem("store", height.error().to_string());
+  if (!height) {
+    report.problem("store", height.error().to_string());
+    return std::nullopt;
+  }
   report.ok("store", *height ? "the store belongs to this network, and is at height " + std::to_string((*height)->value)
                              : std::string("there is no store yet; the node creates it when it starts"));
+  return identity->genesis;
+}
+
+/// Returns the participant's record of viewing keys from the running node. Its serial number is 0 if there is none.
+Result<v1::ViewingKeyRecord> fetch_viewing_key(const runtime::Configuration& configuration) {
+  const LocalResponse response = fetch_from_node(configuration, "/v1/record/viewing-key/" + configuration.participant);
+  v1::ViewingKeyRecord record;
+  if (response.status == http::status::not_found) return record;
+  boost::system::error_code error;
+  const boost::json::value body = boost::json::parse(response.body, error);
+  const boost::json::value* fields = body.is_object() ? body.get_object().if_contains("record") : nullptr;
+  if (fields != nullptr && fields->is_object() && message_from_json(fields->get_object(), record)) return record;
+  return fail(Reason::UNAVAILABLE, "listen.http",
+              "the node did not tell which viewing keys are registered. Run doctor again when the node is ready.");
+}
+
+void examine_viewing_keys(const runtime::Configuration& configuration, const GenesisDocument& genesis, bool running,
+                          Report& report) {
+  constexpr const char* kSubject = "viewing keys";
+  if (!runtime::uses_viewing_keys(genesis)) return;
+  const auto record = running ? fetch_viewing_key(configuration) : runtime::stored_viewing_key(configuration, genesis);
+  if (!record) return report.problem(kSubject, record.error().to_string());
+  const auto now = genesis.genesis->clock() == v1::CLOCK_REPLAY ? std::nullopt : std::optional(runtime::wall_now_ms());
+  using Kind = runtime::ViewingKeyFinding::Kind;
+  for (const auto& [kind, text] : runtime::check_viewing_keys(configuration, genesis.chain_id, *record, now))
+    if (kind == Kind::kOk)
+      report.ok(kSubject, text);
+    else if (kind == Kind::kNote)
+      report.note(kSubject, text);
+    else
+      report.problem(kSubject, text);
 }
 
 void examine_disk(const runtime::Configuration& configuration, Report& report) {
@@ -203,9 +256,11 @@ void examine_disk(const runtime::Configuration& configuration, Report& report) {
 
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
-  const std::string node_response = fetch_readiness(configuration);
+  const std::string node_response = fetch_from_node(configuration, "/readyz").body;
   examine_permissions(file, configuration, report);
-  examine_identity_and_store(configuration, !node_response.empty(), report);
+  const bool running = !node_response.empty();
+  if (const auto genesis = examine_identity_and_store(configuration, running, report))
+    examine_viewing_keys(configuration, *genesis, running, report);
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);
   if (!configuration.tls_certificate_file.empty()) {

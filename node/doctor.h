@@ -1,5 +1,5 @@
-// The command `kimberlited doctor`, which checks a node's permissions, identity, store, clock, disk and readiness. It
-// works on a running or a stopped node, and changes no file.
+// The command `kimberlited doctor`, which checks a node's permissions, identity, store, viewing keys, clock, disk and
+// readiness. It works on a running or a stopped node, and changes no file.
 #pragma once
 
 #include <filesystem>

@@ -21,6 +21,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/files.h"
 #include "cli/home/home.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/network/founding.h"
 #include "cli/network/genesis_review.h"
@@ -43,6 +44,7 @@ namespace json = boost::json;
 
 /// The largest size of a line that ends an offer: its signature, or the proof of one key.
 constexpr std::size_t kOfferSignatureBytesMax = 128;
+constexpr std::size_t kOfferViewingKeyBytesMax = 160;
 
 struct OfferArguments {
   std::string code;
@@ -154,7 +156,7 @@ Result<v1::Genesis> checked_offer(const OfferArguments& arguments, const PublicK
   TRY(check_offer(part, kNewestRulesVersion, file));
   const std::size_t keys = keys_in_offer(part).size();
   const std::size_t signatures = 1 + (keys <= kOfferProofsMax ? keys : 0);
-  if (format_genesis(part).size() + signatures * kOfferSignatureBytesMax > kNoteBytesMax)
+  if (format_genesis(part).size() + signatures * kOfferSignatureBytesMax + kOfferViewingKeyBytesMax > kNoteBytesMax)
     return fail(Reason::BAD_REQUEST, file,
                 "the offer would be larger than the limit of " + std::to_string(kNoteBytesMax) +
                     " bytes. Register some of the traders later, or combine lots.");
@@ -220,7 +222,11 @@ Result<void> write_offer(const Context& context, const OfferArguments& arguments
     TRY_ASSIGN(const auto signer, wallet.find_or_create(arguments.code, name, true));
     return own.emplace(signer.key->public_key().view(), signer.key).first->first;
   };
-  TRY_ASSIGN(const auto part, checked_offer(arguments, home_key, file));
+  TRY_ASSIGN(auto part, checked_offer(arguments, home_key, file));
+  // The template is not known yet, so every offer has a viewing key. A network with plaintext values ignores it.
+  TRY_ASSIGN(const auto viewing_key, find_or_create_viewing_key(home_viewing_key_file(
+                                         context.options.home, arguments.code, kFirstViewingKeySerial)));
+  part.mutable_participants(0)->set_viewing_key(viewing_key.public_key());
   TRY_ASSIGN(const auto root, wallet.root(arguments.code));
   return write_new_file(file, format_offer(part, *root.key, complete_offer_proofs(context, part, own, typed_proofs)));
 }
@@ -236,7 +242,9 @@ ExitCode make_offer(const Context& context, OfferArguments arguments) {
   context.out << "Wrote " << file
               << ". It contains your public keys, node address and opening stock, signed with the root key of "
               << arguments.code << ".\nYour secret keys are in " << context.options.home << "/keys/" << arguments.code
-              << ". Do not share them.\nNext: send the offer to the person who collects the offers. Keep a copy, so "
+              << ". Do not share them.\nIf the network has confidential values, your node also needs "
+              << home_viewing_key_file(context.options.home, arguments.code, kFirstViewingKeySerial).string()
+              << ". Back it up.\nNext: send the offer to the person who collects the offers. Keep a copy, so "
                  "that you can check the genesis document\nwith `kimberlite network check`.\n";
   return ExitCode::kOk;
 }
@@ -276,7 +284,9 @@ void warn_about_old_rules(const Context& context, const GenesisDocument& documen
     context.err << "warning: " << warning << '\n';
 }
 
-void warn_about_unconnected(const Context& context, const GenesisDocument& document) {
+void warn_about_participants(const Context& context, const GenesisDocument& document) {
+  for (const std::string& warning : viewing_key_warnings(*document.genesis))
+    context.err << "warning: " << warning << '\n';
   for (const std::string& warning : unconnected_warnings(*document.genesis))
     context.err << "warning: " << warning << '\n';
 }
@@ -287,7 +297,7 @@ ExitCode gather_offers(const Context& context, const GatherArguments& arguments)
   if (const auto written = write_new_file(arguments.out, document->bytes); !written)
     return context.report(written.error());
   warn_about_old_rules(context, *document);
-  warn_about_unconnected(context, *document);
+  warn_about_participants(context, *document);
   if (context.options.json) {
     context.out << json::object{{"file", arguments.out}, {"chain_id", document->chain_id.hex()}} << '\n';
     return ExitCode::kOk;
@@ -409,13 +419,17 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
   } else {
     print_genesis(*document, context.out);
     print_comparison(arguments, *comparison, context.out);
+    if (arguments.joining && has_confidential_values(*document->genesis))
+      context.out
+          << "This network has confidential values. After your admission, register your viewing key with\n`kimberlite "
+             "key rotate-viewing --as CODE`. Until then, you cannot issue certificates or read their values.\n";
   }
   if (const std::string warning = changed_genesis_warning(*document); !warning.empty())
     context.err << "warning: " << warning << '\n';
   // A running network may have changed its rules version and measures since its genesis.
   if (!arguments.joining) {
     warn_about_old_rules(context, *document);
-    warn_about_unconnected(context, *document);
+    warn_about_participants(context, *document);
   }
   if (comparison->problems.empty()) return ExitCode::kOk;
   const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
@@ -494,7 +508,8 @@ void add_offer(CLI::App& app, Context& context) {
                    "Offer file to write (default: named after the participant code, such as BW.offer)")
       ->type_name("FILE");
   command->footer(
-      "The command generates any missing keys in your participant's part of the home folder, such as keys/BW. It needs "
+      "The command generates any missing keys in your participant's part of the home folder, such as keys/BW, and a "
+      "viewing key in viewing-keys/. It needs "
       "no network connection.");
   command->callback(
       [&context, arguments] { context.action = [&context, arguments] { return make_offer(context, *arguments); }; });

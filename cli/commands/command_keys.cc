@@ -12,6 +12,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
@@ -67,6 +68,18 @@ ExitCode make_key(const Context& context, const std::string& file, bool with_pas
   return ExitCode::kOk;
 }
 
+ExitCode make_viewing_key(const Context& context, const std::string& file) {
+  const ViewingKey key = ViewingKey::generate();
+  if (const auto saved = save_viewing_key(file, key); !saved) return context.report(saved.error());
+  if (context.options.json)
+    context.out << json::object{{"file", file}, {"public_key", to_hex(key.public_key())}, {"viewing", true}} << '\n';
+  else
+    context.out << "Created the viewing key " << file << " (mode 0600). Keep a backup in a safe place.\npublic key "
+                << to_hex(key.public_key())
+                << "\nNext: copy it to your node's viewing-keys/, and register it with `kimberlite key viewing`.\n";
+  return ExitCode::kOk;
+}
+
 ExitCode make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
   if (std::filesystem::path(file).filename() == "node.key")
     return context.report(Error{Reason::BAD_REQUEST, file,
@@ -87,6 +100,10 @@ ExitCode make_token_key_file(const Context& context, const std::string& file, co
 /// Sets a new passphrase on a key file if `protect` is true, and removes the passphrase otherwise.
 ExitCode change_passphrase(const Context& context, const std::string& file, bool protect) {
   if (const auto fits = protect ? check_not_node_key(file) : Result<void>(); !fits) return context.report(fits.error());
+  if (is_viewing_key_file(file))
+    return context.report(Error{Reason::BAD_REQUEST, file,
+                                "a viewing key cannot have a passphrase, because the node reads it unattended. Keep "
+                                "its copies on encrypted storage instead."});
   const auto key = load_key(file, context.err);
   if (!key) return context.report(key.error());
   if (!key->holds_secret())
@@ -113,21 +130,26 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
   return ExitCode::kOk;
 }
 
-/// Returns the sorted paths of all key files in the home folder.
-std::vector<std::string> home_key_files(const std::string& home) {
+/// Returns the sorted paths of all key files under `folder`.
+std::vector<std::string> key_files_under(const std::filesystem::path& folder) {
   std::vector<std::string> files;
   std::error_code status;
-  for (std::filesystem::recursive_directory_iterator at(std::filesystem::path(home) / "keys", status), end; at != end;
-       at.increment(status)) {
+  for (std::filesystem::recursive_directory_iterator at(folder, status), end; at != end; at.increment(status))
     if (at->path().extension() == ".key" && at->is_regular_file(status))  // A node.key symlink may be dangling.
       files.push_back(at->path().string());
-  }
   std::sort(files.begin(), files.end());
   return files;
 }
 
+std::vector<std::string> home_key_files(const std::string& home) {
+  return key_files_under(std::filesystem::path(home) / "keys");
+}
+
 ExitCode show_keys(const Context& context, std::vector<std::string> files) {
-  if (files.empty()) files = home_key_files(context.options.home);
+  if (files.empty()) {
+    files = home_key_files(context.options.home);
+    for (std::string& file : key_files_under(home_viewing_keys(context.options.home))) files.push_back(std::move(file));
+  }
   if (files.empty())
     return context.report(Error{Reason::BAD_REQUEST, context.options.home + "/keys",
                                 "the home folder contains no key files. Specify another folder with --home, or create "
@@ -135,6 +157,13 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files) {
   Table table({"file", "public key", "key digest"});
   json::array list;
   for (const auto& file : files) {
+    if (is_viewing_key_file(file)) {
+      const auto viewing = load_viewing_key(file);
+      if (!viewing) return context.report(viewing.error());
+      table.add({file, to_hex(viewing->public_key()), "none (viewing key)"});
+      list.push_back(json::object{{"file", file}, {"public_key", to_hex(viewing->public_key())}, {"viewing", true}});
+      continue;
+    }
     const auto key = public_key_for_display(file, context.err);
     if (!key) return context.report(key.error());
     table.add({file, key->hex(), sha256(key->view()).hex()});
@@ -257,9 +286,16 @@ void add_key_commands(CLI::App& app, Context& context) {
                    "Key file to create, such as keys/BW/body-BW-AUTHORITY.key; an existing file is never overwritten")
       ->required();
   const auto with_passphrase = std::make_shared<bool>(false);
-  make->add_flag("--passphrase", *with_passphrase, "Prompt for a passphrase and encrypt the key with it");
-  make->callback([&context, file, with_passphrase] {
-    context.action = [&context, file, with_passphrase] { return make_key(context, *file, *with_passphrase); };
+  auto* passphrase =
+      make->add_flag("--passphrase", *with_passphrase, "Prompt for a passphrase and encrypt the key with it");
+  const auto viewing = std::make_shared<bool>(false);
+  make->add_flag("--viewing", *viewing,
+                 "Generate a viewing key, which decrypts confidential values, instead of a signing key")
+      ->excludes(passphrase);
+  make->callback([&context, file, with_passphrase, viewing] {
+    context.action = [&context, file, with_passphrase, viewing] {
+      return *viewing ? make_viewing_key(context, *file) : make_key(context, *file, *with_passphrase);
+    };
   });
   auto* token =
       keys->add_subcommand("token", "Create a key file that refers to a key on a smart card, hardware token or HSM");

@@ -1,10 +1,11 @@
-// The command `node replace`, which rotates a node's key. It runs on the node's machine, and can be run again after an
-// interruption.
+// The commands `node replace` and `key rotate-viewing`, which rotate the keys that a node holds. They can be run again
+// after an interruption.
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <boost/json.hpp>
 #include <chrono>
 #include <filesystem>
 #include <memory>
@@ -15,13 +16,22 @@
 #include "cli/commands/commands.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
+#include "cli/home/files.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/import/validator_change.h"
+#include "cli/network/local_node.h"
+#include "cli/network/network_template.h"
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
+#include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "node/ledger/voting_set.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
 #include "proto/schema.h"
 
 namespace kimberlite::cli {
@@ -216,7 +226,158 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   return install_new_key(context, next, file, old_key);
 }
 
+struct ViewingKeyArguments {
+  std::string party;
+  std::string node_configuration;
+  bool force = false;
+};
+
+struct RotatedViewingKey {
+  std::uint32_t serial{};
+  std::string public_key;
+  std::filesystem::path file;
+  std::filesystem::path node_file;  ///< empty if the node did not get the key
+};
+
+/// Returns the file whose presence shows that the registration of a viewing key has begun and not finished.
+std::filesystem::path rotation_marker(const Context& context, const std::string& party, std::uint32_t serial) {
+  return home_viewing_key_file(context.options.home, party, serial).replace_extension(".pending");
+}
+
+/// Fails unless the network has confidential values and the home folder has the participant's root key.
+Result<void> check_can_rotate(const Context& context, const GenesisDocument& genesis, const std::string& party) {
+  if (!has_confidential_values(*genesis.genesis))
+    return fail(Reason::NOT_CONFIDENTIAL, "key rotate-viewing",
+                "this network has plaintext values, so it needs no viewing keys. Check --home.");
+  if (!is_participant_code(party))
+    return fail(Reason::BAD_REQUEST, "--as", "only a participant has a viewing key. Give its code, such as BW.");
+  const std::filesystem::path root = std::filesystem::path(context.options.home) / "keys" / party / "root.key";
+  if (std::error_code status; std::filesystem::exists(root, status)) return {};
+  return fail(Reason::BAD_REQUEST, root.string(),
+              "the root key must sign the registration, but this file does not exist. Check --as and --home. If the "
+              "root key is offline, use `kimberlite keys new FILE --viewing` and `kimberlite key viewing`.");
+}
+
+/// Fails if the current key was registered so recently that the user may not know of it, or that the key before it
+/// still counts.
+Result<void> check_not_just_rotated(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
+                                    const v1::ViewingKeyRecord& record) {
+  if (record.from_ms() <= genesis.genesis->genesis_time_ms() && record.earlier().empty()) return {};
+  TRY_ASSIGN(const auto status,
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  if (status.ledger_time_ms() >= record.from_ms() + ledger::kPreviousViewingKeyDays * kDayMs) return {};
+  return fail(Reason::BAD_REQUEST, "--force",
+              record.participant() + " already registered viewing key " + std::to_string(record.serial()) + " at " +
+                  format_time(TimeMs{record.from_ms()}) + ", less than " +
+                  std::to_string(ledger::kPreviousViewingKeyDays) +
+                  " days ago, so nothing was changed. If a key is lost or stolen, add --force. Events that were signed "
+                  "for an earlier key are then refused at once.");
+}
+
+/// Copies the key to the participant's node on this machine. Returns the path of the copy, or "" if there is no such
+/// node.
+Result<std::filesystem::path> copy_to_node(const Context& context, const std::optional<LocalNode>& node,
+                                           bool is_required, const std::filesystem::path& file, const ViewingKey& key) {
+  if (!node) return std::filesystem::path();
+  auto copy = install_viewing_key(*node, file.filename().string(), key);
+  if (copy || is_required) return copy;
+  context.err << "warning: the node did not get the key: " << copy.error().to_string() << '\n';
+  return std::filesystem::path();
+}
+
+Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const ViewingKeyArguments& arguments) {
+  const std::string& party = arguments.party;
+  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  TRY(check_can_rotate(context, genesis, party));
+  const bool names_node = !arguments.node_configuration.empty();
+  std::optional<LocalNode> node;
+  if (names_node) {
+    TRY_ASSIGN(auto named, read_local_node(arguments.node_configuration, party, genesis.chain_id));
+    node = std::move(named);
+  } else {
+    node = find_local_node(context.options.home, party, genesis.chain_id);
+  }
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto value, ledger_view(context, config).read([&](const StateReader& records) {
+    return records.get(ledger::key_of<v1::ViewingKeyRecord>(party));
+  }));
+  v1::ViewingKeyRecord record;
+  if (value) record.ParseFromString(*value);
+
+  std::error_code status;
+  const auto current = load_viewing_key(home_viewing_key_file(context.options.home, party, record.serial()));
+  const bool is_registered = current && current->public_key() == record.public_key() &&
+                             std::filesystem::exists(rotation_marker(context, party, record.serial()), status);
+  const std::uint32_t serial = record.serial() + (is_registered ? 0 : 1);
+  const std::filesystem::path marker = rotation_marker(context, party, serial);
+  const bool resumed = std::filesystem::exists(marker, status);
+  if (!resumed && !arguments.force) TRY(check_not_just_rotated(context, config, genesis, record));
+
+  // Values may be encrypted to the key from the moment of its registration, so it must be on disk before.
+  const std::filesystem::path file = home_viewing_key_file(context.options.home, party, serial);
+  TRY_ASSIGN(const auto key, find_or_create_viewing_key(file));
+  TRY_ASSIGN(auto node_file, copy_to_node(context, node, names_node, file, key));
+  if (!resumed) TRY(write_new_file(marker, ""));
+  if (!is_registered) {
+    const Context quiet{context.options, context.options.json ? context.err : context.out, context.err, {}};
+    TRY(submit_key_event(quiet, "key.viewing", to_hex(key.public_key()), party));
+  }
+  std::filesystem::remove(marker, status);
+  return RotatedViewingKey{serial, to_hex(key.public_key()), file, std::move(node_file)};
+}
+
+void print_rotated_key(const Context& context, const std::string& party, const RotatedViewingKey& key) {
+  if (context.options.json) {
+    boost::json::object result{{"participant", party},
+                               {"serial", key.serial},
+                               {"public_key", key.public_key},
+                               {"file", key.file.string()},
+                               {"node_file", nullptr}};
+    if (!key.node_file.empty()) result["node_file"] = key.node_file.string();
+    context.out << result << '\n';
+    return;
+  }
+  context.out << "Viewing key " << key.serial << " of " << party << " is registered, and is in " << key.file.string()
+              << ".\n";
+  if (key.node_file.empty())
+    context.out << "Next: copy the file to viewing-keys/ beside your node's configuration, for the node's account "
+                   "only. Until then,\nthe node cannot open new values.\n";
+  else
+    context.out << "Your node has a copy in " << key.node_file.string() << ", and needs no restart.\n";
+  context.out << "Back up the file now. Without it, you cannot read the values that are encrypted to it.\n";
+  if (key.serial > kFirstViewingKeySerial)
+    context.out
+        << "Keep the earlier keys, which open the earlier values. The ledger accepts values for the previous key for "
+        << ledger::kPreviousViewingKeyDays << " more days.\n";
+}
+
 }  // namespace
+
+void add_viewing_key_command(CLI::App& app, Context& context) {
+  auto* command = app.get_subcommand("key")->add_subcommand(
+      "rotate-viewing", "Create, store and register your participant's first or next viewing key");
+  const auto arguments = std::make_shared<ViewingKeyArguments>();
+  command->add_option("--as", arguments->party, "Your participant; its root key must be in the home folder")
+      ->type_name("CODE")
+      ->required();
+  command
+      ->add_option("--node-config", arguments->node_configuration,
+                   "Configuration file of your node, which then gets a copy of the key (default: "
+                   "/etc/kimberlite/kimberlited.toml or the home folder's node, if it is yours)")
+      ->type_name("FILE");
+  command->add_flag("--force", arguments->force, "Rotate the key even if it was registered in the last 7 days");
+  command->footer(
+      "Run this command once a year, and after your admission to a network with confidential values. It keeps the "
+      "earlier keys. If it is interrupted, run it again.");
+  command->callback([&context, arguments] {
+    context.action = [&context, arguments] {
+      const auto key = rotate_viewing_key(context, *arguments);
+      if (!key) return context.report(key.error());
+      print_rotated_key(context, arguments->party, *key);
+      return ExitCode::kOk;
+    };
+  });
+}
 
 void add_node_key_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("node")->add_subcommand(

@@ -28,7 +28,7 @@ constexpr std::array kTaskCommands{
     TaskCommands{"Submit many events", "import send", ""},
     TaskCommands{"Look up", "today show search trace query", "history list tx due watch"},
     TaskCommands{"Report", "summary trade anomalies stats", "report notice"},
-    TaskCommands{"Verify and audit", "prove verify audit mirror", "evidence log-keys log-policy"},
+    TaskCommands{"Verify and audit", "prove verify audit mirror", "values check evidence log-keys log-policy"},
     TaskCommands{"Control mining and trade", "licence production purchase export",
                  "controls conviction area ban footprint specimen prefix"},
     TaskCommands{"Govern the scheme", "motion meeting participant measure review",

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
+#include "cli/network/network_template.h"
 #include "cli/nodes/client.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
@@ -33,6 +34,10 @@ struct NodeStatusResponse {
   Result<v1::GetStatusResponse> status;
   std::optional<guidance::WriteQuota> write_quota;  ///< write quota of the node's participant
 };
+
+bool is_confidential_network(const NodeAddress& address) {
+  return address.genesis && has_confidential_values(*address.genesis->genesis);
+}
 
 json::object status_to_json(const NodeStatusResponse& response) {
   json::object object{{"node", response.address.name}, {"grpc", response.address.grpc}};
@@ -96,6 +101,7 @@ json::object status_to_json(const NodeStatusResponse& response) {
   object["tables_old"] = status.tables_old();
   object["synced_writes"] = status.synced_writes();
   object["peer_bytes_sent"] = status.peer_bytes_sent();
+  if (is_confidential_network(response.address)) object["confidential_values"] = true;
   if (response.write_quota) object["balance_bytes"] = response.write_quota->bytes;
   return object;
 }
@@ -174,6 +180,8 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
                 << (first->status->clock() == v1::CLOCK_REPLAY ? ", REPLAY clock (simulated time)" : "") << ", epoch "
                 << first->status->epoch() << ", rules version " << std::max(first->status->rules(), kFirstRulesVersion)
                 << '\n';
+    if (is_confidential_network(first->address))
+      context.out << "Values are confidential: only the exporter and the importer can read a certificate's dollars.\n";
     const auto newest = std::ranges::max_element(responses, {}, [](const NodeStatusResponse& response) {
       return response.status ? response.status->rules_known() : 0;
     });

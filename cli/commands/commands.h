@@ -24,6 +24,10 @@ void add_sandbox_command(CLI::App& app, Context& context);
 void add_event_commands(CLI::App& app, Context& context);
 /// Adds `node replace`. Call it after add_event_commands, which creates the `node` group.
 void add_node_key_command(CLI::App& app, Context& context);
+/// Adds `key rotate-viewing`. Call it after add_event_commands, which creates the `key` group.
+void add_viewing_key_command(CLI::App& app, Context& context);
+/// Adds `stats publish`. Call it after add_event_commands, which creates the `stats` group.
+void add_publish_totals_command(CLI::App& app, Context& context);
 /// Adds `show`, `list` and `tx`.
 void add_query_commands(CLI::App& app, Context& context);
 /// Adds `membership show`. Call it after add_event_commands, which creates the `membership` group.
@@ -42,6 +46,10 @@ void add_status_command(CLI::App& app, Context& context);
 void add_evidence_command(CLI::App& app, Context& context);
 /// Adds `prove` and `verify`.
 void add_proof_commands(CLI::App& app, Context& context);
+/// Adds `values export` and `values check`.
+void add_values_commands(CLI::App& app, Context& context);
+/// Adds `check`.
+void add_check_command(CLI::App& app, Context& context);
 /// Adds `audit`, `mirror`, `log-keys` and `log-policy`.
 void add_audit_commands(CLI::App& app, Context& context);
 /// Adds `import`.

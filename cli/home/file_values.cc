@@ -4,6 +4,7 @@
 
 #include "cli/home/files.h"
 #include "cli/home/stored_key.h"
+#include "cli/home/viewing_keys.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/digest.h"
@@ -21,6 +22,10 @@ Result<std::string> resolve_file_value(const google::protobuf::FieldDescriptor& 
     if (from_hex(text)) return text;
     return fail(Reason::BAD_REQUEST, json_name(field),
                 "the file \"" + text + "\" does not exist. Give an existing file or 64 hexadecimal digits.");
+  }
+  if (field.containing_type() == v1::KeyViewing::descriptor()) {
+    TRY_ASSIGN(const auto key, load_viewing_key(text));
+    return to_hex(key.public_key());
   }
   if (is_key || option.of_key()) {
     TRY_ASSIGN(const auto key, load_key(text));

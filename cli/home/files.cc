@@ -1,5 +1,6 @@
 #include "cli/home/files.h"
 #include "cli/home/stored_key.h"
+#include "cli/home/viewing_keys.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -105,7 +106,7 @@ Result<void> replace_file(const std::filesystem::path& path, std::string_view by
           "this symbolic link points to a file that does not exist. Remove the link or choose another file name.");
     return replace_file(std::filesystem::canonical(path), bytes);
   }
-  if (std::ostringstream warnings; read_stored_key(path, warnings))
+  if (std::ostringstream warnings; read_stored_key(path, warnings) || is_viewing_key_file(path))
     return fail(Reason::BAD_REQUEST, path.string(),
                 "this file contains a key and will not be overwritten. Choose another file name.");
   const std::filesystem::path beside = path.string() + ".new";

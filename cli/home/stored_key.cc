@@ -12,6 +12,7 @@
 #include "cli/home/token_key.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
+#include "proto/confidential/viewing_key.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
@@ -49,6 +50,10 @@ Result<StoredKey> key_of_line(std::string_view line, const std::string& name) {
     return StoredKey{*key, {}};
   }
   if (line.starts_with(kTokenLinePrefix)) return StoredKey{std::string(line.substr(kTokenLinePrefix.size())), {}};
+  if (line.starts_with(kViewingKeyLinePrefix))
+    return fail(Reason::BAD_REQUEST, name,
+                "this file contains a viewing key, which only decrypts values, but a signing key is needed. Give a "
+                "file from keys/.");
   return fail(Reason::BAD_REQUEST, name,
               "each line of a key file must be a comment, \"kimberlite-key-v1 SEED\", \"kimberlite-key-passphrase-v1 "
               "...\" or \"kimberlite-key-token-v1 URI\". Check that this is a key file, and that no e-mail program or "

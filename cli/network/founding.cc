@@ -6,11 +6,13 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <ranges>
 #include <set>
 
 #include "proto/base/text_file.h"
 #include "proto/base/utf8.h"
+#include "proto/confidential/viewing_key.h"
 #include "proto/offer_check.h"
 #include "proto/signed_note.h"
 
@@ -21,6 +23,9 @@ using google::protobuf::util::MessageDifferencer;
 
 /// The key name on an offer's signature lines that hold proofs. It is in lower case, so no participant has this code.
 constexpr std::string_view kProofLineName = "proof";
+
+/// The key name on the signature line that holds the viewing key, followed by the root key's signature.
+constexpr std::string_view kViewingKeyLineName = "viewing-key";
 
 /// Returns the hash that identifies the proof line of a key. REQUIRES: `public_key` has 32 bytes.
 std::uint32_t proof_line_hash(const std::string& public_key) {
@@ -109,6 +114,20 @@ Error with_offer_sources(Error error, const std::map<std::string, const OfferFil
   return error;
 }
 
+std::uint32_t viewing_key_line_hash(const PublicKey& root) {
+  return NoteVerifier{std::string(kViewingKeyLineName), root}.key_hash();
+}
+
+/// Returns the viewing key in an offer, "" if it has none, or nullopt if `root` has not signed it for this offer.
+std::optional<std::string> signed_viewing_key(const SignedNote& note, const PublicKey& root) {
+  const auto line = std::ranges::find(note.signatures, kViewingKeyLineName, &NoteSignature::name);
+  if (line == note.signatures.end()) return "";
+  std::string key = line->signature.substr(0, kViewingKeyBytes);
+  const auto signature = Signature::from_bytes(std::string_view(line->signature).substr(key.size()));
+  if (!signature || !verify_tagged(root, kOfferViewingKeyTag, key + note.text, *signature)) return std::nullopt;
+  return key;
+}
+
 Result<v1::Genesis> read_exact_offer(std::string_view text, const std::string& file) {
   const auto note = parse_note(text);
   if (!note)
@@ -126,11 +145,13 @@ Result<v1::Genesis> read_exact_offer(std::string_view text, const std::string& f
     return invalid_offer(file,
                          "the offer has no root key. Ask the participant to create it again with `kimberlite offer`.");
   const auto signers = verify_note(*note, {{.name = participant.code(), .key = *root}});
-  if (!signers || signers->empty())
+  const auto viewing_key = signed_viewing_key(*note, *root);
+  if (!signers || signers->empty() || !viewing_key)
     return fail(Reason::PROOF_INVALID, file,
                 "the offer was altered, or was not signed by the root key of " + participant.code() +
                     ". An e-mail program may have wrapped its lines or changed its characters. Ask the participant to "
                     "send it again, in a ZIP archive.");
+  if (!viewing_key->empty()) part.mutable_participants(0)->set_viewing_key(*viewing_key);
   return part;
 }
 
@@ -152,8 +173,13 @@ std::vector<NewKey> keys_in_offer(const v1::Genesis& part) {
 }
 
 std::string format_offer(const v1::Genesis& part, const SecretKey& root, const ProofsByKey& proofs) {
-  SignedNote note{.text = format_genesis(part), .signatures = {}};
+  v1::Genesis text = part;
+  text.mutable_participants(0)->clear_viewing_key();
+  SignedNote note{.text = format_genesis(text), .signatures = {}};
   if (!note.text.ends_with('\n')) note.text += '\n';
+  if (const std::string& key = part.participants(0).viewing_key(); !key.empty())
+    note.signatures.push_back({std::string(kViewingKeyLineName), viewing_key_line_hash(root.public_key()),
+                               key + std::string(root.sign_tagged(kOfferViewingKeyTag, key + note.text).view())});
   for (const auto& [public_key, proof] : proofs)
     note.signatures.push_back({std::string(kProofLineName), proof_line_hash(public_key), std::string(proof.view())});
   // The root key's signature comes last, so that a file whose end was cut off fails to verify.
@@ -196,6 +222,7 @@ Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
 
 void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
   genesis.mutable_participants()->MergeFrom(offer.participants());
+  if (!has_confidential_values(genesis)) genesis.mutable_participants()->rbegin()->clear_viewing_key();
   genesis.mutable_prefixes()->MergeFrom(offer.prefixes());
   genesis.mutable_lots()->MergeFrom(offer.lots());
   const std::string& code = offer.participants(0).code();
@@ -242,7 +269,8 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
 
 std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
                                                 const v1::Genesis& network_template) {
-  const v1::GenesisParticipant& own = offer.participants(0);
+  v1::GenesisParticipant own = offer.participants(0);
+  if (!has_confidential_values(document)) own.clear_viewing_key();
   const auto found = std::ranges::find(document.participants(), own.code(), &v1::GenesisParticipant::code);
   if (found == document.participants().end() || found->unconnected())
     return {"participants: " + own.code() + " is missing"};

@@ -24,15 +24,20 @@ inline constexpr std::size_t kOfferFileBytesMax = 3 * kNoteBytesMax;
 /// Proofs of possession (key_claim.h), by the 32 bytes of the public key.
 using ProofsByKey = std::map<std::string, Signature>;
 
-/// The most proofs that fit into an offer, beside its signature. An admission cannot have that many keys.
-inline constexpr std::size_t kOfferProofsMax = kNoteSignaturesMax - 1;
+/// The most proofs that fit into an offer, beside its signature and viewing key. An admission cannot have that many
+/// keys.
+inline constexpr std::size_t kOfferProofsMax = kNoteSignaturesMax - 2;
+
+/// The tag with which a root key signs the viewing key in an offer, followed by the offer's text.
+inline constexpr std::string_view kOfferViewingKeyTag = "kimberlite/v1/offer-viewing-key";
 
 /// Returns the keys that admitting the offer's participant would add, without proofs. REQUIRES: `part` has one
 /// participant.
 std::vector<NewKey> keys_in_offer(const v1::Genesis& part);
 
 /// Returns a signed offer as a C2SP signed note. `part` is a partial genesis document with one participant and its
-/// prefixes and lots. Each proof becomes a further signature line, which releases that know no proofs ignore.
+/// prefixes and lots. Each proof, and the participant's viewing key, becomes a further signature line, which earlier
+/// releases ignore.
 /// REQUIRES: `root` is that participant's root key, and there are at most kOfferProofsMax proofs.
 std::string format_offer(const v1::Genesis& part, const SecretKey& root, const ProofsByKey& proofs = {});
 
@@ -45,7 +50,7 @@ ProofsByKey proofs_in_offer(std::string_view text, const v1::Genesis& part);
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file);
 
 /// Appends an offer's participant, certificate number prefixes and stock lots to `genesis`. A participant without a
-/// prefix gets its code as prefix.
+/// prefix gets its code as prefix. The viewing key is omitted unless `genesis` has confidential values.
 void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
 
 /// A verified offer, and the file that it came from.
@@ -62,7 +67,7 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
 
 /// Compares a participant's data in the genesis document with its offer, and returns the names of the differing fields.
 /// The expected lots and prefixes are those that add_offer_to() produces from `network_template` and the offer. The
-/// template may be empty.
+/// template may be empty. The viewing key counts only if the document has confidential values.
 std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
                                                 const v1::Genesis& network_template);
 

@@ -19,14 +19,15 @@ add_executable(cluster_tests
   http_document_test.cc submitting/import_test.cc harness/byzantine_peer.cc
   health/doctor_test.cc health/partial_failure_test.cc health/stale_node_test.cc
   keys/epochs_test.cc keys/lost_keys_test.cc reading/members_only_cli_test.cc
-  reading/access_control_test.cc submitting/registers_test.cc upgrade/old_network_test.cc
+  reading/access_control_test.cc reading/confidential_values_test.cc
+  submitting/registers_test.cc upgrade/old_network_test.cc
   operator_test.cc submitting/plenary_test.cc harness/second_signature.cc
   security/secrets_test.cc snapshot_join_test.cc reading/log_stream_test.cc
   submitting/submission_stream_test.cc reading/tables_test.cc security/tampering_test.cc
   upgrade/too_old_node_test.cc harness/raw_call.cc harness/raw_http2.cc
   ../unit/api/http_client.cc ../unit/net/raw_peer.cc reading/applicant_test.cc
   upgrade/newest_rules_test.cc reading/download_test.cc reading/reader_clock_test.cc
-  submitting/recording_test.cc)
+  reading/confidential_tables_test.cc submitting/recording_test.cc)
 target_link_libraries(cluster_tests PRIVATE
   kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gtest_main)
 target_compile_definitions(cluster_tests PRIVATE
@@ -46,9 +47,11 @@ add_test(NAME token COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/token_test" "${CMAKE_BI
 add_test(NAME safeguards COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/safeguards_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME recorded_trade COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/recorded_trade_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME proven_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/proven_keys_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME viewing_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/viewing_keys_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME proven_totals COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/proven_totals_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(localnet peers founding line_ends alerts token PROPERTIES LABELS cluster TIMEOUT 120)
-set_tests_properties(connect few_governments safeguards recorded_trade proven_keys PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 120)
+set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")

@@ -13,6 +13,7 @@
 #include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/machine/log.h"
 #include "proto/base/civil_time.h"
+#include "proto/confidential/viewing_key.h"
 #include "proto/genesis_copy.h"
 #include "proto/key_file.h"
 #include "proto/protected_key.h"
@@ -155,6 +156,10 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
       return fail(Reason::BAD_CONFIGURATION, file.string(),
                   "the key is on a hardware token, but a node needs its key in a file to sign votes. Create a key file "
                   "with `kimberlite keys new`, and register that key.");
+    if (line.starts_with(kViewingKeyLinePrefix))
+      return fail(Reason::BAD_CONFIGURATION, file.string(),
+                  "the file contains a viewing key, which cannot sign votes. Move it to viewing-keys/, and set "
+                  "node.key_file to the node key.");
     if (!line.starts_with(kKeyLinePrefix)) continue;
     if (auto key = decode_key(line.substr(kKeyLinePrefix.size()))) return *std::move(key);
     break;

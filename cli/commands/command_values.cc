@@ -1,0 +1,390 @@
+// The commands `values export` and `values check`, which hand confidential values to a court, a review team or a
+// partner, together with proofs that they are the values on the ledger.
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <boost/json.hpp>
+#include <filesystem>
+#include <limits>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/audit/value_export.h"
+#include "cli/commands/commands.h"
+#include "cli/event/certificate_records.h"
+#include "cli/home/files.h"
+#include "cli/nodes/proven_records.h"
+#include "cli/nodes/record_pages.h"
+#include "cli/nodes/value_reader.h"
+#include "cli/terminal/context.h"
+#include "cli/terminal/state_key.h"
+#include "cli/terminal/table.h"
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/ledger/state_key.h"
+#include "node/tables/csv.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/base/formats.h"
+#include "proto/base/printable.h"
+#include "proto/schema.h"
+#include "proto/strict.h"
+#include "proto/text/typed_value.h"
+
+namespace kimberlite::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct ValueExportArguments {
+  std::vector<std::string> numbers;
+  std::string partner;
+  std::string from;
+  std::string to;
+  bool all = false;
+  std::string out;
+
+  [[nodiscard]] bool has_filter() const { return all || !partner.empty() || !from.empty() || !to.empty(); }
+};
+
+/// An export while it is collected.
+struct CollectedValues {
+  std::map<std::string, std::string> seeds;  ///< by commitment
+  std::vector<std::string> proofs;
+  std::size_t proof_bytes = 0;
+  std::vector<std::string> incomplete;  ///< the certificates with a value that the reader should open, but cannot
+};
+
+Result<std::int32_t> day_option(const std::string& option, const std::string& text, std::int32_t otherwise) {
+  if (text.empty()) return otherwise;
+  const auto day = parse_typed_date(text);
+  if (!day) return fail(day.error().reason, option, day.error().message);
+  return *day;
+}
+
+/// Returns the ids of the certificates that pass the filters and have a value that is meant for the reader.
+Result<std::set<std::string>> filtered_certificates(const Context& context, const ClientConfig& config,
+                                                    const ValueExportArguments& arguments, ValueReader& reader) {
+  TRY_ASSIGN(const auto first, day_option("--from", arguments.from, std::numeric_limits<std::int32_t>::min()));
+  TRY_ASSIGN(const auto last, day_option("--to", arguments.to, std::numeric_limits<std::int32_t>::max()));
+  if (first > last) return fail(Reason::BAD_DATES, "--from", "the first day is after the last day. Exchange them.");
+  if (!arguments.partner.empty() && !is_participant_code(arguments.partner))
+    return fail(Reason::BAD_REQUEST, "--partner",
+                "this is not a participant's code. Give two capital letters, such as IN.");
+  std::set<std::string> ids;
+  const auto visit = [&](const std::string&, const std::string& bytes) {
+    v1::CertificateRecord record;
+    if (!record.ParseFromString(bytes) || record.issue_day() < first || record.issue_day() > last) return true;
+    if (!arguments.partner.empty() && record.exporter() != arguments.partner && record.importer() != arguments.partner)
+      return true;
+    for (const v1::ConfidentialValue* value : values_of(record))
+      if (reader.access_to(record, *value) != ValueAccess::kConfidential) ids.insert(record.number());
+    return ids.size() <= kValueExportEntriesMax;
+  };
+  TRY(for_each_record(config, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(), visit));
+  return ids;
+}
+
+/// Returns the ids of the certificates with these numbers or ids.
+Result<std::set<std::string>> named_certificates(const Context& context, const ClientConfig& config,
+                                                 const std::vector<std::string>& numbers) {
+  const std::string prefix = ledger::key_of<v1::CertificateRecord>();
+  RemoteState state = state_of_any_node(config, context.timeout_ms());
+  std::set<std::string> ids;
+  for (const std::string& typed : numbers) {
+    TRY_ASSIGN(const auto key, state_key_of(typed));
+    const std::string number = key.starts_with(prefix) ? key.substr(prefix.size()) : key;
+    TRY_ASSIGN(const auto records, state.read([&](const StateReader& all) { return certificates_named(all, number); }));
+    if (records.empty())
+      return fail(Reason::NOT_FOUND, typed, "the ledger has no certificate with this number. Check the number.");
+    const v1::CertificateRecord* meant = obvious_record(records);
+    if (meant == nullptr) return std::unexpected(ambiguous_number(number, records));
+    ids.insert(meant->number());
+  }
+  return ids;
+}
+
+std::unexpected<Error> export_too_large() {
+  return fail(Reason::BAD_REQUEST, "--out",
+              absl::StrCat("an export may have at most ", kValueExportBytesMax, " bytes and ", kValueExportEntriesMax,
+                           " values. Export shorter periods with --from and --to."));
+}
+
+/// Adds a certificate's proof and the seeds of its values, unless none of them opens. Fails if the reader has no right
+/// to them.
+Result<void> collect_certificate(const std::string& id, ProvenRecord proven, ValueReader& reader,
+                                 CollectedValues& collected) {
+  v1::CertificateRecord record;
+  if (!proven.value || !record.ParseFromString(*proven.value))
+    return fail(Reason::UNAVAILABLE, id, "the node cannot prove this certificate yet. Run the command again.");
+  bool opens_any = false;
+  bool lacks_any = false;
+  for (const v1::ConfidentialValue* value : values_of(record)) {
+    const ValueAccess access = reader.access_to(record, *value);
+    if (access == ValueAccess::kNodeUnavailable)
+      return fail(Reason::UNAVAILABLE, id,
+                  "your own node does not respond, and the home folder has no viewing key for this certificate. Start "
+                  "the node, or give the keys with --viewing-keys.");
+    const auto opened = access == ValueAccess::kOpens ? reader.opener()(*value) : std::nullopt;
+    if (opened) collected.seeds.emplace(value->commitment(), opened->seed);
+    opens_any = opens_any || opened.has_value();
+    lacks_any = lacks_any || access == ValueAccess::kDoesNotOpen;
+  }
+  if (!opens_any && !lacks_any)
+    return fail(Reason::BAD_REQUEST, id,
+                "the values of this certificate are confidential, and are not encrypted to you. Ask its exporter or "
+                "its importer for an export.");
+  if (lacks_any) collected.incomplete.push_back(id);
+  if (!opens_any) return {};
+  collected.proof_bytes += proven.proof.size();
+  collected.proofs.push_back(std::move(proven.proof));
+  if (collected.proof_bytes > kValueExportBytesMax || collected.seeds.size() > kValueExportEntriesMax)
+    return export_too_large();
+  return {};
+}
+
+Result<CollectedValues> collect_values(const Context& context, const ValueExportArguments& arguments) {
+  if (arguments.numbers.empty() != arguments.has_filter())
+    return fail(Reason::BAD_REQUEST, "NUMBER",
+                "choose the certificates in one way. Give their numbers, or else --partner, --from, --to or --all.");
+  if (std::error_code status; std::filesystem::exists(arguments.out, status))
+    return fail(Reason::BAD_REQUEST, arguments.out, "this file already exists. Choose another file name with --out.");
+  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  if (!has_confidential_values(genesis))
+    return fail(Reason::NOT_CONFIDENTIAL, "values export",
+                "this network has plaintext values, so a proof already shows them. Use `kimberlite prove`.");
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(auto reader, ValueReader::create(context.options, config, &genesis));
+  TRY_ASSIGN(const auto ids, arguments.has_filter() ? filtered_certificates(context, config, arguments, reader)
+                                                    : named_certificates(context, config, arguments.numbers));
+  if (ids.empty())
+    return fail(Reason::NOT_FOUND, "values export",
+                "no certificate whose values you can read matches the options. Check them, and --read-as.");
+  CollectedValues collected;
+  for (const std::string& id : ids) {
+    TRY_ASSIGN(auto proven,
+               fetch_proven_record(config, genesis, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(id)));
+    TRY(collect_certificate(id, std::move(proven), reader, collected));
+  }
+  if (collected.proofs.empty())
+    return fail(Reason::BAD_REQUEST, "values export",
+                "none of your viewing keys opens these values. Restore the missing keys from a backup, or ask your "
+                "partner for an export.");
+  return collected;
+}
+
+Result<void> write_value_export(const std::string& file, const CollectedValues& collected) {
+  v1::ValueExport content;
+  content.set_format(kValueExportFormat);
+  for (const auto& [commitment, seed] : collected.seeds) {
+    v1::ValueSeed& entry = *content.add_seeds();
+    entry.set_commitment(commitment);
+    entry.set_seed(seed);
+  }
+  for (const std::string& proof : collected.proofs) content.add_proofs(proof);
+  const std::string bytes = serialize_canonical(content);
+  if (bytes.size() > kValueExportBytesMax) return export_too_large();
+  return write_new_file(file, bytes, kSecretMode);
+}
+
+std::string counted_values(std::size_t values, std::size_t certificates) {
+  return absl::StrCat(format_count(values), values == 1 ? " value of " : " values of ", format_count(certificates),
+                      certificates == 1 ? " certificate" : " certificates");
+}
+
+ExitCode export_values(const Context& context, const ValueExportArguments& arguments) {
+  const auto collected = collect_values(context, arguments);
+  if (!collected) return context.report(collected.error());
+  if (const auto written = write_value_export(arguments.out, *collected); !written)
+    return context.report(written.error());
+  const std::vector<std::string>& incomplete = collected->incomplete;
+  if (context.options.json)
+    context.out << json::object{{"file", arguments.out},
+                                {"certificates", collected->proofs.size()},
+                                {"values", collected->seeds.size()},
+                                {"incomplete", json::array(incomplete.begin(), incomplete.end())}}
+                << '\n';
+  else
+    context.out << "Wrote " << counted_values(collected->seeds.size(), collected->proofs.size()) << " to "
+                << arguments.out
+                << " (mode 0600).\nThe file is not encrypted, so send it over a secure channel. Its recipient runs "
+                   "`kimberlite values check`.\n";
+  if (std::filesystem::path(arguments.out).extension() != kValueExportExtension)
+    context.err << "warning: in a folder of viewing keys, an export is used only if its name ends in "
+                << kValueExportExtension << ".\n";
+  if (incomplete.empty()) return ExitCode::kOk;
+  context.err
+      << "warning: the export lacks values of these certificates, because none of your viewing keys opens them: "
+      << printable(absl::StrJoin(incomplete, ", "))
+      << ". Restore the missing keys, or ask your partner for an export.\n";
+  return ExitCode::kPartlyDone;
+}
+
+struct ValueCheckArguments {
+  std::string file;
+  std::string genesis;
+  bool csv = false;
+};
+
+/// Returns the dollars of each goods line, if the value is the declared one and opens.
+json::array exported_lines(const v1::CertificateRecord& record, const ExportedValue& value) {
+  json::array lines;
+  if (!value.opened || value.role != "declared" || std::ssize(value.opened->line_cents) != record.hs_lines_size())
+    return lines;
+  for (const v1::HsLine& line : record.hs_lines())
+    lines.push_back(json::object{{"hs", line.code()},
+                                 {"carats", format_hundredths(line.weight_centicarats())},
+                                 {"usd", format_hundredths(value.opened->line_cents[lines.size()])}});
+  return lines;
+}
+
+/// Returns one object for each value. Its `usd` is null if the export does not open the value.
+json::array exported_rows(const std::vector<ExportedCertificate>& certificates) {
+  json::array rows;
+  for (const auto& [record, height, block_time, values] : certificates) {
+    const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(record.state());
+    for (const ExportedValue& value : values)
+      rows.push_back(
+          json::object{{"number", record.number()},
+                       {"exporter", record.exporter()},
+                       {"importer", record.importer()},
+                       {"issue_date", format_date(record.issue_day())},
+                       {"state", state == nullptr ? std::string() : value_name(*state)},
+                       {"declared_carats", format_hundredths(record.weight_centicarats())},
+                       {"role", value.role},
+                       {"usd", value.opened ? json::value(format_hundredths(value.opened->cents)) : json::value()},
+                       {"height", height.value},
+                       {"block_time", format_time(block_time)},
+                       {"hs", exported_lines(record, value)}});
+  }
+  return rows;
+}
+
+/// Formats a field of exported_rows(). Goods lines have the form CODE:CARATS:USD.
+std::string exported_cell(const json::value& value) {
+  if (value.is_null()) return "";
+  if (value.is_string()) return std::string(value.get_string());
+  if (!value.is_array()) return json::serialize(value);
+  std::vector<std::string> lines;
+  for (const json::value& line : value.get_array())
+    lines.push_back(absl::StrCat(line.at("hs").get_string().c_str(), ":", line.at("carats").get_string().c_str(), ":",
+                                 line.at("usd").get_string().c_str()));
+  return absl::StrJoin(lines, " ");
+}
+
+std::string exported_csv(const json::array& rows) {
+  tables::QueryResult result;
+  for (const auto& field : rows.front().get_object()) result.columns.emplace_back(field.key());
+  for (const json::value& row : rows) {
+    auto& cells = result.rows.emplace_back();
+    for (const auto& field : row.get_object())
+      cells.push_back({exported_cell(field.value()), field.value().is_null(), false});
+  }
+  return tables::to_csv(result);
+}
+
+void print_exported_table(std::ostream& out, const json::array& rows) {
+  Table table(
+      {"number", "exporter", "importer", "issued", "state", ">declared ct", "value", ">US$", ">proven at block"});
+  for (const json::value& row : rows) {
+    const auto cell = [&](std::string_view name) { return exported_cell(row.at(name)); };
+    table.add({cell("number"), cell("exporter"), cell("importer"), cell("issue_date"), cell("state"),
+               cell("declared_carats"), cell("role"), row.at("usd").is_null() ? "confidential" : cell("usd"),
+               cell("height")});
+  }
+  table.print(out);
+}
+
+ExitCode check_values(const Context& context, const ValueCheckArguments& arguments) {
+  const auto bytes = read_file(arguments.file, kValueExportBytesMax);
+  if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
+  const auto genesis = arguments.genesis.empty() ? load_home_genesis(context.options) : load_genesis(arguments.genesis);
+  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
+  const auto content = parse_value_export(*bytes, arguments.file);
+  const auto certificates = content ? verify_value_export(*content, *genesis) : std::unexpected(content.error());
+  if (!certificates) {
+    Error error = certificates.error();
+    if (content) error.field = absl::StrCat(arguments.file, " (field ", error.field, ")");
+    if (!error.message.ends_with('.')) error.message += ". Do not trust this export. Ask for a new one.";
+    if (context.options.json)
+      context.out << json::object{{"verified", false},
+                                  {"reason", reason_name(error.reason)},
+                                  {"message", error.message}}
+                  << '\n';
+    return context.report(error, ExitCode::kVerificationFailed);
+  }
+  const json::array rows = exported_rows(*certificates);
+  if (context.options.json) {
+    context.out << json::object{{"verified", true},
+                                {"network_name", genesis->genesis->network_name()},
+                                {"chain_id", genesis->chain_id.hex()},
+                                {"values", rows}}
+                << '\n';
+  } else if (arguments.csv) {
+    context.out << exported_csv(rows);
+  } else {
+    print_exported_table(context.out, rows);
+    context.out << "\nVerified: the values shown are those on the ledger of "
+                << printable(genesis->genesis->network_name()) << ", chain id " << genesis->chain_id.hex()
+                << ".\nThe export does not show later changes, or whether other certificates exist.\n";
+  }
+  if (const auto closed = std::ranges::count_if(rows, [](const json::value& row) { return row.at("usd").is_null(); });
+      closed > 0)
+    context.err << "warning: the export does not open " << closed << " of the " << rows.size()
+                << " values. Ask the other government of those certificates for an export.\n";
+  return ExitCode::kOk;
+}
+
+void add_values_export(CLI::App& values, Context& context) {
+  auto* command =
+      values.add_subcommand("export", "Write a file that reveals and proves the values of chosen certificates");
+  const auto arguments = std::make_shared<ValueExportArguments>();
+  command->add_option("NUMBER", arguments->numbers, "Certificate numbers, or ids of recorded certificates");
+  command->add_option("--partner", arguments->partner, "Export your certificates with this participant")
+      ->type_name("CODE");
+  command->add_option("--from", arguments->from, "Export your certificates that were issued on or after this day")
+      ->type_name("DATE");
+  command->add_option("--to", arguments->to, "Export your certificates that were issued on or before this day")
+      ->type_name("DATE");
+  command->add_flag("--all", arguments->all, "Export all certificates whose values you can read");
+  command
+      ->add_option("--out", arguments->out,
+                   "File to write, such as case-17.values; an existing file is never overwritten")
+      ->required()
+      ->type_name("FILE");
+  command->footer(
+      "The file includes corrected and withdrawn values, and reveals no viewing key. Anyone who has it can read the "
+      "values. The exit code is 5 if your keys do not open all of them.");
+  command->callback(
+      [&context, arguments] { context.action = [&context, arguments] { return export_values(context, *arguments); }; });
+}
+
+void add_values_check(CLI::App& values, Context& context) {
+  auto* command = values.add_subcommand("check", "Verify an export offline, and print its values");
+  const auto arguments = std::make_shared<ValueCheckArguments>();
+  command->add_option("FILE", arguments->file, "File written by `kimberlite values export`")->required();
+  command
+      ->add_option("--genesis", arguments->genesis,
+                   "Genesis document to trust (default: genesis.json in the home folder)")
+      ->type_name("FILE");
+  command->add_flag("--csv", arguments->csv, "Print the values as CSV");
+  command->footer(
+      "The exit code is 4 if the file is damaged, a proof is invalid, or a seed does not match the ledger.");
+  command->callback(
+      [&context, arguments] { context.action = [&context, arguments] { return check_values(context, *arguments); }; });
+}
+
+}  // namespace
+
+void add_values_commands(CLI::App& app, Context& context) {
+  auto* values = app.add_subcommand("values", "Export confidential values with proofs, or check such an export")
+                     ->require_subcommand(1);
+  add_values_export(*values, context);
+  add_values_check(*values, context);
+}
+
+}  // namespace kimberlite::cli
