@@ -5,10 +5,10 @@ import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {loadCertificate, originsIn} from '../parts/origins';
-import {QrEventName, qrFragmentOf} from '../parts/qr_payload';
+import {loadContents} from '../printing/contents';
 import {FormLayout, loadLayout} from '../printing/form_layout';
 import {drawForm} from '../printing/preprinted_sheet';
-import {bilingual, dayOnly, figure, namesOnPaper, originsOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
+import {bilingual, dayOnly, dollars, figure, namesOnPaper, originsOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
 import {count, TextKey, translate, translateName, translateSchemaText} from '../words/words';
 
 function field(name: TextKey, ...value: Child[]): HTMLElement {
@@ -38,9 +38,10 @@ function footOf({ledger, officer}: Sheet, stamp?: Child): Child {
   ];
 }
 
-const weightAndValue = (weight: Row[string], value: Row[string]): Child[] =>
+/// `hidden` is printed if the value is confidential.
+const weightAndValue = (weight: Row[string], value: Row[string], hidden?: Child): Child[] =>
     [h('td', {class: 'number'}, figure(weight), ' ', translateBilingual('carats')),
-     h('td', {class: 'number'}, `US$ ${figure(value)}`)];
+     h('td', {class: 'number'}, dollars(value, 'US$ ', hidden))];
 
 function certificateSheet(sheet: Sheet): HTMLElement {
   const {certificate, kinds, who} = sheet;
@@ -58,7 +59,7 @@ function certificateSheet(sheet: Sheet): HTMLElement {
         field('paper_authority', String(certificate['issuing_body'])), field('parcels', count(certificate['parcels']))),
       h('table', {class: 'wide'}, kinds.map(goods),
         h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_total')),
-          weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
+          weightAndValue(certificate['weight_centicarats'], certificate['value_cents'], sheet.confidential))),
       h('p', {}, translateBilingual('paper_text')), footOf(sheet));
 }
 
@@ -71,7 +72,7 @@ function receiptSheet(sheet: Sheet): HTMLElement {
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'receipt_title'),
       h('table', {class: 'wide'},
         h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_received')),
-          weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'])),
+          weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'], sheet.confidential)),
         h('tr', {}, h('td', {}, translateBilingual('receipt_declared')),
           weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
       h('dl', {}, field('receipt_day', dayOnly(certificate['receipt_date'] ?? certificate['received'])),
@@ -138,28 +139,31 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   ]);
   const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
   if (!certificate) return none(h('p', {}, translate('nothing')));
-  // A certificate cannot be printed without its value, which this user may not read.
-  if (certificate['value_cents'] === undefined) return none(h('p', {class: 'doubt'}, translate('members_other')));
+  // A certificate cannot be printed without its plaintext value, which this user may not read.
+  if (!ledger.status.confidential_values && certificate['value_cents'] === undefined)
+    return none(h('p', {class: 'doubt'}, translate('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
   const unprintable = whyUnprintable(certificate, receipt);
   if (unprintable) return none(h('p', {class: 'doubt'}, translate(unprintable)));
-  const action: QrEventName = receipt ? 'receipt.confirm' : 'cert.issue';
   const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
+  const {names, who} = namesOnPaper(participants);
+  const {notices, ...contents} =
+      await loadContents({ledger, certificate, kinds, names}, receipt ? 'receipt.confirm' : 'cert.issue');
   const sheet: Sheet = {
     ledger,
-    certificate,
-    kinds,
+    ...contents,
     mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',
-    qrFragment: ledger.status.public_address ? await qrFragmentOf(ledger, number, action) : '',
     officer: signs ? officerName(ledger) : '',
-    ...namesOnPaper(participants)
+    names,
+    who
   };
   const onForm = location.search === '?form';
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
   const paper = receipt ? receiptSheet(sheet) : form ? preprintedFormSheet(sheet, form) : certificateSheet(sheet);
-  const unset = onForm && !form ? h('p', {class: 'doubt noprint', role: 'status'}, translate('form_unset')) : null;
-  return {sheet, element: h('div', {}, unset, paper), signs};
+  if (onForm && !form) notices.push('form_unset');
+  const above = notices.map((text) => h('p', {class: 'doubt noprint', role: 'status'}, translate(text)));
+  return {sheet, element: h('div', {}, above, paper), signs};
 }
 
 /// Shows the documents of `numbers`, a comma-separated list of certificates. Each is printed on its own page.

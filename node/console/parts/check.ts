@@ -6,6 +6,7 @@ import {foundId, recordButton, recordList} from './border_check';
 import {Child, h, replace} from './dom';
 import {Ledger, Row} from './ledger';
 import {checkQrCode, QrCheckResult} from './qr_check';
+import {ScannedCode} from './qr_payload';
 import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
 import {vouchingNotes} from './vouching';
 
@@ -43,13 +44,13 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
       input, h('button', {type: 'submit', class: 'quiet'}, translate('weight_compare')), problem);
 }
 
-/// Checks a certificate and shows the verdict in `place`. `encodedEnvelope` comes from the QR code, and is empty if the
-/// number was typed.
-export async function showChecked(ledger: Ledger, place: Element, number: string, encodedEnvelope = ''): Promise<void> {
+/// Checks a certificate and shows the verdict in `place`. `scanned` is its QR code, unless the number was typed.
+export async function showChecked(
+    ledger: Ledger, place: Element, number: string, scanned?: ScannedCode): Promise<void> {
   const [[row], known] = await Promise.all([ledger.query('check', {number}), localizedNames(ledger)]);
   if (!row) throw new Error(translate('no_answer'));
   const code: QrCheckResult =
-      encodedEnvelope ? await checkQrCode(ledger, number, encodedEnvelope, row, known) : {asksWeight: true, below: []};
+      scanned?.envelope ? await checkQrCode(ledger, scanned, row, known) : {asksWeight: true, below: []};
   const draw = async(result: Row, ...more: Child[]): Promise<void> => {
     let verdict = verdictOf(result, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);

@@ -9,25 +9,24 @@ import {Child, h, link, replace} from './dom';
 import {Ledger, Refusal, Row, tablePage} from './ledger';
 import {loadOfflineCache} from './offline_cache';
 import {checkQrCodeOffline} from './qr_check';
+import {ScannedCode} from './qr_payload';
 
 /// Parses the URL from a scanned QR code. Tolerates "%23" for "#" and trailing characters, which some apps add.
-function scannedCode(): {number: string, encodedEnvelope: string} {
+function scannedCode(): ScannedCode {
   const text = decodeURIComponent(location.hash || location.pathname.slice(1)).replace(/^#/, '');
-  const [number = '', encodedEnvelope = ''] = text.split('.');
-  return {
-    number: certificateId(number).number ?? number.trim(),
-    encodedEnvelope: /^[\w-]*/.exec(encodedEnvelope)?.[0] ?? ''
-  };
+  const [number = ''] = text.split('.');
+  const [, envelope = '', seed = ''] = /\.([\w-]*)\.?([\w-]{0,43})/.exec(text) ?? [];
+  return {number: certificateId(number).number ?? number.trim(), envelope, seed};
 }
 
 /// Renders the check form, and runs the check at once if a QR code was scanned. The form works before the node has
 /// responded, and shows the offline result in the meantime.
 function checkForm(opening: Promise<Ledger>): HTMLElement {
-  const {number: scanned, encodedEnvelope} = scannedCode();
+  const scanned = scannedCode();
   const input = h('input', {
     id: 'number',
     name: 'number',
-    value: scanned,
+    value: scanned.number,
     placeholder: 'BW-0002601',
     autocomplete: 'off',
     autocapitalize: 'characters',
@@ -50,11 +49,11 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
   const check = async(): Promise<void> => {
     const {number, meant} = certificateId(input.value);
     if (!number) return replace(verdict, notANumber(meant));
-    const its = number === scanned ? encodedEnvelope : '';
+    const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();
     replace(
         verdict, h('p', {class: 'help'}, translate('asking')),
-        cache && its ? checkQrCodeOffline(cache, number, its) : null);
+        cache && code.envelope ? checkQrCodeOffline(cache, code) : null);
     try {
       const ledger = await opening;
       const mayExist = async () => {
@@ -62,14 +61,14 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
         return foundId(checked) !== undefined || checked['verdict'] === 'not_connected';
       };
       if (meant && !await mayExist()) return replace(verdict, notANumber(meant));
-      await showChecked(ledger, verdict, number, its);
+      await showChecked(ledger, verdict, number, code);
     } catch (error) {
       const offline = error instanceof Refusal && error.reason === 'UNAVAILABLE';
       const why = error instanceof Error ? error.message : String(error);
       replace(
           verdict,
           h('p', {class: 'doubt', role: 'status'}, offline ? translate('no_line') : translate('failed', {why})),
-          offline ? checkQrCodeOffline(cache, number, its) : null);
+          offline ? checkQrCodeOffline(cache, code) : null);
     }
   };
   const form =
@@ -82,7 +81,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
       },
         h('label', {for: 'number'
         }, translate('check_label')), input, h('button', {type: 'submit'}, translate('check')));
-  if (scanned) void check();
+  if (scanned.number) void check();
   return h('section', {class: 'front'}, h('h1', {}, translate('check_title')), form, verdict);
 }
 

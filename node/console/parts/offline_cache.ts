@@ -4,8 +4,8 @@ import {Schema, toHex} from '../proof/wire';
 import {language} from '../words/words';
 
 import {Ledger} from './ledger';
+import {genesisOf, prove} from './proofs';
 import {qrEventKinds} from './qr_payload';
-import {genesisOf, prove} from './verification';
 
 export interface IssuingKey {
   participant: string;

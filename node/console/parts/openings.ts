@@ -2,10 +2,11 @@
 // commitment, so it never trusts the node's own figures.
 import {amountOf} from '../proof/decode';
 import {OpenedValue, openValue, revealPrices} from '../proof/value';
-import {Fields} from '../proof/wire';
+import {Fields, hundredths, Json} from '../proof/wire';
 import {language, translate} from '../words/words';
 
-import {Ledger, Refusal} from './ledger';
+import {Ledger, Refusal, Row} from './ledger';
+import {localConsoleHeaders} from './local_console';
 
 /// Seeds by commitment, both in hexadecimal.
 export type Seeds = Map<string, string>;
@@ -13,7 +14,8 @@ export type Seeds = Map<string, string>;
 /// Returns the seeds of a certificate's values. The result is empty if the node does not open them for this user.
 /// Throws Refusal if the node is unreachable.
 export async function fetchSeeds(ledger: Ledger, number: string): Promise<Seeds> {
-  const response = await ledger.request(`/v1/opening/${number}`).catch((error: unknown) => {
+  const headers = localConsoleHeaders();
+  const response = await ledger.request(`/v1/opening/${number}`, undefined, {headers}).catch((error: unknown) => {
     if (error instanceof Refusal && error.reason !== 'UNAVAILABLE') return {};
     throw error;
   }) as {values?: {commitment: string, seed: string}[]};
@@ -36,9 +38,28 @@ export function revealRecord(record: Fields, chainId: string, seeds: Seeds): Fie
   return revealed;
 }
 
+/// A certificate's rows in the tables `certificates` and `certificates_hs`.
+export interface CertificateRows {
+  certificate: Row;
+  kinds: Row[];
+}
+
+/// Returns the rows with the dollars of a record from revealRecord(). Dollars that the record lacks become undefined.
+export function withDollarsOf(record: Fields, {certificate, kinds}: CertificateRows): CertificateRows {
+  const cents = (usd: Json|undefined) => usd === undefined ? undefined : String(hundredths(String(usd)));
+  // The rules allow only one line for each HS code.
+  const lineOf = (row: Row) => ((record['hs'] ?? []) as Fields[]).find(({hs}) => hs === String(row['hs']));
+  return {
+    certificate:
+        {...certificate, value_cents: cents(record['usd']), received_value_cents: cents(record['received_usd'])},
+    kinds: kinds.map((row) => ({...row, value_cents: cents(lineOf(row)?.['usd'])}))
+  };
+}
+
 /// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's
 /// two participants. It omits a side that has no box. Without a value, it names both.
-export function confidentialText(value: Fields|undefined, exporter: string, importer: string): string {
-  const names = [!value || value['exporter_box'] ? exporter : '', !value || value['importer_box'] ? importer : ''];
+export function confidentialText(value: Json|undefined, exporter: string, importer: string): string {
+  const hasBox = (side: string) => !value || (value as Fields)[`${side}_box`];
+  const names = [hasBox('exporter') ? exporter : '', hasBox('importer') ? importer : ''];
   return translate('confidential_known', {parties: new Intl.ListFormat(language).format(names.filter(Boolean))});
 }

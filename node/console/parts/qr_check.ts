@@ -1,13 +1,15 @@
 // Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
-import {Fields, Json, Schema} from '../proof/wire';
-import {day, moment, participantName, translate} from '../words/words';
+import {openValue, revealPrices} from '../proof/value';
+import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
+import {amount, day, moment, participantName, TextKey, translate, translateName} from '../words/words';
 
 import {nowMs} from './clock';
 import {Child, h} from './dom';
 import {eventTable} from './event_table';
 import {Ledger, Refusal, Row} from './ledger';
 import {OfflineCache} from './offline_cache';
-import {BadSignature, decodeQrPayload, QrPayload} from './qr_payload';
+import {confidentialText} from './openings';
+import {BadSignature, decodeQrPayload, fromBase64Url, QrPayload, ScannedCode} from './qr_payload';
 import {showVerdict, Verdict, verdictByName} from './verdict';
 
 /// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
@@ -20,20 +22,52 @@ export interface QrCheckResult {
 
 const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'doubt'}, translate('code_unreadable'))]});
 
-/// Renders the signed values that the printed certificate must match. `known` maps participant codes to names.
-function signedValues(schema: Schema, payload: QrPayload, event: Fields, known: Map<string, string>): HTMLElement {
-  const who = known.get(payload.participant) ?? payload.participant;
+/// The length of a seed in base64url.
+const seedCharacters = 43;
+
+/// Opens the confidential value of a QR code's event with the code's seed. Returns the event with its dollars, or else
+/// the text that explains why they are missing.
+function openSignedValue({event, chainId}: QrPayload, seed: string): Fields|TextKey {
+  if (!seed) return 'code_value_absent';
+  if (seed.length < seedCharacters) return 'code_unreadable';
+  const opened = openValue(event['encrypted_value'] as Fields, chainId, toHex(fromBase64Url(seed)));
+  return (opened && revealPrices(event, opened)) ?? 'code_value_wrong';
+}
+
+/// Renders the signed values that the printed certificate must match, or the fields in `correction` if the exporter has
+/// corrected them. `known` maps participant codes to names.
+function signedValues(
+    schema: Schema, payload: QrPayload, seed: string, known: Map<string, string>, correction?: Fields): HTMLElement {
+  const nameOf = (code: Json) => known.get(String(code)) ?? String(code);
+  const {event, participant} = payload;
+  const value = event['encrypted_value'] as Fields | undefined;
+  const opened = value ? openSignedValue(payload, seed) : event;
+  const isOpen = typeof opened !== 'string';
+  const shown: Fields = {...correction ?? (isOpen ? opened : event), encrypted_value: null};
+  const table = eventTable(schema, payload.kind, shown, known);
+  let note: Child = null;
+  if (value && !shown['usd']) {
+    // The signer is the exporter of a certificate, and the importer of a receipt.
+    const [exporter, importer] =
+        event['importer'] ? [participant, event['importer']] : [String(event['number']).slice(0, 2), participant];
+    table.append(
+        h('tr', {}, h('th', {scope: 'row'}, translateName('usd')),
+          h('td', {}, confidentialText(value, nameOf(exporter), nameOf(importer)))));
+    const text = isOpen ? translate('code_value_before', {usd: amount(Number(hundredths(String(opened['usd']))))}) :
+                          translate(opened);
+    note = opened === 'code_value_wrong' ? h('p', {class: 'verdict red', role: 'alert'}, text) :
+                                           h('p', {class: 'doubt'}, text);
+  }
   return h(
-      'section', {}, h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who})),
-      eventTable(schema, payload.kind, event, known));
+      'section', {}, note, h('h2', {}, translate('seal_title')),
+      h('p', {}, translate('seal_text', {who: nameOf(participant)})), table);
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
-function verifyPayload(
-    schema: Schema, number: string, encodedEnvelope: string, cache: {network: string, chainId: string}): QrPayload|
-    Verdict|undefined {
+function verifyPayload(schema: Schema, {number, envelope}: ScannedCode, cache: {network: string, chainId: string}):
+    QrPayload|Verdict|undefined {
   try {
-    const payload = decodeQrPayload(schema, encodedEnvelope);
+    const payload = decodeQrPayload(schema, envelope);
     const {network} = cache;
     if (payload.chainId !== cache.chainId)
       return verdictByName(schema, 'forged', {text: translate('code_network', {network})});
@@ -68,11 +102,10 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
 /// Checks a QR code against the ledger. The verdict is "forged" if the code's envelope is invalid or the ledger never
 /// accepted it. The row `checked` is the node's /v1/check result for the certificate number.
 export async function checkQrCode(
-    ledger: Ledger, number: string, encodedEnvelope: string, checked: Row,
-    known: Map<string, string>): Promise<QrCheckResult> {
+    ledger: Ledger, code: ScannedCode, checked: Row, known: Map<string, string>): Promise<QrCheckResult> {
   const {network_name: network, chain_id: chainId} = ledger.status;
   const schema = await ledger.schema();
-  const payload = verifyPayload(schema, number, encodedEnvelope, {network, chainId});
+  const payload = verifyPayload(schema, code, {network, chainId});
   if (!payload) return unreadable();
   if (!('event' in payload)) return {verdict: payload, below: []};
   // Skip the envelope lookup if the node lacks the certificate because it is behind the network. Such a node may lack a
@@ -81,20 +114,19 @@ export async function checkQrCode(
   if (!isBehind && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const receipt = payload.kind.name === 'receipt.confirm';
-  if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, payload.event, known)]};
+  if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, code.seed, known)]};
   const {event, whole} = await corrected(ledger, schema, payload);
   const since = h('p', {class: 'doubt'}, translate('code_corrected', {day: day(checked['corrected'])}));
-  return {asksWeight: !whole, below: [since, signedValues(schema, payload, event, known)]};
+  return {asksWeight: !whole, below: [since, signedValues(schema, payload, code.seed, known, event)]};
 }
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.
-export function checkQrCodeOffline(
-    cache: OfflineCache|undefined, number: string, encodedEnvelope: string): HTMLElement {
+export function checkQrCodeOffline(cache: OfflineCache|undefined, code: ScannedCode): HTMLElement {
   const warning = (why: string) => h('div', {class: 'verdict grey', role: 'alert'}, why);
   if (!cache?.schema.verdicts) return warning(translate('code_first_visit'));
-  if (!encodedEnvelope) return warning(translate('code_number_alone'));
+  if (!code.envelope) return warning(translate('code_number_alone'));
   const {schema} = cache;
-  const payload = verifyPayload(schema, number, encodedEnvelope, cache);
+  const payload = verifyPayload(schema, code, cache);
   if (!payload) return warning(translate('code_unreadable'));
   if (!('event' in payload)) return showVerdict(payload);
   const time = moment(cache.time);
@@ -114,5 +146,5 @@ export function checkQrCodeOffline(
       showVerdict(
           verdictByName(schema, expired ? 'expired' : 'signed', {who, day: day(until)}),
           h('p', {}, translate(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
-      signedValues(schema, payload, payload.event, known));
+      signedValues(schema, payload, code.seed, known));
 }

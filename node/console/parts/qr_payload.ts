@@ -1,17 +1,18 @@
 // The payload of a printed certificate's QR code: the complete signed envelope that issued the certificate. It is in
 // the URL's fragment, which browsers do not send. With it, a phone can detect changes to the printed values.
+//
+// The fragment is NUMBER, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in base64url without
+// padding, and the seed opens the envelope's confidential value.
 import {envelopeTag} from '../keys/keys';
 import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
 import {read, Shape} from '../proof/reader';
 import {join, tagged} from '../proof/sha2';
-import {EventKind, Fields, Schema, toHex} from '../proof/wire';
+import {EventKind, Fields, fromHex, Schema, toHex} from '../proof/wire';
 
 import {Ledger, Refusal} from './ledger';
+import {openWith, Seeds} from './openings';
 
-/// Largest envelope, in bytes, that fits in a QR code. The whole URL must not exceed 997 bytes (QR version 25), or
-/// phones cannot scan it.
-const envelopeBytesMax = 690;
 const bundleEntries = 256;
 const most64 = 2n ** 64n - 1n;
 
@@ -28,10 +29,10 @@ const envelopeShape: Shape = {
   5: ['events', ['bytes']],
 };
 
-function toText(bytes: Uint8Array): string {
+export function toBase64Url(bytes: Uint8Array): string {
   return btoa(String.fromCharCode(...bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
 }
-function fromText(text: string): Uint8Array {
+export function fromBase64Url(text: string): Uint8Array {
   return Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));
 }
 
@@ -48,8 +49,8 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
 }
 
 /// Returns the latest envelope that contains the event named `action` for this certificate. Returns undefined if that
-/// envelope also has other events or is too large for a QR code, or if the user may not read the log.
-async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
+/// envelope also has other events, or if the user may not read the log.
+export async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
   const [issue] = await ledger.query('events', {number, action, order: '-log_index', limit: 1});
   if (!issue) return undefined;
   const leaf = await entry(ledger, Number(issue['log_index'])).catch((error: unknown) => {
@@ -58,16 +59,15 @@ async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName):
   });
   if (!leaf) return undefined;
   const signed = read(leaf, {1: ['accepted', 'bytes']})['accepted'] as Uint8Array;
-  if (signed.length > envelopeBytesMax) return undefined;
   const {events} = read(read(signed, signedShape)['payload'], envelopeShape);
   return events.length === 1 ? signed : undefined;
 }
 
-/// Returns the fragment of the QR code's URL: the certificate number, followed by "." and the envelope if it is
-/// available.
-export async function qrFragmentOf(ledger: Ledger, number: string, action: QrEventName): Promise<string> {
-  const signed = await ownEnvelope(ledger, number, action);
-  return signed ? `${number}.${toText(signed)}` : number;
+/// The parts of a scanned QR code. The envelope and the seed are in base64url, and are empty if the code lacks them.
+export interface ScannedCode {
+  number: string;
+  envelope: string;
+  seed: string;
 }
 
 /// The verified contents of a QR code: a signed certificate or receipt.
@@ -101,7 +101,7 @@ const signatureBytes = 64;
 
 /// Decodes the base64url envelope from a QR code. Throws unless it is signed by the key that it contains.
 export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayload {
-  const signed = fromText(encodedEnvelope);
+  const signed = fromBase64Url(encodedEnvelope);
   const {payload, key, signature} = read(signed, signedShape);
   const envelope = read(payload, envelopeShape);
   if (signature.length !== signatureBytes) throw new Error('it ends early');
@@ -121,4 +121,13 @@ export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayl
     publicKey: toHex(key),
     envelopeId: toHex(tagged('kimberlite/v1/envelope', signed))
   };
+}
+
+/// Returns the seed, in base64url, that opens the envelope's confidential value to a total of `cents`. Returns
+/// undefined if `seeds` has none.
+export function seedFor(schema: Schema, encodedEnvelope: string, seeds: Seeds, cents: bigint): string|undefined {
+  const {event, chainId} = decodeQrPayload(schema, encodedEnvelope);
+  const value = event['encrypted_value'] as Fields | undefined;
+  if (openWith(seeds, chainId, value)?.cents !== cents) return undefined;
+  return toBase64Url(fromHex(seeds.get(String(value?.['commitment'])) ?? ''));
 }

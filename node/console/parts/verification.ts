@@ -1,20 +1,21 @@
 // Verifies in the browser that the data on a page matches a state proof signed by the validators.
-import {decodeRecord} from '../proof/decode';
-import {checkProof, Genesis, Proven, readGenesis} from '../proof/proof';
+import {Proven} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
 import {moment, TextKey, translate, translateName} from '../words/words';
 
 import {h, replace} from './dom';
 import {Ledger, Row} from './ledger';
+import {fetchSeeds, revealRecord} from './openings';
+import {genesisOf, prove} from './proofs';
 
-/// The certificate fields that are verified against the proof. Each entry has the table column, the field of the proven
-/// record, and the label.
-const shownFields: [string, string, TextKey][] = [
+/// A table column, the field of the proven record that it must equal, and its label.
+type ShownField = [string, string, TextKey];
+/// The certificate fields that are verified against the proof.
+const shownFields: ShownField[] = [
   ['number', 'number', 'name_number'],
   ['exporter', 'exporter', 'paper_exporter'],
   ['importer', 'importer', 'paper_importer'],
   ['weight_centicarats', 'carats', 'carats'],
-  ['value_cents', 'usd', 'usd'],
   ['received_centicarats', 'received_carats', 'received'],
   ['state', 'state', 'state'],
   ['printed_number', 'printed_number', 'name_printed_number'],
@@ -26,40 +27,30 @@ const shownFields: [string, string, TextKey][] = [
   ['presented_twice', 'presented_twice', 'name_presented_twice'],
   ['contest_cause', 'contest', 'name_contested'],
 ];
+/// Likewise for the dollars. The value received is verified only if it is confidential.
+const declaredDollars: ShownField = ['value_cents', 'usd', 'usd'];
+const confidentialDollars: ShownField[] = [declaredDollars, ['received_value_cents', 'received_usd', 'usd']];
 const networkStorageKey = 'kimberlite-network';
 
-/// Returns the labels of the fields in which the displayed row differs from the proven record.
-function differences(shown: Row|undefined, record: Fields|undefined): string[] {
+/// Returns the labels of the fields in which the displayed row differs from the proven record. A row need not show a
+/// confidential value. If it does, the node must supply a seed that opens the proven commitment to that amount.
+async function differences(
+    ledger: Ledger, chainId: string, shown: Row|undefined, record: Fields|undefined): Promise<string[]> {
   if (!shown || !record) return shown || record ? [translate('state')] : [];
+  const isConfidential = record['declared_value'] !== undefined;
+  const dollars = isConfidential ? confidentialDollars.filter(([column]) => shown[column]) : [declaredDollars];
+  const needsSeeds = isConfidential && dollars.length > 0;
   // The row lists origins only if there is no single one.
   const proven: Fields = {
-    ...record,
+    ...needsSeeds ? revealRecord(record, chainId, await fetchSeeds(ledger, String(record['number']))) : record,
     origins: record['origin'] ? '' : ((record['origins'] ?? []) as string[]).join(' '),
     contest: (record['contest'] as Fields | undefined)?.['cause'] ?? ''
   };
   // The row has flags as numbers and amounts in hundredths. The record has amounts with a decimal point.
   const plain = (value: Json|undefined) =>
       String(value === true ? 1 : value || 0).replace(/^(\d+)\.(\d\d)$/, '$1$2').replace(/^0+(?=.)/, '');
-  return shownFields.filter(([column, field]) => plain(shown[column]) !== plain(proven[field]))
-      .map(([, , name]) => translate(name));
-}
-
-let known: Promise<Genesis>|undefined;
-
-/// Fetches and parses the genesis document. The result is cached unless the request fails.
-export function genesisOf(ledger: Ledger): Promise<Genesis> {
-  known ??= ledger.bytes('/genesis').then(readGenesis).catch((error: unknown) => {
-    known = undefined;
-    throw error;
-  });
-  return known;
-}
-
-/// Fetches and verifies the proof of a state key. `record` is undefined if the proof shows that the key is absent.
-export async function prove(ledger: Ledger, key: string): Promise<Proven&{record: Fields | undefined}> {
-  const genesis = await genesisOf(ledger);
-  const proven = checkProof(await ledger.bytes(`/v1/proof/${key}`), genesis);
-  return {...proven, record: proven.value && decodeRecord(await ledger.schema(), key, proven.value)};
+  const wrong = [...shownFields, ...dollars].filter(([column, field]) => plain(shown[column]) !== plain(proven[field]));
+  return [...new Set(wrong.map(([, , name]) => translate(name)))];
 }
 
 /// Renders one paragraph for each disaster recovery on which the proof depends.
@@ -72,11 +63,10 @@ export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
 
 /// Returns true if the network's chain id differs from the one that this browser stored on its first visit to this
 /// address.
-async function isAnotherNetwork(): Promise<boolean> {
-  const fingerprint = toHex((await known)?.chainId ?? new Uint8Array());
+function isAnotherNetwork(chainId: string): boolean {
   const before = localStorage.getItem(networkStorageKey);
-  if (before === null) localStorage.setItem(networkStorageKey, fingerprint);
-  return before !== null && before !== fingerprint;
+  if (before === null) localStorage.setItem(networkStorageKey, chainId);
+  return before !== null && before !== chainId;
 }
 
 const triesMax = 6;
@@ -89,12 +79,13 @@ export async function showVerification(
     reload: () => Promise<Row|undefined>): Promise<void> {
   replace(place, h('p', {class: 'help'}, translate('trust_checking')));
   try {
+    const chainId = toHex((await genesisOf(ledger)).chainId);
     let shown = row;
     for (let tries = 1;; ++tries) {
       const proven = await prove(ledger, `certificate/${number}`);
-      const wrong = differences(shown, proven.record);
+      const wrong = await differences(ledger, chainId, shown, proven.record);
       if (wrong.length === 0) {
-        const changed = await isAnotherNetwork();
+        const changed = isAnotherNetwork(chainId);
         return replace(
             place, changed ? h('p', {class: 'doubt'}, translate('trust_network')) : null,
             h('p', {class: 'checked'}, translate('trust_good', {
@@ -102,10 +93,7 @@ export async function showVerification(
                 needed: proven.needed,
                 time: moment(new Date(proven.time).toISOString())
               }),
-              h('small', {title: toHex((await known)?.chainId ?? new Uint8Array())},
-                ` ${translate('trust_fingerprint', {
-                  digits: toHex((await known)?.chainId ?? new Uint8Array()).slice(0, 16)
-                })}`)),
+              h('small', {title: chainId}, ` ${translate('trust_fingerprint', {digits: chainId.slice(0, 16)})}`)),
             recoveryNotes(proven));
       }
       if (tries === triesMax) {

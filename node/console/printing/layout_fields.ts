@@ -2,7 +2,7 @@
 import {Child, h} from '../parts/dom';
 import {count, inEnglish, translate, translateName} from '../words/words';
 
-import {dayOnly, figure, originsOnPaper, qrCodeImage, Sheet} from './sheet';
+import {dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -27,7 +27,7 @@ function field(
 /// Returns the fields of the form's line for one HS code. They stay empty if the shipment has no such goods.
 function goods(hs: string, top: number): FormField[] {
   const code = `${hs.slice(0, 4)}.${hs.slice(4)}`;
-  const ofKind = (show: (row: Sheet['certificate']) => string) => ({kinds}: Sheet) =>
+  const ofKind = (show: (row: Sheet['certificate']) => Child) => ({kinds}: Sheet) =>
       kinds.filter((row) => String(row['hs']) === hs).map(show);
   return [
     field(`hs_${hs}`, () => `HS ${code}`, [20, top, 30], ofKind(() => code)),
@@ -35,7 +35,7 @@ function goods(hs: string, top: number): FormField[] {
         `carats_${hs}`, () => `${code}: ${translate('carats')}`, [60, top, 40],
         ofKind((row) => figure(row['weight_centicarats']))),
     field(
-        `usd_${hs}`, () => `${code}: ${translate('usd')}`, [110, top, 40], ofKind((row) => figure(row['value_cents'])))
+        `usd_${hs}`, () => `${code}: ${translate('usd')}`, [110, top, 40], ofKind((row) => dollars(row['value_cents'])))
   ];
 }
 
@@ -71,7 +71,7 @@ export const formFields: FormField[] = [
       ({certificate}) => figure(certificate['weight_centicarats'])),
   field(
       'usd', () => `${translate('paper_total')}: ${translate('usd')}`, [110, 155, 40],
-      ({certificate}) => figure(certificate['value_cents'])),
+      ({certificate, confidential}) => dollars(certificate['value_cents'], '', confidential)),
   field('code', () => translate('form_code'), [140, 175, 50], qrCodeImage),
   field(
       'officer', () => translate('form_officer'), [20, 240, 80], ({officer}) => h('span', {class: 'officer'}, officer)),

@@ -1,8 +1,10 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
-import {Child, h} from '../parts/dom';
+import {Child, h, svg} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {originsIn, originsText, territoryName} from '../parts/origins';
 import {amount, inEnglish, TextKey, translate} from '../words/words';
+
+import {encodeQr} from './qr_encoder';
 
 export interface Sheet {
   ledger: Ledger;
@@ -12,6 +14,7 @@ export interface Sheet {
   qrFragment: string;          ///< the fragment (after "#") of the URL in the QR code
   officer: string;             ///< the name printed below the signature line; may be empty
   names: Map<string, string>;  ///< the participants' English names, by code
+  confidential?: Child;        ///< printed in place of the total value if the user cannot open it
   who: (code: Row[string]) => Child;
 }
 
@@ -25,6 +28,9 @@ export const translateBilingual = (text: TextKey, values: Record<string, string>
 
 // Unlike texts, numbers and dates are not bilingual: numbers are printed in English format, and dates in ISO format.
 export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundredths));
+/// Renders an amount in cents after `prefix`, or the text `hidden` if it is confidential.
+export const dollars = (cents: Row[string], prefix = '', hidden = translateBilingual('paper_confidential')): Child =>
+    cents === undefined ? hidden : prefix + figure(cents);
 export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 
 /// Returns the participants' names, and a function that renders a participant's bilingual name from its code.
@@ -40,15 +46,35 @@ export function originsOnPaper({certificate, names}: Sheet, namedMax = Infinity)
   return bilingual(() => originsText(origins, (code) => territoryName(code, names)));
 }
 
+/// Returns the URL that a QR code opens.
+export const qrAddress = ({status}: Ledger, fragment: string) => `${status.public_address}/#${fragment}`;
+
+/// The width of the blank margin that scanners need, in modules.
+const quietZone = 4;
+
+function drawQrCode(text: string, label: string): Element {
+  const modules = encodeQr(text);
+  const size = modules.length + 2 * quietZone;
+  const squares =
+      modules.flatMap((row, y) => row.map((isDark, x) => isDark ? `M${x + quietZone} ${y + quietZone}h1v1h-1z` : ''));
+  return svg(
+      'svg', {
+        class: 'code',
+        viewBox: `0 0 ${size} ${size}`,
+        'shape-rendering': 'crispEdges',
+        role: 'img',
+        'aria-label': label
+      },
+      svg('rect', {width: size, height: size, fill: '#fff'}), svg('path', {d: squares.join(''), fill: '#000'}));
+}
+
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on
 /// paper.
-export function qrCodeImage({ledger, certificate, qrFragment}: Sheet): HTMLElement|undefined {
-  const site = ledger.status.public_address;
-  if (!site) return undefined;
-  const address = (behind: string) => `${site}/#${behind}`;
-  return h('img', {
-    src: `/v1/code?text=${encodeURIComponent(address(qrFragment))}`,
-    alt: address(String(certificate['number'])),
-    class: 'code'
-  });
+export function qrCodeImage({ledger, certificate, qrFragment}: Sheet): Element|undefined {
+  if (!ledger.status.public_address) return undefined;
+  const number = String(certificate['number']);
+  const [text, label] = [qrAddress(ledger, qrFragment), qrAddress(ledger, number)];
+  // Such a code can contain a seed, which no node may receive, and can be too long for /v1/code.
+  if (ledger.status.confidential_values && qrFragment !== number) return drawQrCode(text, label);
+  return h('img', {src: `/v1/code?text=${encodeURIComponent(text)}`, alt: label, class: 'code'});
 }

@@ -1,0 +1,24 @@
+// Fetches the genesis document and state proofs, and verifies them in the browser.
+import {decodeRecord} from '../proof/decode';
+import {checkProof, Genesis, Proven, readGenesis} from '../proof/proof';
+import {Fields} from '../proof/wire';
+
+import {Ledger} from './ledger';
+
+let known: Promise<Genesis>|undefined;
+
+/// Fetches and parses the genesis document. The result is cached unless the request fails.
+export function genesisOf(ledger: Ledger): Promise<Genesis> {
+  known ??= ledger.bytes('/genesis').then(readGenesis).catch((error: unknown) => {
+    known = undefined;
+    throw error;
+  });
+  return known;
+}
+
+/// Fetches and verifies the proof of a state key. `record` is undefined if the proof shows that the key is absent.
+export async function prove(ledger: Ledger, key: string): Promise<Proven&{record: Fields | undefined}> {
+  const genesis = await genesisOf(ledger);
+  const proven = checkProof(await ledger.bytes(`/v1/proof/${key}`), genesis);
+  return {...proven, record: proven.value && decodeRecord(await ledger.schema(), key, proven.value)};
+}

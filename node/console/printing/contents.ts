@@ -1,0 +1,77 @@
+// Loads the dollars and the QR code of a printed certificate or receipt, which depend on whether values are
+// confidential.
+import {Ledger, Row} from '../parts/ledger';
+import {isLocalConsole} from '../parts/local_console';
+import {confidentialText, fetchSeeds, revealRecord, Seeds, withDollarsOf} from '../parts/openings';
+import {territoryName} from '../parts/origins';
+import {ownEnvelope, QrEventName, seedFor, toBase64Url} from '../parts/qr_payload';
+import {TextKey} from '../words/words';
+
+import {qrBytesMax} from './qr_encoder';
+import {bilingual, qrAddress, Sheet} from './sheet';
+
+export interface Contents extends Pick<Sheet, 'certificate'|'kinds'|'qrFragment'|'confidential'> {
+  notices: TextKey[];  ///< shown on the screen only
+}
+type Rows = Pick<Sheet, 'ledger'|'certificate'|'kinds'|'names'>;
+
+/// The largest envelope with plaintext values, in bytes, whose URL the node can draw (QR version 25, with 997 bytes).
+const plaintextEnvelopeBytesMax = 690;
+
+async function plaintextContents({ledger, certificate, kinds}: Rows, action: QrEventName): Promise<Contents> {
+  const number = String(certificate['number']);
+  const signed = ledger.status.public_address ? await ownEnvelope(ledger, number, action) : undefined;
+  const fits = signed && signed.length <= plaintextEnvelopeBytesMax;
+  return {certificate, kinds, qrFragment: fits ? `${number}.${toBase64Url(signed)}` : number, notices: []};
+}
+
+/// Returns true unless the code's URL could lead to a third government's node. That node would serve the page which
+/// reads the seed. This can happen if the local console opens values with its own keys while it uses another node.
+function isAddressOfParty({status, key}: Ledger, {exporter, importer}: Row): boolean {
+  return !isLocalConsole() || [exporter, importer, key?.party].includes(status.participant);
+}
+
+/// Returns the code's fragment, and a notice about what it reveals. The code has a seed only if the signed value equals
+/// `printedCents`, so that it never reveals another total, such as the one before a correction.
+async function confidentialCode(
+    {ledger, certificate}: Rows, action: QrEventName, seeds: Seeds,
+    printedCents: Row[string]): Promise<[string, TextKey?]> {
+  const number = String(certificate['number']);
+  if (!ledger.status.public_address) return [number];
+  const signed = await ownEnvelope(ledger, number, action);
+  if (!signed) return [number, 'paper_code_number_only'];
+  const envelope = toBase64Url(signed);
+  const mayReveal = printedCents !== undefined && isAddressOfParty(ledger, certificate);
+  const seed = mayReveal ? seedFor(await ledger.schema(), envelope, seeds, BigInt(printedCents)) : undefined;
+  const fragment = [number, envelope, seed].filter(Boolean).join('.');
+  const fits = new TextEncoder().encode(qrAddress(ledger, fragment)).length <= qrBytesMax;
+  if (!fits) return [number, 'paper_code_number_only'];
+  if (printedCents === undefined) return [fragment];
+  return [fragment, seed ? 'paper_code_reveals' : 'paper_code_no_value'];
+}
+
+/// Takes the dollars from the values that open in the browser, and never from the node's tables.
+async function confidentialContents(rows: Rows, action: QrEventName): Promise<Contents> {
+  const {ledger, names} = rows;
+  const number = String(rows.certificate['number']);
+  // The document can still be printed without its value while the user's own node is offline.
+  const [stored = {}, seeds] = await Promise.all(
+      [ledger.record(`certificate/${number}`), fetchSeeds(ledger, number).catch((): Seeds => new Map())]);
+  const record = revealRecord(stored, ledger.status.chain_id, seeds);
+  const {certificate, kinds} = withDollarsOf(record, rows);
+  const printedCents = certificate[action === 'cert.issue' ? 'value_cents' : 'received_value_cents'];
+  const [qrFragment, notice] = await confidentialCode(rows, action, seeds, printedCents);
+  const nameOf = (side: string) => territoryName(String(certificate[side]), names);
+  return {
+    certificate,
+    kinds,
+    qrFragment,
+    confidential: bilingual(() => confidentialText(record['declared_value'], nameOf('exporter'), nameOf('importer'))),
+    notices: [...printedCents === undefined ? ['paper_value_missing' as const] : [], ...notice ? [notice] : []]
+  };
+}
+
+/// Returns what to print for the document that the event named `action` created.
+export function loadContents(rows: Rows, action: QrEventName): Promise<Contents> {
+  return (rows.ledger.status.confidential_values ? confidentialContents : plaintextContents)(rows, action);
+}

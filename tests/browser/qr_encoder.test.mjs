@@ -1,0 +1,51 @@
+// Tests the console's QR encoder against two independent programs: the node's encoder (libqrencode) and zbarimg.
+import assert from 'node:assert/strict';
+import {createHash} from 'node:crypto';
+import {writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {test} from 'node:test';
+
+import {nodes} from './office.mjs';
+import {readQrCode} from './qr_code.mjs';
+
+const {encodeQr, qrBytesMax} = await import(`${process.env.MODULES}/qr_encoder.mjs`);
+/// The bytes that versions 20 to 30 hold at level M.
+const capacities = [666, 711, 779, 857, 911, 997, 1_059, 1_125, 1_190, 1_264, 1_370];
+const quietZone = 4;
+const textsMax = 100;
+
+const randomText = (length, round) =>
+    createHash('shake256', {outputLength: length}).update(`${round}`).digest('base64url').slice(0, length);
+const darkModules = (rows) =>
+    rows.flatMap((row, y) => row.flatMap((isDark, x) => isDark ? [`${x + quietZone} ${y + quietZone}`] : []));
+
+test('codes equal the node’s in every module, if it chooses the same mask', async () => {
+  const formatOf = (modules) => modules.filter((module) => /^[4-9] 12$/.test(module)).join();
+  for (const length of [625, ...capacities.filter((capacity) => capacity < 1_000), 998])
+    for (let round = 0;; ++round) {
+      assert.ok(round < textsMax, 'the node never chose this mask');
+      const text = randomText(length, round);
+      const drawing = await (await fetch(`http://${nodes.IN}/v1/code?text=${text}`)).text();
+      const [expected, actual] = [drawing.match(/(?<=M)\d+ \d+/g), darkModules(encodeQr(text))];
+      if (formatOf(expected) !== formatOf(actual)) continue;
+      assert.deepEqual(actual, expected, `${length} bytes`);
+      break;
+    }
+});
+
+test('each version holds its capacity, and can be scanned', () => {
+  const [file, scale] = [join(process.env.HOME_FOLDER, 'qr.pgm'), 3];
+  for (const [index, capacity] of capacities.entries()) {
+    const text = randomText(capacity, 0);
+    const rows = encodeQr(text);
+    assert.equal(rows.length, 17 + 4 * (20 + index));
+    const width = scale * (rows.length + 2 * quietZone);
+    const moduleAt = (pixel) => Math.floor(pixel / scale) - quietZone;
+    const pixels =
+        Buffer.alloc(width * width).map((_, at) => rows[moduleAt(at / width)]?.[moduleAt(at % width)] ? 0 : 255);
+    writeFileSync(file, Buffer.concat([Buffer.from(`P5 ${width} ${width} 255\n`), pixels]));
+    assert.equal(readQrCode(file), text);
+  }
+  assert.equal(qrBytesMax, capacities.at(-1));
+  assert.throws(() => encodeQr(randomText(qrBytesMax + 1, 0)), /at most 1370 bytes/);
+});
