@@ -5,6 +5,7 @@
 #include <iostream>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "cli/commands/commands.h"
 #include "cli/event/confirmation.h"
@@ -20,13 +21,17 @@
 #include "cli/import/register_layouts.h"
 #include "cli/import/register_report.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/proven_records.h"
+#include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
+#include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/registers/failed_rows.h"
 #include "proto/base/printable.h"
+#include "proto/event.h"
 #include "proto/schema.h"
 
 namespace kimberlite::cli {
@@ -104,7 +109,13 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
   if (const std::string known = ImportJournal::file_name_of(path); known != name)
     context.err << "This file was imported before as \"" << known
                 << "\". Skipping the events that are already on the ledger.\n";
-  TRY_ASSIGN(const auto before, carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id));
+  std::optional<ReviewTexts> reviews;
+  if (has_confidential_values(genesis)) {
+    TRY(journal->make_private());
+    reviews.emplace(imported_reviews_folder(context.options.home), false);
+  }
+  TRY_ASSIGN(const auto before,
+             carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id, reviews));
   if (before.events > 0) print_carried_over(context, before);
   return journal;
 }
@@ -150,7 +161,9 @@ ExitCode save_failed(const Context& context, const ImportArguments& arguments, c
     context.err << "No lines failed, so " << arguments.failed << " was not written.\n";
     return ExitCode::kOk;
   }
-  if (auto written = write_new_file(arguments.failed, failed_lines(prepared, failed)); !written)
+  const auto genesis = load_home_genesis(context.options);
+  const mode_t mode = genesis && has_confidential_values(*genesis) ? kSecretMode : kPublicMode;
+  if (auto written = write_new_file(arguments.failed, failed_lines(prepared, failed), mode); !written)
     return context.report(written.error());
   context.err << "Wrote the failed lines and their errors to " << arguments.failed
               << ". Correct that file, then import it.\n";
@@ -209,6 +222,39 @@ ImportOptions with_notices(ImportOptions options, const Context& context, const 
   return options;
 }
 
+/// Adds to `options` what an import needs on a network with confidential values. Fails if the viewing keys cannot be
+/// read.
+Result<void> add_confidential_options(ImportOptions& options, const Context& context, const ClientConfig& config,
+                                      const GenesisDocument& genesis, bool is_dry_run) {
+  TRY_ASSIGN(auto created, ValueReader::create(context.options, config, &genesis));
+  const auto values = std::make_shared<ValueReader>(std::move(created));
+  const auto open = [values](const std::string& party, const v1::ConfidentialValue& value) {
+    values->read_as_signer(party);
+    return values->opener()(value);
+  };
+  const RemoteState::Fetch prove = [&context, &config,
+                                    &genesis](const std::string& key) -> Result<std::optional<std::string>> {
+    auto record = fetch_proven_record(config, genesis, context.timeout_ms(), key);
+    if (record) return std::move(record->value);
+    if (!is_before_first_block(config, context.timeout_ms())) return std::unexpected(record.error());
+    const StateChanges records = ledger::genesis_state(genesis);
+    return records.contains(key) ? std::optional(records.at(key)) : std::nullopt;
+  };
+  options.confidential = {open, is_dry_run ? nullptr : prove, context.options.home, !is_dry_run};
+  options.on_failed_follow_up = [&context](const PartyEvent& failed, const std::string& cause) {
+    context.err << "warning: the import could not add the event " << event_name(failed.event) << " for " << failed.party
+                << ": " << printable(cause) << "\nRemove the cause, and import the file again.\n";
+  };
+  return {};
+}
+
+void print_dropped_prices(const Context& context, const ImportFile& file, const ImportOptions& options) {
+  for (const auto& [event, lines] : count_dropped_prices(file, options.first_line, options.last_line))
+    context.err << "Prices are confidential on this network, so the value in US dollars is omitted from "
+                << (event == "stats.trade" ? "the partner lines of " : "") << format_count(lines)
+                << (lines == 1 ? " row" : " rows") << " of " << event << ".\n";
+}
+
 /// Imports the file through `backend`, which is either the real ledger or a dry run.
 ImportOutcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
                          const GenesisDocument& genesis, LedgerBackend& backend, const ClientConfig& config,
@@ -218,11 +264,21 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
   if (!admitted) return {{}, admitted.error()};
   if (*admitted > 0 && !arguments.check_only)
     context.err << "New participants in this file whose keys are now in the home folder: " << *admitted << '\n';
+  ImportOptions options = with_notices(arguments.options, context, config);
+  if (has_confidential_values(genesis)) {
+    if (auto added = add_confidential_options(options, context, config, genesis, arguments.check_only); !added)
+      return {{}, added.error()};
+    print_dropped_prices(context, file, options);
+  }
   Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
-                    with_notices(arguments.options, context, config));
+                    std::move(options));
   Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::stderr_is_terminal());
   ImportReport report = importer.run(file, [&](std::uint64_t done) { progress.update(done); });
   progress.finish();
+  if (report.confidential && report.confidential->hidden_texts > 0 && !arguments.check_only)
+    context.err << "The texts of reviews stay off the ledger until their report is published. They are saved in "
+                << imported_reviews_folder(context.options.home).string()
+                << ", where a row of review.publish finds them. Keep those files.\n";
   return {std::move(report), importer.stopped_by()};
 }
 
@@ -241,7 +297,7 @@ ExitCode check_import(const Context& context, ImportArguments& arguments, Loaded
                                 "this program does not support the network's rules version. Upgrade kimberlite.");
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
-  assign_ids(prepared.file, arguments.options.default_actor, status->rules());
+  assign_ids(prepared.file, arguments.options.default_actor, status->rules(), has_confidential_values(*genesis));
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
@@ -261,7 +317,7 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Load
   if (!journal) return context.report(journal.error());
   const auto status = status_for(context, *config, prepared);
   if (!status) return context.report(status.error());
-  assign_ids(prepared.file, arguments.options.default_actor, status->rules());
+  assign_ids(prepared.file, arguments.options.default_actor, status->rules(), has_confidential_values(*genesis));
   Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
   const ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, submitter, *config, *journal,
                                            TimeMs{status->ledger_time_ms()});
@@ -432,7 +488,9 @@ void add_import_command(CLI::App& app, Context& context) {
       "(column t) before it submits the line.\nFor testing, a line can state its expected result in the columns expect "
       "(accepted or refused) and "
       "reason. Such a line fails if its result differs. It is skipped if its event is unknown or its signing key is "
-      "not in the home folder, so that several parties can share one file.");
+      "not in the home folder, so that several parties can share one file.\nIf the network has confidential values, "
+      "each price is encrypted before its event is signed. The unpublished texts of a review are saved in "
+      "imports/reviews/, and only their digests are submitted.");
   command->callback(
       [&context, arguments] { context.action = [&context, arguments] { return import_file(context, *arguments); }; });
 }

@@ -166,6 +166,11 @@ Result<std::size_t> generate_admission_keys(ImportFile& file, const ImportOption
   return new_participants.size();
 }
 
+std::string admitted_by(const v1::Event& event) {
+  const auto motion = admitting_motion(event);
+  return (motion ? motion->admission : event).participant_admit().code();
+}
+
 Result<void> drop_unneeded_proofs(v1::Event& event, std::uint32_t rules_version, LedgerBackend& backend,
                                   const std::string& party) {
   if (has_feature(rules_version, RulesFeature::kEveryKeyProvesPossession)) {

@@ -22,6 +22,9 @@ namespace kimberlite::cli {
 /// participants that got keys. Fails with STORE_IO.
 Result<std::size_t> generate_admission_keys(ImportFile& file, const ImportOptions& options, Wallet& wallet, bool save);
 
+/// Returns the code of the participant that the event admits or proposes to admit, or "".
+std::string admitted_by(const v1::Event& event);
+
 /// Removes the generated proofs of possession from an admission, or from a motion that proposes one, if
 /// `rules_version` has no such proofs. Also removes them from an admission whose motion was opened under such a
 /// version, because a motion authorizes only its exact event. Reads that motion from the node of `party`, and fails

@@ -1,6 +1,7 @@
 #include "cli/import/earlier_versions.h"
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/formats.h"
+#include "proto/confidential/prices.h"
 #include "proto/event.h"
 
 namespace kimberlite::cli {
@@ -29,9 +31,31 @@ Digest identity_of(const std::string& party, const v1::Event& event) {
   return event_identity(party, without_defaults(event));
 }
 
-Digest identity_of(const registers::ImportLine& line, const std::string& default_actor) {
-  return identity_of(line.actor.empty() ? default_actor : line.actor, *line.event);
-}
+/// Brings lines and signed events into the form in which they are compared.
+class PlaintextForm {
+ public:
+  PlaintextForm(const Digest& chain_id, const std::optional<ReviewTexts>& reviews)
+      : chain_id_(chain_id), reviews_(reviews) {}
+
+  /// `seed` opens the event's encrypted value, if it has one.
+  [[nodiscard]] v1::Event of(const v1::Event& event, const std::string& seed = {}) const {
+    if (!reviews_) return event;
+    const auto content = open_event(event);
+    if (!content || content->kind->price_fields.empty()) return reviews_->restore(event);
+    const EventKind& kind = *content->kind;
+    if (kind.encrypted_value_field == nullptr) return without_prices(event);
+    const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+    message->CopyFrom(*content->message);
+    const auto open = [&](const v1::ConfidentialValue& value) { return open_value(value, chain_id_.view(), seed); };
+    if (seed.empty() || !reveal_prices(kind, *message, open)) return event;
+    message->GetReflection()->ClearField(message.get(), kind.encrypted_value_field);
+    return make_event(*message);
+  }
+
+ private:
+  const Digest& chain_id_;
+  const std::optional<ReviewTexts>& reviews_;
+};
 
 /// An event that a journal records as accepted.
 struct AcceptedEvent {
@@ -41,16 +65,14 @@ struct AcceptedEvent {
   Digest identity;
 };
 
-std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& entries, const std::string& file) {
+std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& entries, const std::string& file,
+                                     const PlaintextForm& form) {
   std::vector<AcceptedEvent> events;
   for (const auto& entry : entries) {
-    v1::SignedEnvelope signed_envelope;
-    v1::Envelope envelope;
-    if (!signed_envelope.ParseFromString(entry.envelope) || !envelope.ParseFromString(signed_envelope.payload()))
-      continue;
-    if (envelope.events_size() != 1) continue;
-    const v1::Event& event = envelope.events(0);
-    events.push_back({entry, file, event, identity_of(envelope.participant(), event)});
+    const auto envelope = entry.payload();
+    if (!envelope) continue;
+    const v1::Event event = form.of(envelope->events(0), entry.seed);
+    events.push_back({entry, file, event, identity_of(envelope->participant(), event)});
   }
   return events;
 }
@@ -78,10 +100,10 @@ class AcceptedEventIndex {
   /// Excludes an envelope that is already matched with a line.
   void mark_used(const Digest& envelope) { unclaimed_.erase(envelope); }
   /// Returns an unused event that matches the line and marks it as used, or returns nullopt.
-  std::optional<AcceptedEvent> claim_match(const registers::ImportLine& line, const Digest& identity) {
+  std::optional<AcceptedEvent> claim_match(const v1::Event& line, const Digest& identity) {
     const auto [first, last] = by_identity_.equal_range(identity);
     for (auto found = first; found != last; ++found)
-      if (matches_line(found->second.event, *line.event) && unclaimed_.erase(found->second.entry.verdict->id) > 0)
+      if (matches_line(found->second.event, line) && unclaimed_.erase(found->second.entry.verdict->id) > 0)
         return found->second;
     return std::nullopt;
   }
@@ -94,10 +116,15 @@ class AcceptedEventIndex {
 }  // namespace
 
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
-                                        const std::string& default_actor, const Digest& chain_id) {
+                                        const std::string& default_actor, const Digest& chain_id,
+                                        const std::optional<ReviewTexts>& reviews) {
+  const PlaintextForm form(chain_id, reviews);
+  const auto party_of = [&](const registers::ImportLine& line) -> const std::string& {
+    return line.actor.empty() ? default_actor : line.actor;
+  };
   std::map<Digest, std::uint64_t> line_counts;
   for (const registers::ImportLine& line : file.lines)
-    if (expects_acceptance(line)) ++line_counts[identity_of(line, default_actor)];
+    if (expects_acceptance(line)) ++line_counts[identity_of(party_of(line), form.of(*line.event))];
   AcceptedEventIndex accepted;
   std::size_t other_names = 0;
   for (const auto& path : journal.other_journals()) {
@@ -105,7 +132,7 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
     const bool same_name = name == ImportJournal::file_name_of(journal.path());
     if (!same_name && ++other_names > kOtherNamesMax) continue;
     TRY_ASSIGN(const auto entries, ImportJournal::accepted_events(path, chain_id));
-    const auto events = events_of(entries, name);
+    const auto events = events_of(entries, name, form);
     if (!same_name && !mostly_in_file(events, line_counts)) continue;
     for (const auto& event : events) accepted.add(event);
   }
@@ -116,10 +143,11 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   CarriedOver carried_over;
   for (const registers::ImportLine& line : file.lines) {
     if (!expects_acceptance(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
-    const auto event = accepted.claim_match(line, identity_of(line, default_actor));
+    const v1::Event stated = form.of(*line.event);
+    const auto event = accepted.claim_match(stated, identity_of(party_of(line), stated));
     // The journal does not show whether the row's printed details have changed, so the ledger must be asked.
     if (!event || (line.printed && is_recorded_id(event_certificate_number(event->event)))) continue;
-    auto written = journal.record_envelope(line.number, ImportStep::kEvent, event->entry.envelope);
+    auto written = journal.record_envelope(line.number, ImportStep::kEvent, event->entry.envelope, event->entry.seed);
     if (written) written = journal.record_verdict(line.number, ImportStep::kEvent, *event->entry.verdict);
     TRY(written);
     ++carried_over.events;

@@ -4,11 +4,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "cli/import/import_file.h"
 #include "cli/import/journal.h"
+#include "cli/import/review_texts.h"
 #include "proto/base/error.h"
 #include "proto/digest.h"
 
@@ -24,11 +26,13 @@ struct CarriedOver {
 /// Marks a line as accepted in `journal` if the same party's event was accepted from an earlier version of the file. A
 /// file counts as an earlier version if it has the same name, or if most of its accepted events are also in this file.
 /// Each accepted event matches at most one line. Skips lines that `journal` already has and lines that expect a
-/// refusal.
+/// refusal. On a network with confidential values, pass `reviews`. Events are then compared by the prices that the
+/// journals' seeds open, and by the saved texts of reviews.
 ///
 /// Fails with BAD_REQUEST if a journal is corrupt, or with STORE_IO. REQUIRES: complete_lines() was called on the file,
 /// and assign_ids() was not.
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
-                                        const std::string& default_actor, const Digest& chain_id);
+                                        const std::string& default_actor, const Digest& chain_id,
+                                        const std::optional<ReviewTexts>& reviews = {});
 
 }  // namespace kimberlite::cli

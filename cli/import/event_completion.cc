@@ -20,6 +20,12 @@ namespace {
 
 constexpr std::string_view kCertificates = "certificate/";
 constexpr std::string_view kRecordings = "recordings/";
+constexpr std::string_view kViewingKeyRecords = "viewing-key/";
+
+bool can_have_prices(const v1::Event& event) {
+  const EventKind* kind = event_kind_named(event_name(event));
+  return kind != nullptr && !kind->price_fields.empty();
+}
 
 }  // namespace
 
@@ -36,9 +42,10 @@ Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_
                                 .recorded_day = written,
                                 .party = is_offline_ ? std::string() : signer.party};
   ledger_time_ = ledger_time;
-  return read(signer.party, [&](const StateReader& state) {
+  const auto fill_in = [&](const StateReader& state) {
     return guidance::complete(state, ledger_time, office, event, typed).event;
-  });
+  };
+  return read(signer.party, fill_in, can_have_prices(event));
 }
 
 std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer& signer, const v1::Event& event) {
@@ -50,8 +57,8 @@ std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer
     });
   };
   const auto signing = is_offline_ ? std::nullopt : std::optional(guidance::SigningParty{signer.party, ledger_time_});
-  auto warnings = read(
-      signer.party, [&](const StateReader& state) { return guidance::warnings_about(state, event, usual, signing); });
+  const auto warn = [&](const StateReader& state) { return guidance::warnings_about(state, event, usual, signing); };
+  auto warnings = read(signer.party, warn, can_have_prices(event));
   return warnings ? *std::move(warnings) : std::vector<guidance::EventWarning>();
 }
 
@@ -65,13 +72,17 @@ Result<std::uint32_t> EventCompletion::rules_version(const std::string& party) {
 }
 
 Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& party, const std::string& number) {
-  TRY_ASSIGN(const auto ids,
-             read(party, [&](const StateReader& state) { return guidance::resolve_number(state, number, party); }));
+  return find_certificate(party, number, true);
+}
+
+Result<v1::CertificateRecord> EventCompletion::find_certificate(const std::string& party, const std::string& number,
+                                                                bool reveals) {
+  const auto resolve = [&](const StateReader& state) { return guidance::resolve_number(state, number, party); };
+  TRY_ASSIGN(const auto ids, read(party, resolve, false));
   if (ids.size() > 1)
     return fail(Reason::UNKNOWN_CERTIFICATE, "number", guidance::ambiguous_number_message(number, ids));
-  TRY_ASSIGN(const auto value, read(party, [&](const StateReader& state) {
-               return state.get(std::string(kCertificates) + ids.front());
-             }));
+  const auto get = [&](const StateReader& state) { return state.get(std::string(kCertificates) + ids.front()); };
+  TRY_ASSIGN(const auto value, read(party, get, reveals));
   if (!value) TRY(backend_.check_records_current());
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value))
@@ -86,14 +97,19 @@ Result<bool> EventCompletion::signs_for_other_side(const std::string& party, con
   if (!(is_importers || event_name(event) == "tech.close") || party.empty() || !is_certificate_id(number)) return false;
   TRY_ASSIGN(const auto version, rules_version(party));
   if (!has_feature(version, RulesFeature::kUnconnectedParticipants)) return false;
-  const auto record = certificate(party, number);
+  const auto record = find_certificate(party, number, false);
   if (record) return (is_importers ? record->exporter() : record->importer()) == party;
   if (record.error().reason == Reason::UNKNOWN_CERTIFICATE) return false;
   return std::unexpected(record.error());
 }
 
 Result<bool> EventCompletion::is_on_ledger(const std::string& party, const v1::Event& event) {
-  return read(party, [&](const StateReader& state) { return guidance::is_on_ledger(state, event, party); });
+  const auto compare = [&](const StateReader& state) { return guidance::is_on_ledger(state, event, party); };
+  return read(party, compare, can_have_prices(event));
+}
+
+Result<std::optional<std::string>> EventCompletion::stored_record(const std::string& party, const std::string& key) {
+  return read(party, [&](const StateReader& state) { return state.get(key); }, false);
 }
 
 void EventCompletion::note_accepted(const v1::Event& event) {
@@ -111,6 +127,7 @@ void EventCompletion::invalidate_certificates() {
   invalidated_at_ = std::chrono::steady_clock::now();
   state_.invalidate(kCertificates);
   state_.invalidate(kRecordings);
+  state_.invalidate(kViewingKeyRecords);
 }
 
 }  // namespace kimberlite::cli

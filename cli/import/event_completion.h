@@ -8,7 +8,9 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 #include "cli/home/wallet.h"
@@ -19,6 +21,7 @@
 #include "node/guidance/warnings.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
+#include "proto/confidential/prices.h"
 
 namespace kimberlite::cli {
 
@@ -35,6 +38,8 @@ class EventCompletion {
   /// Makes complete() leave printed numbers and origins as they were typed, so that an event that states all its fields
   /// can be signed while no node responds.
   void assume_offline() { is_offline_ = true; }
+  /// Makes all later reads return certificates with the prices that `open` reveals. The other prices are 0.
+  void reveal_with(ValueOpener open) { open_ = std::move(open); }
 
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
@@ -58,9 +63,15 @@ class EventCompletion {
   /// Returns whether the ledger already reflects the event (`guidance::is_on_ledger`). Fails with the errors of the
   /// nodes.
   Result<bool> is_on_ledger(const std::string& party, const v1::Event& event);
+  /// Returns a record as the ledger stores it, without revealed prices. Fails with the errors of the nodes.
+  Result<std::optional<std::string>> stored_record(const std::string& party, const std::string& key);
+  /// Returns the party for which the current or latest read was made.
+  [[nodiscard]] const std::string& reading_party() const { return party_; }
   /// Drops the cached records that an accepted event may have changed.
   void note_accepted(const v1::Event& event);
-  /// Drops all cached certificates, because other clients may have changed them.
+  /// Drops the cached records whose keys start with `prefix`.
+  void invalidate(std::string_view prefix) { state_.invalidate(prefix); }
+  /// Drops all cached certificates and viewing keys, because other clients may have changed them.
   void invalidate_certificates();
   /// Returns the result of the callback `use(const StateReader&)`, which reads through the node of `party`. Fails with
   /// the errors of the nodes.
@@ -70,18 +81,23 @@ class EventCompletion {
   }
 
  private:
+  /// Opening a value may take a request to a node, so callers that need no price pass `reveals` as false.
   template <typename Read>
-  auto read(const std::string& party, const Read& read) {
+  auto read(const std::string& party, const Read& read, bool reveals = true) {
     if (std::chrono::steady_clock::now() - invalidated_at_ > kCertificateCacheLifetime) invalidate_certificates();
     party_ = party;
-    return state_.read(read);
+    if (!open_ || !reveals) return state_.read(read);
+    return state_.read([&](const StateReader& state) { return read(RevealedState(state, open_)); });
   }
+  Result<v1::CertificateRecord> find_certificate(const std::string& party, const std::string& number, bool reveals);
+
   const LedgerBackend& backend_;
   std::string party_;                                          ///< the party whose node serves the current read
   std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the certificate cache was last cleared
   TimeMs ledger_time_ = {};                                    ///< the time at which the latest event was completed
   bool is_offline_ = false;
   RemoteState state_;
+  ValueOpener open_;  ///< empty on a network with plaintext values
   UsualFiguresLookup usual_of_;
   /// cache of each exporter's typical weight and price
   std::map<std::string, std::optional<tables::UsualFigures>> usual_;

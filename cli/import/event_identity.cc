@@ -12,6 +12,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/empty_field.h"
 #include "proto/base/formats.h"
+#include "proto/confidential/prices.h"
 #include "proto/event.h"
 #include "proto/strict.h"
 
@@ -113,6 +114,15 @@ v1::Event without_defaults(const v1::Event& event) {
                                 [](const auto&) { return true; });
 }
 
+v1::Event without_prices(const v1::Event& event) {
+  const auto content = open_event(event);
+  if (!content) return event;
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  clear_prices(*content->kind, *message);
+  return make_event(*message);
+}
+
 bool matches_line(const v1::Event& accepted, const v1::Event& line) {
   const auto line_content = open_event(line);
   if (!line_content) return false;
@@ -130,14 +140,15 @@ bool matches_line(const v1::Event& accepted, const v1::Event& line) {
          serialize_canonical(clear_defaulted_fields(written, is_left_out)) == serialize_canonical(line);
 }
 
-void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version) {
+void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version, bool hides_prices) {
   std::map<Digest, std::uint64_t> occurrences;  // number of lines so far with each identity
   for (registers::ImportLine& line : file.lines) {
     if (!line.event || line.fault) continue;
     const auto content = open_event(*line.event);
     const auto* field = content ? optional_id(*content) : nullptr;
     if (field == nullptr || field_option(*field).since() > rules_version || !id_of(*line.event).empty()) continue;
-    const Digest same = event_identity(line.actor.empty() ? default_actor : line.actor, *line.event);
+    const Digest same = event_identity(line.actor.empty() ? default_actor : line.actor,
+                                       hides_prices ? without_prices(*line.event) : *line.event);
     const Digest own = sha256(same.view(), std::to_string(++occurrences[same]));
     *line.event = with_id(*line.event, std::string(kIdPrefix) + own.hex().substr(0, kIdDigits));
   }

@@ -43,11 +43,13 @@ json::object ImportCheck::to_json() const {
                                 {"field", fault.field},
                                 {"message", fault.message}});
   }
-  return {{"can_be_sent", can_be_sent},
-          {"left_out", left_out},
-          {"other_times", time_mismatches},
-          {"faults", std::move(list)},
-          {"doubts", line_warnings_to_json(lines_with_warnings)}};
+  json::object result{{"can_be_sent", can_be_sent},
+                      {"left_out", left_out},
+                      {"other_times", time_mismatches},
+                      {"faults", std::move(list)},
+                      {"doubts", line_warnings_to_json(lines_with_warnings)}};
+  if (confidential) confidential->add_to(result);
+  return result;
 }
 
 void ImportCheck::print(std::ostream& out) const {
@@ -58,6 +60,7 @@ void ImportCheck::print(std::ostream& out) const {
            "folder\n";
   }
   if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);
+  if (confidential) confidential->print_unchecked(out);
   print_line_warnings(lines_with_warnings, out);
   if (faults.empty()) return;
   if (!lines_with_warnings.empty()) out << "\nRows that cannot be sent:\n";
@@ -72,7 +75,8 @@ ImportCheck summarize_dry_run(ImportReport report) {
                     .left_out = report.left_out,
                     .time_mismatches = report.time_mismatches,
                     .faults = std::move(report.differing),
-                    .lines_with_warnings = std::move(report.lines_with_warnings)};
+                    .lines_with_warnings = std::move(report.lines_with_warnings),
+                    .confidential = std::move(report.confidential)};
   for (LineResult& fault : check.faults) {
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
       fault.reason = reason_name(Reason::BAD_REQUEST);

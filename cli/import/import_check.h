@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 #include <cstdint>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <vector>
@@ -20,6 +21,7 @@ struct ImportCheck {
   std::uint64_t time_mismatches = 0;  ///< see ImportReport::time_mismatches
   std::vector<LineResult> faults;
   std::vector<LineResult> lines_with_warnings;  ///< valid lines with unusual values
+  std::optional<ConfidentialCounts> confidential = {};
 
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;

@@ -30,13 +30,18 @@ class PlaceholderLedger : public StateReader {
 
 std::optional<Error> shape_fault(const registers::ImportLine& line, const std::string& default_actor) {
   if (line.fault || !line.event) return line.fault;
+  return shape_fault(
+      guidance::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.filled_fields).event,
+      line.actor.empty() ? default_actor : line.actor);
+}
+
+std::optional<Error> shape_fault(const v1::Event& event, const std::string& party) {
   v1::Envelope envelope;
   envelope.set_chain_id(std::string(Digest::kSize, '\0'));
-  envelope.set_participant(line.actor.empty() ? default_actor : line.actor);
+  envelope.set_participant(party);
   envelope.set_not_after_ms(1);
   envelope.set_nonce(std::string(kNonceBytes, '\0'));
-  *envelope.add_events() =
-      guidance::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.filled_fields).event;
+  *envelope.add_events() = event;
   if (auto shape = check_envelope_shape(envelope); !shape) return shape.error();
   return std::nullopt;
 }

@@ -14,5 +14,7 @@ using registers::ImportFile;
 /// Validates the line's event as a node would, without sending it: number formats, text lengths and required fields.
 /// Returns the error, if any. `default_actor` is the party for a line without one.
 std::optional<Error> shape_fault(const registers::ImportLine& line, const std::string& default_actor);
+/// Returns the error that a node reports if the completed event is malformed.
+std::optional<Error> shape_fault(const v1::Event& event, const std::string& party);
 
 }  // namespace kimberlite::cli

@@ -101,7 +101,24 @@ std::string time_mismatch_notice(std::uint64_t lines) {
          "`kimberlite network create --clock replay --begin DATE`.\n";
 }
 
+void ConfidentialCounts::add_to(json::object& report) const {
+  report["dropped_prices"] = counts_to_json(dropped_prices);
+  report["prices_not_compared"] = unchecked_prices;
+  report["viewing_keys"] = viewing_keys;
+  report["review_texts_held_back"] = hidden_texts;
+  report["review_texts_added"] = disclosed_texts;
+}
+
+void ConfidentialCounts::print_unchecked(std::ostream& out) const {
+  if (unchecked_prices == 0) return;
+  out << "\nThe price in " << format_count(unchecked_prices) << (unchecked_prices == 1 ? " row" : " rows")
+      << " was not compared with the ledger, because the value there cannot be decrypted here.\nThe other fields "
+         "agree. To compare prices, import again when your government's node responds, or add --viewing-keys.\n";
+}
+
 void ImportReport::add(LineResult result) {
+  if (confidential && result.is_price_unchecked && result.outcome == LineOutcome::kAccepted)
+    ++confidential->unchecked_prices;
   resumed += result.resumed ? 1 : 0;
   on_ledger += result.on_ledger ? 1 : 0;
   ++lines;
@@ -146,25 +163,27 @@ json::object ImportReport::to_json() const {
                                 {"got", outcome_text(result)},
                                 {"message", result.text()}});
   }
-  return {{"finished", finished},
-          {"accepted", accepted},
-          {"refused", refused},
-          {"in_genesis", in_genesis},
-          {"resumed", resumed},
-          {"on_ledger", on_ledger},
-          {"acknowledgements", acknowledgements},
-          {"recorded", recorded},
-          {"held", held},
-          {"clock_advances", clock_advances},
-          {"other_times", time_mismatches},
-          {"detours", failovers},
-          {"lines", lines},
-          {"left_out", left_out},
-          {"not_understood", counts_to_json(not_understood)},
-          {"without_key", counts_to_json(without_key)},
-          {"differing", std::move(list)},
-          {"doubts", line_warnings_to_json(lines_with_warnings)},
-          {"seconds", seconds}};
+  json::object report{{"finished", finished},
+                      {"accepted", accepted},
+                      {"refused", refused},
+                      {"in_genesis", in_genesis},
+                      {"resumed", resumed},
+                      {"on_ledger", on_ledger},
+                      {"acknowledgements", acknowledgements},
+                      {"recorded", recorded},
+                      {"held", held},
+                      {"clock_advances", clock_advances},
+                      {"other_times", time_mismatches},
+                      {"detours", failovers},
+                      {"lines", lines},
+                      {"left_out", left_out},
+                      {"not_understood", counts_to_json(not_understood)},
+                      {"without_key", counts_to_json(without_key)},
+                      {"differing", std::move(list)},
+                      {"doubts", line_warnings_to_json(lines_with_warnings)},
+                      {"seconds", seconds}};
+  if (confidential) confidential->add_to(report);
+  return report;
 }
 
 void ImportReport::print(std::ostream& out) const {
@@ -178,6 +197,11 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("rows already in the genesis document", count(in_genesis));
   fields.add("rows already sent by an earlier run", count(resumed));
   fields.add("importer acknowledgements added", count(acknowledgements));
+  if (confidential) {
+    fields.add("viewing keys registered", count(confidential->viewing_keys));
+    fields.add("review texts sent as digests", count(confidential->hidden_texts));
+    fields.add("review texts added after publication", count(confidential->disclosed_texts));
+  }
   fields.add("clock advances", count(clock_advances));
   fields.add("submitted through another node", count(failovers));
   for (const auto& [action, number] : not_understood)
@@ -192,6 +216,7 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("time", tenths(seconds) + " s");
   fields.print(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);
+  if (confidential) confidential->print_unchecked(out);
   print_failed_lines(differing, has_expectations, out);
   print_line_warnings(lines_with_warnings, out);
   if (!finished) out << "\nThe import did not finish. Run the same command again to submit only the remaining rows.\n";

@@ -33,6 +33,7 @@ struct LineResult {
   std::string expected;    ///< "accepted", "refused" or "refused REASON"
   bool differs = false;    ///< whether the outcome differs from `expected`
   std::vector<guidance::EventWarning> warnings;
+  bool is_price_unchecked = false;  ///< whether its price could not be compared with the encrypted one on the ledger
 
   /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message; }
@@ -45,6 +46,20 @@ void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std
 
 /// Returns a notice for the user that the ledger did not record the time stated in some lines. `lines` is their number.
 std::string time_mismatch_notice(std::uint64_t lines);
+
+/// The counts that exist only on a network with confidential values.
+struct ConfidentialCounts {
+  /// number of lines with a price that stays off the ledger because their event cannot carry it, by event name
+  std::map<std::string, std::uint64_t> dropped_prices = {};
+  std::uint64_t unchecked_prices{};  ///< accepted lines whose price could not be compared with the ledger
+  std::uint64_t viewing_keys{};      ///< first viewing keys that the import registered for new participants
+  std::uint64_t hidden_texts{};      ///< findings, dissents and comments of which it submitted only a digest
+  std::uint64_t disclosed_texts{};   ///< dissents and comments that it added after their report was published
+
+  void add_to(boost::json::object& report) const;
+  /// Prints a notice if some prices were not compared.
+  void print_unchecked(std::ostream& out) const;
+};
 
 struct ImportReport {
   std::uint64_t accepted{};
@@ -65,6 +80,7 @@ struct ImportReport {
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
   std::vector<LineResult> lines_with_warnings;  ///< accepted lines with unusual values
+  std::optional<ConfidentialCounts> confidential;
   std::uint64_t lines{};
   double seconds{};
   bool has_expectations = false;  ///< whether the file states expected outcomes; print() mentions them only then

@@ -66,7 +66,9 @@ bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
 /// Returns whether the trader has reported the event's figures, now or before a correction.
 bool has_acknowledged(const v1::CertificateRecord& certificate, const v1::ReceiptAcknowledge& event) {
   const auto is_same = [&](const v1::Acknowledgement& given) {
-    return given.weight_centicarats() == event.weight_centicarats() && given.value_cents() == event.value_cents() &&
+    // An acknowledgement has no dollars if the certificate's value is confidential.
+    return given.weight_centicarats() == event.weight_centicarats() &&
+           (certificate.has_declared_value() || given.value_cents() == event.value_cents()) &&
            given.parcels() == event.parcels() && given.seals_intact() == event.seals_intact();
   };
   return is_same(certificate.acknowledgement()) || std::ranges::any_of(certificate.earlier_acknowledgements(), is_same);
@@ -98,7 +100,12 @@ std::string Importer::nonce(std::uint64_t line, std::string_view step) const {
 }
 
 ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint64_t)>& progress) {
-  file_ = file.digest;
+  // A nonce that derives from the file would confirm a guess at the prices in it.
+  file_ = options_.confidential ? sha256(random_nonce()) : file.digest;
+  if (options_.confidential) {
+    confidential_.emplace(*options_.confidential, genesis_.chain_id, completion_, journal_);
+    report_.confidential = ConfidentialCounts{count_dropped_prices(file, options_.first_line, options_.last_line)};
+  }
   recorded_ = RecordedLines(file);
   has_declared_weight_ = file.reading && file.reading->map.has_key("declared_carats");
   report_.has_expectations = file.has_expectations;
@@ -118,6 +125,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     if (in_flight_.empty()) continue;
     for (SubmitResult& submitted : backend_.wait_for_results()) stop_at_error(handle_result(std::move(submitted)));
   } while (!in_flight_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
+  if (!stopped_by_) stop_at_error(submit_follow_ups());
   report_refused_lines();
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);
@@ -177,6 +185,7 @@ void Importer::report_line(const registers::ImportLine& line, LineResult result)
 Result<void> Importer::start_ready_lines(ImportFile& file) {
   const std::size_t in_flight_max = options_.pace > 0 ? 1 : kInFlightMax;
   for (auto next = order_.next(); next && in_flight_.size() < in_flight_max; next = order_.next()) {
+    TRY(submit_follow_ups());
     registers::ImportLine& line = file.lines[*next];
     if (moves_clock(line) && !in_flight_.empty()) return {};  // In-flight lines must finish before the clock moves.
     order_.begin(*next);
@@ -236,6 +245,7 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
   }
   TRY_ASSIGN(result.on_ledger, claim_recording(active));
   if (result.on_ledger) {
+    result.is_price_unchecked = confidential_ && confidential_->is_price_unknown(result.party, *line.event);
     finish_line(active, Verdict());
     return {};
   }
@@ -288,6 +298,13 @@ Result<void> Importer::start_event(ActiveLine active) {
   TRY_ASSIGN(auto event, completion_.complete(signer, ledger_now(), *line.event, *line.filled_fields, written));
   TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
   if (is_skipped) return {};
+  if (confidential_ && line.expect != "refused" && journal_.find(line.number, ImportStep::kEvent) == nullptr) {
+    TRY_ASSIGN(result.on_ledger, confidential_->repeats_correction(result.party, event));
+    if (result.on_ledger) {
+      finish_line(active, Verdict());
+      return {};
+    }
+  }
   std::ranges::move(completion_.warnings_about(signer, event), std::back_inserter(result.warnings));
   TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());
@@ -337,12 +354,50 @@ Result<void> Importer::sign(ActiveLine active) {
 
 Result<void> Importer::sign_new_envelope(ActiveLine active, const std::string& refused) {
   const std::string name(step_name(active.current.step));
+  const v1::Event& plaintext = active.current.event;
+  std::optional<guidance::Encrypted> hidden;
+  if (confidential_) {
+    TRY_ASSIGN(auto prepared, confidential_->prepare(active.current.signer, ledger_now(), plaintext));
+    if (!prepared) return refuse_unsigned(std::move(active), prepared.error());
+    hidden = *std::move(prepared);
+    active.result.is_price_unchecked = plaintext.has_certificate_replace() && !hidden->dropped_field.empty();
+    if (concerns_review_text(plaintext) && !concerns_review_text(hidden->event)) ++report_.confidential->hidden_texts;
+  }
   SignedBytes envelope =
-      sign_event(genesis_.chain_id, active.current.signer, active.current.event,
+      sign_event(genesis_.chain_id, active.current.signer, hidden ? hidden->event : plaintext,
                  TimeMs{ledger_now().value + kNotAfterMs}, nonce(active.line->number, name + refused));
-  TRY(journal_.record_envelope(active.line->number, active.current.step, envelope.bytes));
+  TRY(journal_.record_envelope(active.line->number, active.current.step, envelope.bytes, hidden ? hidden->seed : ""));
   active.signed_before = active.refused_before = false;
   queue_envelope(std::move(envelope), std::move(active));
+  return {};
+}
+
+Result<void> Importer::refuse_unsigned(ActiveLine active, const Error& error) {
+  TRY(backend_.check_records_current());
+  Verdict verdict;
+  verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
+  TRY(journal_.record_verdict(active.line->number, active.current.step, verdict));
+  return continue_line(std::move(active), verdict);
+}
+
+Result<void> Importer::submit_follow_ups() {
+  if (!confidential_) return {};
+  TRY_ASSIGN(const auto follow_ups, confidential_->follow_ups(wallet_, ledger_now()));
+  for (const PartyEvent& next : follow_ups) {
+    const auto signer = choice_.choose(next.party, next.event);
+    TRY(check_no_pin_rejected());
+    std::string failure = signer ? "" : signer.error().to_string();
+    if (signer) {
+      const TimeMs not_after{ledger_now().value + kNotAfterMs};
+      const SignedBytes envelope = sign_event(genesis_.chain_id, *signer, next.event, not_after, random_nonce());
+      TRY_ASSIGN(const auto verdict, backend_.submit(envelope, next.party));
+      if (verdict.refusal) failure = verdict.refusal->message;
+    }
+    completion_.note_accepted(next.event);
+    ConfidentialCounts& counts = *report_.confidential;
+    if (failure.empty()) ++(next.event.other().Is<v1::KeyViewing>() ? counts.viewing_keys : counts.disclosed_texts);
+    if (!failure.empty() && options_.on_failed_follow_up) options_.on_failed_follow_up(next, failure);
+  }
   return {};
 }
 
@@ -418,7 +473,8 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
     if (active.has_recorded) result.message.insert(0, "the certificate is recorded, but its receipt was refused: ");
     if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_assigned_id(event))
       result.message += std::string(result.message.ends_with('.') ? "" : ".") +
-                        " An identical row was imported before. If this row is a separate event, give it a new id in "
+                        (confidential_ ? " A row that is identical, apart from its price," : " An identical row") +
+                        " was imported before. If this row is a separate event, give it a new id in "
                         "the column \"id\".";
   } else {
     accepted_.insert(duplicate_key(result));
@@ -434,6 +490,7 @@ void Importer::release_line(const ActiveLine& active) {
 
 void Importer::finish_line(ActiveLine& active) {
   release_line(active);
+  if (confidential_ && active.line->expect != "refused") confidential_->note_finished(*active.line->event);
   if (active.result.outcome == LineOutcome::kRefused && active.line->expect != "refused") {
     refused_.emplace_back(active.line, std::move(active.result));
     return;
@@ -456,6 +513,7 @@ void Importer::report_refused_lines() {
     if (result.on_ledger) {
       result.outcome = LineOutcome::kAccepted;
       result.warnings.clear();
+      result.is_price_unchecked = confidential_ && confidential_->is_price_unknown(result.party, *line->event);
     }
     report_line(*line, std::move(result));
   }
@@ -508,7 +566,7 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
   auto& receipt = *acknowledgement.mutable_receipt_acknowledge();
   receipt.set_number(confirm.number());
   receipt.set_weight_centicarats(confirm.weight_centicarats());
-  receipt.set_value_cents(confirm.value_cents());
+  if (!confidential_) receipt.set_value_cents(confirm.value_cents());
   receipt.set_parcels(confirm.parcels());
   receipt.set_seals_intact(true);
   return Submission{ImportStep::kAcknowledgement, *trader, std::move(acknowledgement)};

@@ -4,7 +4,8 @@
 // On a replay network, whose time is simulated, the importer first advances the clock to each line's time. Before a
 // receipt confirmation, it submits the importing trader's acknowledgement if the receipt policy requires one. It
 // corrects an acknowledgement only for a line that has new figures and expects to be accepted. A row of a register of
-// imports first records its printed certificate if the exporter does not use the ledger. Not thread-safe.
+// imports first records its printed certificate if the exporter does not use the ledger. confidential_import.h has the
+// further steps for a network with confidential values. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -19,6 +20,7 @@
 #include <vector>
 
 #include "cli/home/signer_choice.h"
+#include "cli/import/confidential_import.h"
 #include "cli/import/event_completion.h"
 #include "cli/import/import_file.h"
 #include "cli/import/import_report.h"
@@ -45,6 +47,9 @@ struct ImportOptions {
   std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Fetch&)> on_filled_digest = {};
   /// Optional. Called before sending a line that changes the validator set.
   std::function<void(std::uint64_t line, const ValidatorChange&)> on_validator_change = {};
+  /// Optional. Called if an event that the import added on its own is refused, or has no signing key.
+  std::function<void(const PartyEvent&, const std::string& cause)> on_failed_follow_up = {};
+  std::optional<ConfidentialOptions> confidential = {};  ///< required on a network with confidential values
 };
 
 class Importer {
@@ -101,6 +106,10 @@ class Importer {
   Result<void> sign(ActiveLine active);
   /// Signs and queues a new envelope. `refused` is the id of the refused envelope that it replaces, or empty.
   Result<void> sign_new_envelope(ActiveLine active, const std::string& refused = {});
+  /// Continues with a refusal that was found before signing, and records it like a node's.
+  Result<void> refuse_unsigned(ActiveLine active, const Error& error);
+  /// Submits the events of ConfidentialImport::follow_ups(), and waits for their verdicts.
+  Result<void> submit_follow_ups();
   /// Flushes the journal and then sends the queued envelopes, so that no envelope is sent without being recorded.
   Result<void> send_signed();
   Result<void> handle_result(SubmitResult submitted);
@@ -140,6 +149,7 @@ class Importer {
   ImportOptions options_;
   Digest file_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+  std::optional<ConfidentialImport> confidential_;
   LineOrder order_;
   RecordedLines recorded_;
   bool has_declared_weight_ = false;  ///< whether the register has a column for the printed weight

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,7 +13,6 @@
 #include <sstream>
 
 #include "cli/home/files.h"
-#include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/text/message_json.h"
 
@@ -69,6 +69,15 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
 std::string_view step_name(ImportStep step) {
   if (step == ImportStep::kRecord) return "record";
   return step == ImportStep::kEvent ? "event" : "acknowledgement";
+}
+
+std::optional<v1::Envelope> ImportJournal::Entry::payload() const {
+  v1::SignedEnvelope signed_envelope;
+  v1::Envelope content;
+  if (!signed_envelope.ParseFromString(envelope) || !content.ParseFromString(signed_envelope.payload()) ||
+      content.events_size() != 1)
+    return std::nullopt;
+  return content;
 }
 
 std::filesystem::path ImportJournal::path_of(const std::filesystem::path& folder, const std::string& file_name,
@@ -188,7 +197,7 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
   const ImportStep step = step_named(text_at(record, "step"));
   Entry& entry = entries[{number_at(record, "line"), step}];
   if (const auto envelope = from_base64(text_at(record, "envelope")); envelope && !envelope->empty())
-    entry = {*envelope, {}};
+    entry = {*envelope, {}, from_hex(text_at(record, "seed")).value_or("")};
   if (record.contains("outcome")) entry.verdict = verdict_of(record, entry.envelope);
   return {};
 }
@@ -235,21 +244,27 @@ void ImportJournal::evict(std::uint64_t line) {
 
 void ImportJournal::evict_if_signed_by_other(std::uint64_t line, const std::string& party) {
   const auto is_others = [&](const Entries::value_type& entry) {
-    v1::SignedEnvelope signed_envelope;
-    v1::Envelope envelope;
-    return signed_envelope.ParseFromString(entry.second.envelope) &&
-           envelope.ParseFromString(signed_envelope.payload()) && envelope.participant() != party;
+    const auto envelope = entry.second.payload();
+    return envelope && envelope->participant() != party;
   };
   if (std::any_of(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line + 1, ImportStep{}}),
                   is_others))
     evict(line);
 }
 
-Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope) {
-  entries_[{line, step}] = {envelope, {}};
+Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope,
+                                            const std::string& seed) {
+  entries_[{line, step}] = {envelope, {}, seed};
   if (!writable_) return {};
-  return append(
-      json::serialize(json::object{{"line", line}, {"step", step_name(step)}, {"envelope", to_base64(envelope)}}));
+  json::object record{{"line", line}, {"step", step_name(step)}, {"envelope", to_base64(envelope)}};
+  if (!seed.empty()) record["seed"] = to_hex(seed);
+  return append(json::serialize(record));
+}
+
+Result<void> ImportJournal::make_private() {
+  if (!writable_ || ::fchmod(*lock_, kSecretMode) == 0) return {};
+  return fail(Reason::STORE_IO, path_.string(),
+              std::string("cannot restrict access to the import journal: ") + std::strerror(errno));
 }
 
 Result<void> ImportJournal::record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict) {

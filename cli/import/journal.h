@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "cli/nodes/submitter.h"
+#include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/error.h"
 #include "proto/digest.h"
 
@@ -32,7 +33,12 @@ class ImportJournal {
   struct Entry {
     std::string envelope;            ///< serialized SignedEnvelope
     std::optional<Verdict> verdict;  ///< nullopt until the verdict is known
+    std::string seed = {};           ///< opens the encrypted value in the envelope; empty if there is none
+
+    /// Returns the signed content of the envelope, or nullopt unless it has exactly one event.
+    [[nodiscard]] std::optional<v1::Envelope> payload() const;
   };
+  using Entries = std::map<std::pair<std::uint64_t, ImportStep>, Entry>;  ///< by line number and step
 
   /// Opens or creates the journal and locks it exclusively. Fails with BAD_REQUEST if it is corrupt, locked by another
   /// process, or belongs to another file or network. Other failures are STORE_IO.
@@ -57,8 +63,13 @@ class ImportJournal {
 
   /// Returns the entry for a line's step, or nullptr if there is none.
   [[nodiscard]] const Entry* find(std::uint64_t line, ImportStep step) const;
-  /// Records a new envelope for the step, and clears the verdict on any earlier envelope.
-  Result<void> record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope);
+  [[nodiscard]] const Entries& entries() const { return entries_; }
+  /// Records a new envelope for the step, and clears the verdict on any earlier envelope. `seed` is the seed of its
+  /// encrypted value, if any.
+  Result<void> record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope,
+                               const std::string& seed = {});
+  /// Lets only the file's owner read it. Call it before recording a seed. Fails with STORE_IO.
+  Result<void> make_private();
   Result<void> record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict);
   /// Flushes all records to the operating system, so that they survive a crash of this process. Fails with STORE_IO.
   Result<void> flush();
@@ -69,7 +80,6 @@ class ImportJournal {
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
  private:
-  using Entries = std::map<std::pair<std::uint64_t, ImportStep>, Entry>;
   explicit ImportJournal(std::filesystem::path path) : path_(std::move(path)) {}
   static Result<void> read_record(std::string_view row, const std::filesystem::path& path, Entries& entries);
   Result<void> lock();

@@ -22,7 +22,11 @@ constexpr std::array<std::string_view, 7> kUncomparedFields{"number",          "
                                                             "duplicate_cause", "origins", "unknown_origin"};
 
 template <typename Event>
-std::string first_difference(const Event& event, const v1::CertificateRecord& record) {
+std::string first_difference(Event event, const v1::CertificateRecord& record) {
+  if (record.has_declared_value() && record.value_cents() == 0) {
+    event.clear_value_cents();
+    for (v1::HsLine& line : *event.mutable_hs_lines()) line.clear_value_cents();
+  }
   const boost::json::object kept = message_to_json(record);
   for (const auto& [name, value] : message_to_json(event)) {
     if (std::ranges::count(kUncomparedFields, std::string_view(name)) > 0) continue;

@@ -26,7 +26,7 @@ namespace cli {
 bool changes_recording(const v1::Event& event);
 
 /// Returns the JSON name of the first field in which the record differs from the event, or "" if they agree. Optional
-/// fields that the event omits are not compared.
+/// fields that the event omits are not compared, nor is a confidential value that was not revealed.
 std::string differing_field(const v1::CertificateRecordPrinted& event, const v1::CertificateRecord& record);
 
 class RecordedLines {

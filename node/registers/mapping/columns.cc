@@ -29,6 +29,7 @@ std::set<std::string> known_keys(std::uint32_t rules_version) {
 }  // namespace
 
 bool can_be_column(const google::protobuf::FieldDescriptor& field, std::uint32_t rules_version) {
+  if (!is_typed_by_users(field)) return false;
   // Released programs read the fields that are older than the dates of shipment and receipt under every version.
   const std::uint32_t since = field_option(field).since();
   return since <= rules_version || !has_feature(since, RulesFeature::kShipAndReceiptDays);

@@ -1,0 +1,243 @@
+#include "cli/import/confidential_import.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <thread>
+#include <utility>
+
+#include "cli/home/viewing_keys.h"
+#include "cli/import/admission_keys.h"
+#include "cli/import/line_order.h"
+#include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/recording.pb.h"
+#include "node/ledger/state_key.h"
+#include "proto/confidential/prices.h"
+#include "proto/event.h"
+
+namespace kimberlite::cli {
+namespace {
+
+using guidance::Encrypted;
+
+/// How often a proof is requested again if it differs from the unproven record. The delay grows with each attempt.
+constexpr int kProofRetriesMax = 10;
+constexpr std::chrono::milliseconds kProofRetryDelay{40};
+
+bool has_plaintext_price(const v1::Event& event) {
+  const auto content = open_event(event);
+  return content && !find_plaintext_price(*content->kind, *content->message).empty();
+}
+
+/// Returns the commitment of the event's encrypted value, or "".
+std::string commitment_in(const v1::Event& event) {
+  const auto content = open_event(event);
+  const auto* value = content ? encrypted_value_of(*content->kind, *content->message) : nullptr;
+  return value == nullptr ? std::string() : value->commitment();
+}
+
+/// Returns a refusal whose field has its whole path in the envelope, as in a node's refusal.
+Result<Result<Encrypted>> refusal_of(const v1::Event& event, Error error) {
+  error.field = "events[0]." + event_kind_named(event_name(event))->path + "." + error.field;
+  return Result<Result<Encrypted>>(std::in_place, std::unexpected(std::move(error)));
+}
+
+template <typename Record>
+bool is_key_of(const std::string& key) {
+  const RecordKind* kind = record_kind_of_key(key);
+  return kind != nullptr && kind->type == Record::descriptor();
+}
+
+}  // namespace
+
+std::filesystem::path imported_reviews_folder(const std::filesystem::path& home) {
+  return home / "imports" / "reviews";
+}
+
+std::map<std::string, std::uint64_t> count_dropped_prices(const ImportFile& file, std::uint64_t first_line,
+                                                          std::uint64_t last_line) {
+  std::map<std::string, std::uint64_t> counts;
+  for (const registers::ImportLine& line : file.lines) {
+    // A replacement keeps the value of the lost certificate.
+    if (line.number < first_line || line.number > last_line || !line.event || line.fault || line.expect == "refused" ||
+        line.event->has_certificate_replace())
+      continue;
+    const EventKind& kind = *event_kind_named(event_name(*line.event));
+    if (kind.encrypted_value_field == nullptr && has_plaintext_price(*line.event)) ++counts[std::string(kind.name)];
+  }
+  return counts;
+}
+
+ConfidentialImport::ConfidentialImport(ConfidentialOptions options, const Digest& chain_id, EventCompletion& completion,
+                                       const ImportJournal& journal)
+    : options_(std::move(options)),
+      chain_id_(chain_id),
+      completion_(completion),
+      reviews_(imported_reviews_folder(options_.home), options_.saves),
+      seeds_(chain_id) {
+  for (const auto& [step, entry] : journal.entries())
+    if (const auto envelope = entry.seed.empty() ? std::nullopt : entry.payload())
+      seeds_.add_seed(commitment_in(envelope->events(0)), entry.seed);
+  completion_.reveal_with([this](const v1::ConfidentialValue& value) { return open(value); });
+}
+
+std::optional<OpenedValue> ConfidentialImport::open(const v1::ConfidentialValue& value) {
+  const std::string name = value.commitment() + value.amounts() + value.number();
+  if (const auto known = opened_.find(name); known != opened_.end()) return known->second;
+  std::optional<OpenedValue> opened = seeds_.open(value);
+  if (!opened) opened = options_.open(completion_.reading_party(), value);
+  if (opened_.size() >= kImportCacheEntriesMax) opened_.clear();
+  if (opened) opened_.emplace(name, *opened);
+  return opened;
+}
+
+Result<std::optional<std::string>> ConfidentialImport::read_record(const std::string& party, const std::string& key,
+                                                                   bool proves_certificates) {
+  TRY_ASSIGN(auto stated, completion_.stored_record(party, key));
+  const bool decides = is_key_of<v1::ViewingKeyRecord>(key) || is_key_of<v1::ParticipantRecord>(key) ||
+                       is_key_of<v1::ReviewRecord>(key) ||
+                       (proves_certificates && is_key_of<v1::CertificateRecord>(key));
+  if (!decides || !options_.prove) return stated;
+  // The unproven record only shows whether the last proof is still current.
+  if (const auto known = proven_.find(key); known != proven_.end() && known->second == stated) return stated;
+  TRY_ASSIGN(auto proven, options_.prove(key));
+  // Either the cache is out of date, or the proving node has not yet applied a block that another node has.
+  for (int attempt = 0; attempt < kProofRetriesMax && proven != stated; ++attempt) {
+    std::this_thread::sleep_for(attempt * kProofRetryDelay);
+    completion_.invalidate(key);
+    TRY_ASSIGN(stated, completion_.stored_record(party, key));
+    TRY_ASSIGN(proven, options_.prove(key));
+  }
+  if (proven_.size() >= kImportCacheEntriesMax) proven_.clear();
+  proven_[key] = proven;
+  return proven;
+}
+
+Result<Result<Encrypted>> ConfidentialImport::encrypt(const std::string& party, TimeMs ledger_time,
+                                                      const v1::Event& event) {
+  bool has_read_certificate = false;
+  std::string opened_seed;
+  const ValueOpener open_declared = [&](const v1::ConfidentialValue& value) {
+    std::optional<OpenedValue> opened = open(value);
+    if (opened) opened_seed = opened->seed;
+    return opened;
+  };
+  const auto attempt = [&](bool proves_certificates) {
+    RemoteState records([&](const std::string& key) {
+      has_read_certificate = has_read_certificate || is_key_of<v1::CertificateRecord>(key);
+      return read_record(party, key, proves_certificates);
+    });
+    return records.read([&](const StateReader& state) {
+      return guidance::encrypt_prices({state, ledger_time, chain_id_.view(), party, open_declared}, event);
+    });
+  };
+  TRY_ASSIGN(auto encrypted, attempt(false));
+  // A certificate's parties decide who can open a new value. Most receipts repeat the declared value, and need no
+  // proof. The cache may also predate a certificate that another client has just issued.
+  const bool is_new = encrypted && !encrypted->seed.empty() && encrypted->seed != opened_seed;
+  const bool is_missing = !encrypted && encrypted.error().reason == Reason::UNKNOWN_CERTIFICATE;
+  if (has_read_certificate && (is_new || is_missing)) return attempt(true);
+  return Result<Result<Encrypted>>(std::in_place, std::move(encrypted));
+}
+
+Result<Result<Encrypted>> ConfidentialImport::prepare_review(const Signer& signer, TimeMs ledger_time,
+                                                             const v1::Event& event) {
+  RemoteState records([&](const std::string& key) { return read_record(signer.party, key, false); });
+  TRY_ASSIGN(auto prepared, records.read([&](const StateReader& state) {
+    return reviews_.prepare(state, ledger_time, signer, event);
+  }));
+  if (!prepared && prepared.error().reason == Reason::STORE_IO) return std::unexpected(prepared.error());
+  if (!prepared) return refusal_of(event, prepared.error());
+  return Result<Result<Encrypted>>(std::in_place, Encrypted{*std::move(prepared)});
+}
+
+Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, TimeMs ledger_time,
+                                                      const v1::Event& event) {
+  const bool is_review = concerns_review_text(event);
+  // A node cannot check the fields that are removed here.
+  if (auto fault = is_review || has_plaintext_price(event) ? shape_fault(event, signer.party) : std::nullopt)
+    return Result<Result<Encrypted>>(std::in_place, std::unexpected(*std::move(fault)));
+  if (is_review) return prepare_review(signer, ledger_time, event);
+  auto encrypted = encrypt(signer.party, ledger_time, event);
+  if (!encrypted) return encrypted;
+  if (!*encrypted) return refusal_of(event, encrypted->error());
+  const Encrypted& result = **encrypted;
+  if (has_plaintext_price(result.event))
+    return fail(Reason::PROOF_INVALID, "node",
+                "the node denies that this network keeps prices confidential, which contradicts genesis.json, so the "
+                "price was not sent. Choose another node with --node.");
+  if (!result.seed.empty()) seeds_.add_seed(commitment_in(result.event), result.seed);
+  return encrypted;
+}
+
+bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Event& event) {
+  if (!has_plaintext_price(event)) return false;
+  const auto certificate = completion_.certificate(party, event_certificate_number(event));
+  const bool is_receipt = event.has_receipt_confirm() || event.other().Is<v1::ReceiptRecordPrinted>();
+  return certificate && (is_receipt ? certificate->received_value_cents() : certificate->value_cents()) == 0;
+}
+
+Result<bool> ConfidentialImport::repeats_correction(const std::string& party, const v1::Event& event) {
+  if (!event.has_certificate_correct()) return false;
+  const v1::CertificateCorrect& correction = event.certificate_correct();
+  const auto certificate = completion_.certificate(party, correction.number());
+  if (!certificate && certificate.error().reason != Reason::UNKNOWN_CERTIFICATE)
+    return std::unexpected(certificate.error());
+  const auto is_same_line = [](const v1::HsLine& a, const v1::HsLine& b) {
+    return a.code() == b.code() && a.weight_centicarats() == b.weight_centicarats() &&
+           a.value_cents() == b.value_cents();
+  };
+  const auto has_cause = [&](const v1::HistoryLine& line) {
+    return line.event() == event_name(event) && line.cause() == correction.cause();
+  };
+  return certificate && certificate->value_cents() != 0 && certificate->value_cents() == correction.value_cents() &&
+         certificate->weight_centicarats() == correction.weight_centicarats() &&
+         std::ranges::equal(certificate->hs_lines(), correction.hs_lines(), is_same_line) &&
+         std::ranges::any_of(certificate->history(), has_cause);
+}
+
+void ConfidentialImport::note_finished(const v1::Event& event) {
+  // Only lines that are not about a certificate run alone.
+  if (!records_concerned(event).empty()) return;
+  if (std::string code = admitted_by(event); !code.empty()) admitted_.insert(std::move(code));
+  if (v1::ReviewPublish publish; event.other().UnpackTo(&publish)) published_.insert(publish.id());
+  may_have_follow_ups_ = true;
+}
+
+Result<std::vector<PartyEvent>> ConfidentialImport::follow_ups(Wallet& wallet, TimeMs ledger_time) {
+  std::vector<PartyEvent> events;
+  if (!std::exchange(may_have_follow_ups_, false)) return events;
+  TRY(add_viewing_keys(wallet, ledger_time, events));
+  for (const std::string& id : std::exchange(published_, {})) {
+    TRY_ASSIGN(const auto stored,
+               read_record(completion_.reading_party(), ledger::key_of<v1::ReviewRecord>(id), false));
+    if (v1::ReviewRecord review; stored && review.ParseFromString(*stored))
+      std::ranges::move(reviews_.disclosures(review), std::back_inserter(events));
+  }
+  return events;
+}
+
+Result<void> ConfidentialImport::add_viewing_keys(Wallet& wallet, TimeMs ledger_time, std::vector<PartyEvent>& events) {
+  for (const std::string& code : std::exchange(admitted_, {})) {
+    if (!wallet.has_key(code)) continue;
+    TRY_ASSIGN(const auto stored, completion_.stored_record(code, ledger::key_of<v1::ParticipantRecord>(code)));
+    v1::ParticipantRecord participant;
+    // A later line may carry out the motion that proposes the admission.
+    if (!stored || !participant.ParseFromString(*stored) || participant.unconnected() ||
+        participant.admitted_ms() > ledger_time.value) {
+      admitted_.insert(code);
+      continue;
+    }
+    TRY_ASSIGN(const auto registered, completion_.stored_record(code, ledger::key_of<v1::ViewingKeyRecord>(code)));
+    if (registered || !wallet.root(code)) continue;
+    const auto file = home_viewing_key_file(options_.home, code, kFirstViewingKeySerial);
+    TRY_ASSIGN(const auto key, options_.saves ? find_or_create_viewing_key(file) : ViewingKey::generate());
+    seeds_.add_key(key);
+    v1::KeyViewing event;
+    event.set_public_key(key.public_key());
+    events.push_back({code, make_event(event)});
+  }
+  return {};
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,93 @@
+// The additional steps of an import on a network with confidential values. The importer works on plaintext, and passes
+// each event through prepare() just before it signs. Not thread-safe.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/home/wallet.h"
+#include "cli/import/event_completion.h"
+#include "cli/import/import_file.h"
+#include "cli/import/journal.h"
+#include "cli/import/review_texts.h"
+#include "cli/nodes/remote_state.h"
+#include "node/guidance/encryption.h"
+#include "proto/confidential/keyring.h"
+
+namespace kimberlite::cli {
+
+/// The most opened values, and the most proven records, that an import keeps in memory.
+inline constexpr std::size_t kImportCacheEntriesMax = 20'000;
+
+struct ConfidentialOptions {
+  /// Opens a value that the import did not make, with the viewing keys or the node of `party`.
+  std::function<std::optional<OpenedValue>(const std::string& party, const v1::ConfidentialValue&)> open;
+  /// Reads a record from a verified proof. It is empty in a dry run, which sends nothing.
+  RemoteState::Fetch prove;
+  std::filesystem::path home;  ///< receives new viewing keys, and the unpublished texts of reviews
+  bool saves = true;           ///< false in a dry run, which writes no file
+};
+
+/// Returns the folder in which a home keeps the unpublished texts of imported reviews.
+std::filesystem::path imported_reviews_folder(const std::filesystem::path& home);
+
+/// Counts, by event name, the lines from `first_line` to `last_line` with a price that their event cannot carry.
+std::map<std::string, std::uint64_t> count_dropped_prices(const ImportFile& file, std::uint64_t first_line,
+                                                          std::uint64_t last_line);
+
+class ConfidentialImport {
+ public:
+  /// Makes `completion` reveal prices, also with the seeds in the journal. REQUIRES: `completion` outlives this object.
+  ConfidentialImport(ConfidentialOptions options, const Digest& chain_id, EventCompletion& completion,
+                     const ImportJournal& journal);
+  ConfidentialImport(const ConfidentialImport&) = delete;
+  ConfidentialImport& operator=(const ConfidentialImport&) = delete;
+
+  /// Returns the event to sign, which has no plaintext price and no unpublished text. The inner error is a refusal of
+  /// the event, with the reason that the rules give for plaintext. The outer error comes from the nodes or the disk, or
+  /// is PROOF_INVALID if a node denies that values are confidential.
+  Result<Result<guidance::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+
+  /// Returns true if the event states a price that cannot be compared with its certificate, because the value on the
+  /// ledger does not open here.
+  bool is_price_unknown(const std::string& party, const v1::Event& event);
+  /// Returns true if the completed event is a `cert.correct` that the certificate already reflects. The rules would
+  /// accept it again, with a new seed. Fails with the errors of the nodes.
+  Result<bool> repeats_correction(const std::string& party, const v1::Event& event);
+
+  /// Notes that a line which expects to be accepted has finished, with any outcome.
+  void note_finished(const v1::Event& event);
+  /// Returns the events that the finished lines call for: the first viewing key of a new participant whose root key is
+  /// in the wallet, and the dissents and comments of a published review. Each is returned once. If there are any, no
+  /// line is in flight. Fails with the errors of the nodes, or those of find_or_create_viewing_key().
+  Result<std::vector<PartyEvent>> follow_ups(Wallet& wallet, TimeMs ledger_time);
+
+ private:
+  std::optional<OpenedValue> open(const v1::ConfidentialValue& value);
+  /// Returns a record, after it has verified those that decide who can read a price or a text.
+  Result<std::optional<std::string>> read_record(const std::string& party, const std::string& key,
+                                                 bool proves_certificates);
+  Result<Result<guidance::Encrypted>> encrypt(const std::string& party, TimeMs ledger_time, const v1::Event& event);
+  Result<Result<guidance::Encrypted>> prepare_review(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+  Result<void> add_viewing_keys(Wallet& wallet, TimeMs ledger_time, std::vector<PartyEvent>& events);
+
+  const ConfidentialOptions options_;
+  const Digest chain_id_;
+  EventCompletion& completion_;
+  ReviewTexts reviews_;
+  Keyring seeds_;                                             ///< at most two seeds for each line
+  std::map<std::string, OpenedValue> opened_;                 ///< by the value's commitment, amounts and number
+  std::map<std::string, std::optional<std::string>> proven_;  ///< by state key
+  std::set<std::string> admitted_;   ///< participants that finished lines admit, and that may lack a viewing key
+  std::set<std::string> published_;  ///< reviews that finished lines publish
+  bool may_have_follow_ups_ = false;
+};
+
+}  // namespace kimberlite::cli
