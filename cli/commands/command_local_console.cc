@@ -8,6 +8,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/home.h"
 #include "cli/local_console/console_server.h"
+#include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 
 namespace kimberlite::cli {
@@ -27,10 +28,16 @@ ExitCode run_local_console(const Context& context, const LocalConsoleArguments& 
   const std::filesystem::path home = context.options.home;
   const auto keys = ConsoleKeys::open(home / "keys", command.root_keys, config->chain_id, context.err);
   if (!keys) return context.report(keys.error());
-  const ConsoleOptions options{.port = command.port,
-                               .nodes = {config->default_first(), context.timeout_ms()},
-                               .home = home,
-                               .opens_browser = command.open};
+  ConsoleOptions options{.port = command.port,
+                         .nodes = {config->default_first(), context.timeout_ms()},
+                         .global = context.options,
+                         .opens_browser = command.open};
+  if (const auto genesis = config->nodes.front().genesis; genesis && has_confidential_values(*genesis)) {
+    // Report an unusable file now, and not at the first price.
+    if (const auto keyring = load_keyring(context.options, genesis->chain_id); !keyring)
+      return context.report(keyring.error());
+    options.confidential_network = *genesis;
+  }
   const auto served = serve_local_console(options, *keys, context.out);
   return served ? ExitCode::kOk : context.report(served.error());
 }
@@ -50,7 +57,10 @@ void add_local_console_command(CLI::App& app, Context& context) {
                     "Also allow signing with root keys. Daily work does not need them");
   command->footer(
       "The console accepts connections only from this machine. To sign in, enter the single-use code that this command "
-      "prints, or use --open. The command also prints every event that it signs.");
+      "prints, or use --open. The command also prints every event that it signs.\nIf the network has confidential "
+      "values, the console encrypts prices on this machine, and "
+      "sends no price to another government's node. A participant without a node reads values with the viewing keys in "
+      "the home folder or in --viewing-keys.");
   command->callback(
       [&context, options] { context.action = [&context, options] { return run_local_console(context, *options); }; });
 }

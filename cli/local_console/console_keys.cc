@@ -86,8 +86,9 @@ Result<ConsoleKeys> ConsoleKeys::open(const std::filesystem::path& keys, bool ro
         console_keys.unopened_root_keys_.push_back(party.filename().string());
         continue;
       }
+      const bool is_trader = file.filename().string().starts_with("trader-");
       TRY_ASSIGN(auto key, load_key(file, warnings));
-      console_keys.entries_.push_back({party.filename().string(), *holder, std::move(key)});
+      console_keys.entries_.push_back({{party.filename().string(), *holder, is_trader}, std::move(key)});
     }
   }
   if (!console_keys.entries_.empty()) return console_keys;
@@ -102,9 +103,21 @@ Result<ConsoleKeys> ConsoleKeys::open(const std::filesystem::path& keys, bool ro
 boost::json::array ConsoleKeys::list() const {
   boost::json::array list;
   for (const Entry& entry : entries_)
-    list.push_back({{"public_key", entry.key.public_key().hex()}, {"party", entry.party}, {"holder", entry.holder}});
+    list.push_back(
+        {{"public_key", entry.key.public_key().hex()}, {"party", entry.user.party}, {"holder", entry.user.holder}});
   for (const std::string& party : unopened_root_keys_) list.push_back({{"party", party}, {"holder", ""}});
   return list;
+}
+
+Result<ConsoleUser> ConsoleKeys::user(std::string_view public_key) const {
+  TRY_ASSIGN(const auto found, find(public_key));
+  return found->user;
+}
+
+std::set<std::string> ConsoleKeys::parties() const {
+  std::set<std::string> codes;
+  for (const Entry& entry : entries_) codes.insert(entry.user.party);
+  return codes;
 }
 
 Result<const ConsoleKeys::Entry*> ConsoleKeys::find(std::string_view public_key) const {
@@ -138,8 +151,8 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
   const std::string_view payload = end == std::string_view::npos ? "" : message.substr(end + 1);
   if (tag == kEnvelopeSignatureTag) {
     TRY_ASSIGN(const auto description, describe_envelope(payload, chain_id_));
-    log << "signed as " << entry.party << (entry.holder.empty() ? "" : "/" + entry.holder) << ": " << description
-        << '\n'
+    log << "signed as " << entry.user.party << (entry.user.holder.empty() ? "" : "/" + entry.user.holder) << ": "
+        << description << '\n'
         << std::flush;
   } else if (tag != kAccessTokenTag) {
     return fail(Reason::BAD_REQUEST, "message",

@@ -1,11 +1,12 @@
 // The home folder's keys, as the local console uses them. The browser can list the keys and request signatures, but a
-// secret key never leaves this process. Not thread-safe.
+// secret key never leaves this process. Only user() and parties() are thread-safe.
 #pragma once
 
 #include <boost/json/fwd.hpp>
 #include <filesystem>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,13 @@
 #include "proto/ed25519.h"
 
 namespace kimberlite::cli {
+
+/// The holder of one of the console's keys.
+struct ConsoleUser {
+  std::string party;
+  std::string holder;  ///< the office or trader; empty for the party's own key
+  bool is_trader{};
+};
 
 class ConsoleKeys {
  public:
@@ -27,6 +35,10 @@ class ConsoleKeys {
   /// Returns the keys in file order, as [{"public_key": hex, "party": "EC", "holder": "EC-BE-ANTWERP"}, ...]. Root keys
   /// that were not loaded come last and have no "public_key".
   [[nodiscard]] boost::json::array list() const;
+  /// Returns the holder of a public key, which is given in hex. Fails with UNKNOWN_KEY.
+  [[nodiscard]] Result<ConsoleUser> user(std::string_view public_key) const;
+  /// Returns the parties of the loaded keys.
+  [[nodiscard]] std::set<std::string> parties() const;
   /// Signs an envelope or an access token. `message` begins with a signature tag that identifies its kind. Prints a
   /// summary of each signed envelope to `log`. Errors:
   /// - BAD_REQUEST: the message is neither a valid envelope nor an access token.
@@ -40,8 +52,7 @@ class ConsoleKeys {
 
  private:
   struct Entry {
-    std::string party;
-    std::string holder;  ///< the office or trader; empty for the party's own key
+    ConsoleUser user;
     SecretKey key;
   };
   [[nodiscard]] Result<const Entry*> find(std::string_view public_key) const;

@@ -23,12 +23,15 @@
 #include "cli/home/signing.h"
 #include "cli/local_console/browser_connection.h"
 #include "cli/local_console/launch_page.h"
+#include "cli/local_console/local_values.h"
 #include "cli/local_console/login_code.h"
+#include "cli/local_console/price_routing.h"
 #include "cli/local_console/stream_slots.h"
 #include "node/console/pages.h"
 #include "node/registers/process/reader_process.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
+#include "proto/envelope.h"
 #include "proto/text/schema_json.h"
 
 namespace kimberlite::cli {
@@ -88,6 +91,15 @@ ConsoleResponse too_large_response(const ConsoleRequest& request, std::size_t by
       {Reason::BAD_REQUEST, "body", "the request is larger than the limit of " + std::to_string(bytes_max) + " bytes"});
 }
 
+/// Builds the response with the result of LocalValues.
+ConsoleResponse values_response(const ConsoleRequest& request, const Result<boost::json::object>& result) {
+  if (result) return json_response(http::status::ok, *result);
+  const Reason reason = result.error().reason;
+  const bool is_offline = reason == Reason::UNAVAILABLE || reason == Reason::OVERLOADED;
+  const auto status = reason == Reason::NOT_A_PARTICIPANT ? http::status::forbidden : http::status::bad_request;
+  return error_response(request, is_offline ? http::status::bad_gateway : status, result.error());
+}
+
 bool is_get_or_head(const ConsoleRequest& request) {
   return request.method() == http::verb::get || request.method() == http::verb::head;
 }
@@ -95,7 +107,9 @@ bool is_get_or_head(const ConsoleRequest& request) {
 class ConsoleServer {
  public:
   ConsoleServer(const ConsoleOptions& options, const ConsoleKeys& keys, std::ostream& log)
-      : options_(options), keys_(keys), secret_(to_hex(random_nonce() + random_nonce())), log_(log) {}
+      : options_(options), keys_(keys), secret_(to_hex(random_nonce() + random_nonce())), log_(log) {
+    if (options.confidential_network) values_.emplace(options.global, *options.confidential_network, keys, selector_);
+  }
 
   Result<void> serve() {
     error_code error;
@@ -124,7 +138,7 @@ class ConsoleServer {
 
   void open_browser() {
     page_code_.emplace(kLaunchPageLifetime);
-    auto page = LaunchPage::write(options_.home, address() + "#desk=" + page_code_->text());
+    auto page = LaunchPage::write(options_.global.home, address() + "#desk=" + page_code_->text());
     const auto opened = page ? page->open() : std::unexpected(page.error());
     if (!opened) {
       log_ << "The browser could not be opened (" << opened.error().field << ": " << opened.error().message
@@ -181,6 +195,7 @@ class ConsoleServer {
       browser.write(*std::move(own));
       return;
     }
+    if (values_ && handle_prices(browser, request)) return;
     const int socket = browser.socket().native_handle();
     const bool is_log_stream = path_of(request) == "/v1/log";
     if (is_log_stream && !streams_.try_acquire(socket)) {
@@ -192,6 +207,33 @@ class ConsoleServer {
     if (const auto relayed = relay(selector_, request, browser); !relayed)
       browser.write(error_response(request, http::status::bad_gateway, relayed.error()));
     if (is_log_stream) streams_.release(socket);
+  }
+
+  /// Handles a request that can contain a price or a seed. Returns false if any node may receive the request.
+  bool handle_prices(BrowserConnection& browser, const ConsoleRequest& request) {
+    const auto route = route_of_request(std::string(request.target()), request.body());
+    if (route == PriceRoute::kAnyNode) return false;
+    const auto user = values_->user_of(std::string(request[http::field::authorization]));
+    std::optional<Result<boost::json::object>> result;
+    if (!route) {
+      result = std::unexpected(route.error());
+    } else if (*route == PriceRoute::kCompletion) {
+      if (has_session_secret(request)) result = values_->complete(request.body());
+    } else if (*route == PriceRoute::kOpening && user && has_session_secret(request)) {
+      result = values_->opening(*user, path_of(request).substr(kOpeningPathPrefix.size()));
+    } else if (const auto own = values_->own_node(user)) {
+      const auto relayed = relay_only_to(options_.nodes, *own, request, browser);
+      if (relayed) return true;
+      result = fail(Reason::UNAVAILABLE, "node",
+                    "this request can contain a price, so only your government's node may receive it, and that node "
+                    "does not respond. Try again later.");
+    } else {
+      result = fail(Reason::NOT_A_PARTICIPANT, "node",
+                    "this request can contain a price, so only your government's node may receive it. Sign in, and "
+                    "check that client.toml lists that node.");
+    }
+    browser.write(result ? values_response(request, *result) : unauthenticated_response(request));
+    return true;
   }
 
   /// Parses an uploaded register (a spreadsheet of certificates) locally. It is never relayed to a node, because it
@@ -235,7 +277,8 @@ class ConsoleServer {
     auto page = console::page_at(path, "<p>The web console needs JavaScript.</p>");
     if (!page) return std::nullopt;
     if (const auto end = page->body.find("</head>"); page->content_type.starts_with("text/html"))
-      page->body.insert(end, "<meta name=\"kimberlite-desk\">\n");
+      page->body.insert(end, std::string("<meta name=\"kimberlite-desk\">\n") +
+                                 (values_ ? "<meta name=\"kimberlite-local-completion\">\n" : ""));
     ConsoleResponse response = make_response(http::status::ok, page->content_type, std::move(page->body), "no-cache");
     if (!page->policy.empty()) response.set("Content-Security-Policy", beast_view(page->policy));
     return response;
@@ -273,6 +316,10 @@ class ConsoleServer {
     if (!path.starts_with(kSign) || !posts)
       return error_response(request, http::status::not_found,
                             {Reason::NOT_FOUND, "path", "the local console has no such path"});
+    const std::string envelope_tag = std::string(kEnvelopeSignatureTag) + "\n";
+    if (values_ && request.body().starts_with(envelope_tag))
+      if (const auto checked = check_no_plaintext_price(request.body().substr(envelope_tag.size())); !checked)
+        return error_response(request, http::status::bad_request, checked.error());
     const auto signature = keys_.sign(path.substr(kSign.size()), request.body(), log_);
     return signature ? json_response(http::status::ok, {{"signature", to_hex(signature->view())}})
                      : error_response(request, http::status::bad_request, signature.error());
@@ -308,6 +355,7 @@ class ConsoleServer {
   std::atomic<std::size_t> connections_{0};
   StreamSlots streams_;
   NodeSelector selector_{options_.nodes};
+  std::optional<LocalValues> values_;  // set if the network has confidential values
 
   // These members are used only by the thread that runs serve().
   boost::asio::io_context io_;
@@ -316,7 +364,7 @@ class ConsoleServer {
   boost::asio::steady_timer page_timer_{io_};
   std::optional<LaunchPage> page_;
 
-  std::mutex mutex_;  // guards the members below, and all use of keys_
+  std::mutex mutex_;  // guards the members below, and all signing with keys_
   std::ostream& log_;
   LoginCode code_;
   std::optional<LoginCode> page_code_;

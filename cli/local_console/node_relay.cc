@@ -14,7 +14,9 @@
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/node_connection.h"
 #include "proto/base/http_url.h"
+#include "proto/base/json_object.h"
 #include "proto/base/release.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -142,6 +144,34 @@ Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, Browse
   if (!relayed)
     TRY(relay_to_first_reachable(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
   return {};
+}
+
+Result<void> relay_only_to(const ConsoleNodes& nodes, std::size_t index, const ConsoleRequest& request,
+                           BrowserConnection& browser) {
+  const auto never = [] { return false; };
+  TRY(relay_to_first_reachable({{nodes.addresses.at(index)}, nodes.timeout_ms}, 0, request, browser, never, never));
+  return {};
+}
+
+Result<boost::json::object> post_json(const NodeAddress& node, std::int64_t timeout_ms, const std::string& target,
+                                      const std::string& authorization, const boost::json::object& body) {
+  const auto server = parse_http_authority(node.http);
+  if (!server) return unreadable("it has no valid HTTP address");
+  NodeConnection connection;
+  TRY(connection.open(*server, node.tls, timeout_ms));
+  ConsoleRequest request(http::verb::post, target, 11, boost::json::serialize(body));
+  request.set(http::field::authorization, authorization);
+  request.set(http::field::content_type, "application/json");
+  connection.expires_after(kHeadTimeoutMs);
+  error_code error;
+  http::write(connection, make_upstream_request(*server, request), error);
+  boost::beast::flat_buffer buffer;
+  ConsoleResponse response;
+  if (!error) http::read(connection, buffer, response, error);
+  if (error) return unreadable(error.message());
+  auto object = parse_object(response.body(), "response");
+  if (object && response.result() == http::status::ok) return object;
+  return unreadable(object ? text_at(*object, "message") : object.error().message);
 }
 
 }  // namespace kimberlite::cli

@@ -1,6 +1,11 @@
 // Relays a browser's request from the local console to a node, and streams the response back. Thread-safe.
 #pragma once
 
+#include <boost/json.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
 #include "cli/local_console/browser_connection.h"
 #include "cli/local_console/node_selector.h"
 
@@ -13,5 +18,13 @@ namespace kimberlite::cli {
 /// Fails with UNAVAILABLE if no node can be reached, or if response_filter.h rejects the response. The browser has then
 /// received nothing.
 Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, BrowserConnection& browser);
+/// Like relay(), but never uses another node than the one with this index.
+Result<void> relay_only_to(const ConsoleNodes& nodes, std::size_t index, const ConsoleRequest& request,
+                           BrowserConnection& browser);
+
+/// Posts a request of the local console's own to a node, and returns the response. Fails with UNAVAILABLE unless that
+/// is a JSON object with the status 200.
+Result<boost::json::object> post_json(const NodeAddress& node, std::int64_t timeout_ms, const std::string& target,
+                                      const std::string& authorization, const boost::json::object& body);
 
 }  // namespace kimberlite::cli

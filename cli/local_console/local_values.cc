@@ -1,0 +1,223 @@
+#include "cli/local_console/local_values.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+#include <vector>
+
+#include "cli/home/access_key.h"
+#include "cli/local_console/node_relay.h"
+#include "cli/nodes/any_node.h"
+#include "cli/nodes/http_get.h"
+#include "cli/nodes/proven_records.h"
+#include "cli/nodes/remote_state.h"
+#include "cli/nodes/usual_figures.h"
+#include "cli/nodes/value_reader.h"
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/guidance/certificate_ids.h"
+#include "node/guidance/completion_request.h"
+#include "node/guidance/encryption.h"
+#include "node/guidance/opening.h"
+#include "node/ledger/genesis_state.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
+#include "proto/access_token.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+#include "proto/base/json_object.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// The timeout for one request to a node. It is short, because a browser waits while an offline node is tried.
+constexpr std::int64_t kLocalValuesTimeoutSeconds = 3;
+
+/// Treats a record that the user may not read as missing, as a node does when it completes an event.
+Result<std::optional<std::string>> visible_record(Result<std::optional<std::string>> value) {
+  if (!value && value.error().reason == Reason::NOT_A_PARTICIPANT) return std::optional<std::string>();
+  return value;
+}
+
+RemoteState state_of_node(NodeClient& node) {
+  return RemoteState([&node](const std::string& key) { return visible_record(node.value(key)); },
+                     [&node](const std::string& prefix) {
+                       auto records = node.values(prefix);
+                       return records ? std::optional(*std::move(records)) : std::nullopt;
+                     });
+}
+
+/// Like RemoteState::read(), for a callback that reads two states.
+template <typename Use>
+Result<boost::json::object> read_both(RemoteState& first, RemoteState& second, const Use& use) {
+  const auto read_second = [&](const StateReader& one) -> Result<boost::json::object> {
+    TRY_ASSIGN(auto inner, second.read([&](const StateReader& other) { return use(one, other); }));
+    return inner;
+  };
+  TRY_ASSIGN(auto outer, first.read(read_second));
+  return outer;
+}
+
+bool is_confidential_state(const StateReader& state) {
+  return state.get(ledger::key_of<v1::NetworkRecord>()) && guidance::has_confidential_values(state);
+}
+
+bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certificate) {
+  return (certificate.exporter() == user.party && certificate.exporter_trader() == user.holder) ||
+         (certificate.importer() == user.party && certificate.importer_trader() == user.holder);
+}
+
+guidance::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
+  if (!node) return {};
+  const ClientConfig config{.default_node = node->name, .nodes = {*node}, .submit = {}, .chain_id = {}};
+  return [lookup = make_usual_figures_lookup(config)](const std::string& exporter) {
+    return lookup(exporter).transform(
+        [](const auto& figures) { return guidance::Usual{figures.carat_cents, figures.weight_centicarats}; });
+  };
+}
+
+/// Dry-runs the completed events at a node, and adds its verdicts to `response`. The events have no prices any more.
+Result<void> add_verdicts(const NodeAddress& node, const std::string& node_participant, std::int64_t timeout_ms,
+                          const guidance::CompletionRequest& request, boost::json::object& response) {
+  std::vector<boost::json::object*> entries;
+  boost::json::array events;
+  for (boost::json::value& entry : response.at("events").as_array()) {
+    if (entry.as_object().contains("refusal")) continue;
+    entries.push_back(&entry.as_object());
+    events.push_back(entry.at("event"));
+  }
+  const boost::json::object body{
+      {"key", request.key}, {"day", format_date(request.day)}, {"events", std::move(events)}, {"try", true}};
+  TRY_ASSIGN(const auto authorization, node.access_key->authorization(node_participant));
+  TRY_ASSIGN(const auto tried, post_json(node, timeout_ms, "/v1/complete", authorization, body));
+  const auto* verdicts = tried.if_contains("events");
+  if (verdicts == nullptr || !verdicts->is_array() || verdicts->get_array().size() != entries.size())
+    return fail(Reason::UNAVAILABLE, "node", "the node did not return a verdict for each event");
+  for (std::size_t at = 0; at < entries.size(); ++at) {
+    const auto* verdict = verdicts->get_array()[at].if_object();
+    for (const char* key : {"refusal", "on_ledger"})
+      if (verdict != nullptr && verdict->contains(key)) (*entries[at])[key] = verdict->at(key);
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<ConsoleUser> LocalValues::user_of(std::string_view authorization) const {
+  if (!authorization.starts_with(kBearer)) return std::nullopt;
+  const auto token = open_access_token(authorization.substr(kBearer.size()), genesis_.chain_id);
+  const auto user = token ? keys_.user(token->key.hex()) : std::unexpected(token.error());
+  return user ? std::optional(*user) : std::nullopt;
+}
+
+std::optional<std::size_t> LocalValues::own_node(const std::optional<ConsoleUser>& user) const {
+  const std::set<std::string> parties = user ? std::set{user->party} : keys_.parties();
+  if (parties.size() != 1) return std::nullopt;
+  const std::vector<NodeAddress>& nodes = selector_.nodes().addresses;
+  const auto named = std::ranges::find(nodes, *parties.begin(), &NodeAddress::name);
+  if (named != nodes.end()) return static_cast<std::size_t>(named - nodes.begin());
+  // Only the default node may state whose it is, and only if client.toml does not.
+  const NodeAddress& first = nodes.front();
+  if (is_participant_code(first.name)) return std::nullopt;
+  const auto body = HttpGet(first.http, kLocalValuesTimeoutSeconds * 1000, {}, first.tls).get("/v1/status");
+  const auto status = body ? parse_object(*body, "status") : std::unexpected(body.error());
+  return status && parties.contains(text_at(*status, "participant")) ? std::optional<std::size_t>(0) : std::nullopt;
+}
+
+Result<LocalValues::Session> LocalValues::session_of(const ConsoleUser& user) {
+  Session session{options_, {}};
+  session.options.read_as = user.holder.empty() ? user.party : user.party + "/" + user.holder;
+  session.options.timeout_s = std::min(options_.timeout_s, kLocalValuesTimeoutSeconds);
+  session.config.nodes = selector_.nodes().addresses;
+  session.config.default_node = session.config.nodes.at(selector_.selected()).name;
+  session.config.chain_id = genesis_.chain_id;
+  const std::lock_guard lock(mutex_);
+  std::shared_ptr<const AccessKey>& key = access_keys_[session.options.read_as];
+  if (!key) {
+    TRY_ASSIGN(auto loaded, load_access_key(session.options, genesis_));
+    key = std::move(loaded);
+  }
+  for (NodeAddress& node : session.config.nodes) node.access_key = key;
+  return session;
+}
+
+Result<boost::json::object> LocalValues::complete(const std::string& body) {
+  TRY_ASSIGN(const auto request, guidance::parse_completion_request(body));
+  TRY_ASSIGN(const auto user, keys_.user(request.key));
+  TRY_ASSIGN(const auto session, session_of(user));
+  TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
+  const std::int64_t timeout_ms = selector_.nodes().timeout_ms;
+  const auto own = own_node(user).transform([&](std::size_t at) { return session.config.nodes[at]; });
+  // A trader may not read all records that the rules read, so a node must dry-run its events.
+  const bool is_tried_remotely = user.is_trader && request.dry_run_key;
+  guidance::CompletionRequest local = request;
+  if (is_tried_remotely) {
+    local.dry_run_key.reset();
+    for (const guidance::TypedEvent& one : local.events) TRY(one.event);
+  }
+  return call_any_node(session.config, timeout_ms, [&](NodeClient& node) -> Result<boost::json::object> {
+    TRY_ASSIGN(const auto status, node.status());
+    RemoteState records = state_of_node(node);
+    RemoteState proven([&](const std::string& key) {
+      // The own node can open the value anyway, so it gains nothing by lying about a certificate's parties.
+      if (own == node.address() && key.starts_with(ledger::key_of<v1::CertificateRecord>()))
+        return visible_record(node.value(key));
+      auto record = fetch_proven_record(session.config, genesis_, timeout_ms, key);
+      if (record) return visible_record(std::move(record->value));
+      if (status.final_height() > 0 || !is_before_first_block(session.config, timeout_ms))
+        return visible_record(std::unexpected(record.error()));
+      const StateChanges first = ledger::genesis_state(genesis_);
+      return visible_record(first.contains(key) ? std::optional(first.at(key)) : std::nullopt);
+    });
+    const auto answer = [&](const StateReader& state, const StateReader& verified) -> Result<boost::json::object> {
+      if (!is_confidential_state(state) || !is_confidential_state(verified))
+        return fail(Reason::UNAVAILABLE, node.address().grpc,
+                    "the node denies that this network keeps prices confidential, which contradicts genesis.json. "
+                    "Choose another node with --node.");
+      guidance::CompletionContext context{.state = state,
+                                          .status = status,
+                                          .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
+                                          .usual = usual_figures_at(user.is_trader ? std::nullopt : own),
+                                          .open = values.opener(),
+                                          .proven_state = &verified};
+      if (user.is_trader)
+        context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
+      return guidance::complete_events(context, local);
+    };
+    TRY_ASSIGN(auto response, read_both(records, proven, answer));
+    if (is_tried_remotely) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
+    return response;
+  });
+}
+
+Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const std::string& number) {
+  TRY_ASSIGN(const auto session, session_of(user));
+  TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
+  const std::string typed = parse_typed_id(number).number;
+  const auto find = [&](const StateReader& state) {
+    const std::vector<std::string> ids = guidance::resolve_number(state, typed, user.party);
+    return ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
+  };
+  std::optional<v1::CertificateRecord> certificate;
+  if (!typed.empty()) {
+    TRY_ASSIGN(certificate, call_any_node(session.config, selector_.nodes().timeout_ms,
+                                          [&](NodeClient& node) { return state_of_node(node).read(find); }));
+  }
+  if (certificate && (!user.is_trader || is_named_trader(user, *certificate))) {
+    const auto has_access = [&](ValueAccess access) {
+      return std::ranges::any_of(values_of(*certificate), [&](const v1::ConfidentialValue* value) {
+        return values.access_to(*certificate, *value) == access;
+      });
+    };
+    if (has_access(ValueAccess::kOpens) || has_access(ValueAccess::kDoesNotOpen))
+      return guidance::opening_to_json(*certificate, values.opener());
+    if (has_access(ValueAccess::kNodeUnavailable))
+      return fail(Reason::UNAVAILABLE, "node",
+                  "your government's node does not respond, and only that node can decrypt this value. Read the value "
+                  "on the printed certificate, or try again later.");
+  }
+  return fail(Reason::NOT_A_PARTICIPANT, "number",
+              "only the two governments and the two traders of a certificate can read its value. Ask one of them.");
+}
+
+}  // namespace kimberlite::cli
