@@ -8,7 +8,7 @@ import {eventForm} from '../parts/form';
 import {Ledger, Refusal} from '../parts/ledger';
 import {Status, statusBadge, statusLegend} from '../parts/table_cells';
 import {isUnset, withoutPrices} from '../proof/prices';
-import {EventKind, Fields, hundredths, Schema} from '../proof/wire';
+import {EventKind, Fields, hundredths} from '../proof/wire';
 import {actionLabel, amount, periodName, translate, translateName} from '../words/words';
 
 interface Flow {
@@ -40,8 +40,8 @@ function flowTable(flows: Flow[]): HTMLElement {
 }
 
 /// Returns the report without the zeros that stand for dollars that it does not state.
-function withoutZeros(schema: Schema, report: Fields): Fields {
-  const shown = withoutPrices(schema, report);
+function withoutZeros(report: Fields): Fields {
+  const shown = {...report};
   for (const name of flowFields) {
     const {usd, ...rest} = (shown[name] ?? {}) as Fields;
     if (isUnset(usd)) shown[name] = {certs: 0, ...rest};
@@ -86,7 +86,7 @@ export async function startTradeReport(
     const content: Child = [
       flowTable(draft.flows), statusLegend(draft.flows.map(({status}) => status)),
       isHeldBack && !discloses ? overrule(() => preview(form.read(), true)) : null,
-      report && eventTable(schema, kind, withoutZeros(schema, report), known)
+      report && eventTable(schema, kind, withoutZeros(report), known)
     ];
     const warnings = discloses ? [translate('trade_disclose_warning')] : [];
     const event = {action: kind.name, events};

@@ -72,7 +72,14 @@ export class EncryptionCheck {
   }
 
   private async provenSerial(code: string): Promise<number> {
-    return Number((await prove(this.ledger, `viewing-key/${code}`)).record?.['serial'] ?? 0);
+    const {ledger} = this;
+    if (ledger.status.final_height === 0) await ledger.refresh();
+    if (ledger.status.final_height > 0)
+      return Number((await prove(ledger, `viewing-key/${code}`)).record?.['serial'] ?? 0);
+    // No proof exists before the first block. The only viewing keys are then those of the genesis document.
+    const {participants = []} = JSON.parse(new TextDecoder().decode(await ledger.bytes('/genesis'))) as Fields;
+    const founder = (participants as Fields[]).find((one) => one['code'] === code);
+    return founder?.['viewing_key'] ?? founder?.['viewingKey'] ? 1 : 0;
   }
 }
 
