@@ -131,6 +131,10 @@ inline constexpr Audience kToday{
 inline constexpr Audience kInternalTable{
     .trader = kNoRows, .observer = kEveryRow, .member = kEveryRow, .listed = Audience::Listed::kNever};
 
+/// An internal table that describes the network, and that the views of every reader need in full.
+inline constexpr Audience kInternalSetting{
+    .trader = kEveryRow, .observer = kEveryRow, .member = kEveryRow, .listed = Audience::Listed::kNever};
+
 /// A view that cannot be queried, and exists only as input to other views or to triggers. It needs no declared columns.
 inline constexpr Audience kInternalView{
     .trader = kDerived, .observer = kDerived, .member = kEveryRow, .listed = Audience::Listed::kNever};

@@ -24,32 +24,53 @@ struct ConnectionPool::IdleConnections {
     friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   };
 
-  /// The fields of a reader that determine its row filter.
+  /// The files as they were when a connection was opened. A missing file has no identity.
+  struct Files {
+    std::optional<FileIdentity> tables;
+    std::optional<FileIdentity> opened;
+    friend bool operator==(const Files&, const Files&) = default;
+  };
+
+  /// Which decrypted values a connection shows.
+  enum class Values { kNone, kOwn, kAll };
+
+  /// The properties of a reader that determine its file and its row filter.
   struct FilterKey {
     access::AccessScope scope;
     std::string participant;
     std::string trader;
+    Values values;
     friend bool operator==(const FilterKey&, const FilterKey&) = default;
   };
 
-  /// An open connection, with its row filter and the file that it refers to.
+  /// An open connection, with its row filter and the files that it refers to.
   struct Connection {
     std::unique_ptr<Database> database;
     FilterKey filter_key;
-    FileIdentity file;
+    Files files;
     Clock::time_point opened;
   };
 
   static std::optional<FileIdentity> identity_of(const std::filesystem::path& file) {
     struct stat found{};
-    if (::stat(file.c_str(), &found) != 0) return std::nullopt;
+    if (file.empty() || ::stat(file.c_str(), &found) != 0) return std::nullopt;
     return FileIdentity{found.st_dev, found.st_ino};
   }
 
-  std::optional<Connection> take(const FilterKey& filter_key, const FileIdentity& file) {
+  static Values values_for(const access::Reader& reader, const Files& files) {
+    if (!files.opened) return Values::kNone;
+    if (access::may_open_values(reader)) return Values::kAll;
+    return reader.is_local_trader ? Values::kOwn : Values::kNone;
+  }
+
+  std::optional<Connection> take(const FilterKey& filter_key, const Files& files) {
+    const auto is_replaced = [&](const Connection& one) {
+      return one.files.tables != files.tables ||
+             (one.filter_key.values != Values::kNone && one.files.opened != files.opened);
+    };
     const std::lock_guard lock(mutex);
     std::erase_if(connections, [&](const Connection& one) {
-      return one.file != file || Clock::now() - one.opened > kConnectionAgeMax;
+      return is_replaced(one) || Clock::now() - one.opened > kConnectionAgeMax;
     });
     const auto found = std::ranges::find(connections, filter_key, &Connection::filter_key);
     if (found == connections.end()) return std::nullopt;
@@ -72,28 +93,34 @@ ConnectionPool::ConnectionPool() : idle_(std::make_shared<IdleConnections>()) {}
 
 Result<ConnectionPool::Lease> ConnectionPool::borrow(const std::filesystem::path& file,
                                                      const std::filesystem::path& refusals,
-                                                     const access::Reader& reader) {
-  const IdleConnections::FilterKey filter_key{reader.scope, reader.participant, reader.trader};
-  const bool everything = reader.scope == access::AccessScope::kEverything;
-  const auto identity = IdleConnections::identity_of(file);
-  auto connection = identity ? idle_->take(filter_key, *identity) : std::nullopt;
+                                                     const access::Reader& reader,
+                                                     const std::filesystem::path& opened) {
+  using Values = IdleConnections::Values;
+  const auto identify = [&] {
+    return IdleConnections::Files{IdleConnections::identity_of(file), IdleConnections::identity_of(opened)};
+  };
+  const IdleConnections::Files files = identify();
+  const Values values = IdleConnections::values_for(reader, files);
+  const IdleConnections::FilterKey filter_key{reader.scope, reader.participant, reader.trader, values};
+  auto connection = idle_->take(filter_key, files);
   if (!connection) {
     const auto now = IdleConnections::Clock::now();
-    TRY_ASSIGN(auto opened, Database::open(file, Database::Mode::kRead));
-    connection = {std::make_unique<Database>(std::move(opened)), filter_key,
-                  identity.value_or(IdleConnections::FileIdentity{}), now};
-    if (!everything) TRY(apply_row_filter(*connection->database, reader));
+    TRY_ASSIGN(auto database, Database::open(values == Values::kAll ? opened : file, Database::Mode::kRead));
+    connection = {std::make_unique<Database>(std::move(database)), filter_key, files, now};
+    TRY(apply_row_filter(*connection->database, reader, values == Values::kOwn ? opened : std::filesystem::path()));
   }
-  if (everything) TRY(add_refusals(*connection->database, refusals));
-  // If the file was replaced while it was being opened, the connection may refer to either file, so do not reuse it.
-  const bool known = identity && IdleConnections::identity_of(file) == identity;
+  const bool has_refusals = access::may_read_refusals(reader);
+  if (has_refusals) TRY(add_refusals(*connection->database, refusals));
+  // If a file was replaced while it was being opened, the connection may refer to either file, so do not reuse it.
+  const bool known = files.tables && identify() == files;
   Database* const lent = connection->database.release();
-  return Lease(lent, [shelf = idle_, filter_key, file = connection->file, opened = connection->opened, known,
-                      everything](Database* returned) {
-    std::unique_ptr<Database> own(returned);
-    own->cancel_when([] { return false; });
-    if (known && (!everything || remove_refusals(*own))) shelf->put({std::move(own), filter_key, file, opened});
-  });
+  return Lease(lent,
+               [shelf = idle_, filter_key, files, since = connection->opened, known, has_refusals](Database* returned) {
+                 std::unique_ptr<Database> own(returned);
+                 own->cancel_when([] { return false; });
+                 if (known && (!has_refusals || remove_refusals(*own)))
+                   shelf->put({std::move(own), filter_key, files, since});
+               });
 }
 
 }  // namespace kimberlite::tables

@@ -25,11 +25,16 @@ class ConnectionPool {
   using Lease = std::unique_ptr<Database, std::function<void(Database*)>>;
 
   ConnectionPool();
-  /// Returns a connection to the tables in `file` that shows only what `reader` may see. For a reader with full access,
-  /// it also attaches the database `refusals`, which lists the events that this node refused. Fails like
-  /// Database::open() and apply_row_filter().
+  /// Returns a connection to the tables in `file` that shows only what `reader` may see. For a reader that may see
+  /// them, it also attaches the database `refusals`, which lists the events that this node refused.
+  ///
+  /// `opened` is the copy of the tables with decrypted values. If that file exists, it replaces `file` for a reader
+  /// that passes access::may_open_values(), and a local trader gets its own prices from it. No other reader's
+  /// connection opens it.
+  ///
+  /// Fails like Database::open() and apply_row_filter().
   Result<Lease> borrow(const std::filesystem::path& file, const std::filesystem::path& refusals,
-                       const access::Reader& reader);
+                       const access::Reader& reader, const std::filesystem::path& opened = {});
 
  private:
   struct IdleConnections;

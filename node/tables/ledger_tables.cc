@@ -50,7 +50,8 @@ LedgerTables::LedgerTables(Database database, const Digest& chain_id, Names only
     : database_(std::move(database)), chain_id_(chain_id), only_(std::move(only)), schema_(expected_schema()) {
   if (!only_.empty())
     std::erase_if(schema_, [this](const SchemaObject& object) {
-      return object.kind != "table" || (object.name != kMetadataTable && !only_.contains(object.name));
+      const bool is_metadata = object.name == kMetadataTable || object.name == kConfidentialityTable;
+      return object.kind != "table" || (!is_metadata && !only_.contains(object.name));
     });
 }
 
@@ -83,7 +84,7 @@ Result<LedgerTables> LedgerTables::open(const std::filesystem::path& file, const
 }
 
 Result<LedgerTables> LedgerTables::create_for_bulk_load(const std::filesystem::path& file, const Digest& chain_id) {
-  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWrite));
+  TRY_ASSIGN(auto database, Database::open(file, Database::Mode::kWriteAllowEmpty));
   LedgerTables tables(std::move(database), chain_id, {});
   TRY(tables.database_.run(kBulkLoadSettings));
   SchemaObjects bare = tables.schema_;
@@ -124,7 +125,7 @@ Result<void> LedgerTables::read_metadata() {
   position_ = {Height{static_cast<std::uint64_t>(row->number(3))}, LogSize{static_cast<std::uint64_t>(row->number(4))}};
   clock_ = TimeMs{row->number(5)};
   replay_ = row->number(6) != 0;
-  return {};
+  return values_.read_confidentiality(database_);
 }
 
 // Finds the tables that need refilling. A table whose CREATE statement is unchanged is assumed to have the right rows.
@@ -135,6 +136,10 @@ Result<void> LedgerTables::find_outdated_tables() {
   Names changed;
   for (const SchemaObject& object : schema_)
     if (std::ranges::find(found, object) == found.end()) changed.insert(object.name);
+  if (values_.is_confidential() &&
+      std::ranges::any_of(kValueTables, [&](std::string_view name) { return changed.contains(name); }))
+    return fail(Reason::NOT_FOUND, "tables",
+                "another release wrote the tables of confidential values. The node will build all tables again.");
   const auto note = [&](const std::vector<MessageTable>& tables) {
     for (const MessageTable& table : tables)
       if (changed.contains(table.name)) outdated_.insert(table.name);
@@ -214,6 +219,7 @@ Result<void> LedgerTables::prepare() {
     TRY_ASSIGN(auto tables, prepare_all(event_tables(kind)));
     if (!tables.empty()) events_.emplace(kind.type, std::move(tables));
   }
+  if (only_.empty()) TRY(values_.prepare(database_));
   if (!only_.empty() && !only_.contains(kAllEvents)) return {};
   TRY_ASSIGN(auto all, database_.prepare("INSERT OR REPLACE INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
   all_events_ = std::make_unique<Statement>(std::move(all));
@@ -222,6 +228,7 @@ Result<void> LedgerTables::prepare() {
 
 Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>& numbers, std::string_view key,
                                  const google::protobuf::Message& message) {
+  const ZeroPrice zero = values_.is_confidential() ? ZeroPrice::kUnknown : ZeroPrice::kZero;
   // Write the tables of the repeated fields before the record's main table, because triggers on the main table read
   // them.
   for (Table& table : std::views::reverse(tables)) {
@@ -232,7 +239,7 @@ Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>
       return parameter;
     };
     if (table.shape.entries == nullptr) {
-      bind_message(table.insert, bind_keys(table.insert), table.shape, message);
+      bind_message(table.insert, bind_keys(table.insert), table.shape, message, zero);
       TRY(table.insert.run());
       continue;
     }
@@ -240,7 +247,7 @@ Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>
     for (int index = 0; index < count; ++index) {
       int parameter = bind_keys(table.insert);
       table.insert.bind(parameter++, static_cast<std::int64_t>(index));
-      bind_entry(table.insert, parameter, table.shape, message, index);
+      bind_entry(table.insert, parameter, table.shape, message, index, zero);
       TRY(table.insert.run());
     }
     if (numbers.empty()) {
@@ -261,6 +268,8 @@ Result<void> LedgerTables::put_record(const std::string& key, const std::string&
   KIMBERLITE_ASSERT(record->ParseFromString(value), "every state record can be parsed");
   const std::string_view own =
       kind->key_suffix.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
+  if (kind->type == v1::CertificateRecord::descriptor())
+    TRY(values_.add_certificate(own, static_cast<v1::CertificateRecord&>(*record)));
   return write(tables->second, {}, own, *record);
 }
 
@@ -272,8 +281,10 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
     KIMBERLITE_ASSERT(content, "every accepted event is of a known kind");
     if (event.has_advance_clock()) clock_ = TimeMs{event.advance_clock().to_ms()};
     const std::vector<std::int64_t> place{static_cast<std::int64_t>(log_index), position};
+    TRY_ASSIGN(const auto revealed,
+               values_.add_event(envelope.envelope().participant(), *content->kind, *content->message));
     if (const auto tables = events_.find(content->kind->type); tables != events_.end())
-      TRY(write(tables->second, place, {}, *content->message));
+      TRY(write(tables->second, place, {}, revealed ? *revealed : *content->message));
     if (!all_events_) continue;
     const std::string at = format_time(replay_ ? clock_ : block.time_ms);
     const std::string number = event_certificate_number(event);
@@ -327,6 +338,7 @@ Result<void> LedgerTables::add_genesis(const StateChanges& state, TimeMs genesis
     network.ParseFromString(state.at("network"));
     replay_ = network.clock() == v1::CLOCK_REPLAY;
     clock_ = genesis_time;
+    TRY(values_.add_genesis(database_, state));
     for (const auto& [key, value] : state) TRY(put_record(key, value));
     return {};
   });
@@ -374,6 +386,7 @@ Result<void> LedgerTables::merge_write_ahead_log() {
   records_.clear();
   events_.clear();
   all_events_.reset();
+  values_.finish();
   return database_.run("PRAGMA journal_mode = DELETE");
 }
 

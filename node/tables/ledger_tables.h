@@ -12,11 +12,13 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "node/tables/message_table.h"
 #include "node/tables/schema_objects.h"
 #include "node/tables/sqlite.h"
+#include "node/tables/value_tables.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/digest.h"
@@ -57,12 +59,17 @@ class LedgerTables {
   static Result<LedgerTables> open_and_migrate(const std::filesystem::path& file, const Digest& chain_id,
                                                std::function<bool()> cancel);
   /// Creates a file for a bulk load, without journal, indexes, views or triggers. The caller must then call catch_up(),
-  /// which completes the schema. Until then the file is unusable, and a crash corrupts it. REQUIRES: the file does not
-  /// exist. Fails with STORE_IO.
+  /// which completes the schema. Until then the file is unusable, and a crash corrupts it. REQUIRES: the file is empty
+  /// or does not exist. Fails with STORE_IO.
   static Result<LedgerTables> create_for_bulk_load(const std::filesystem::path& file, const Digest& chain_id);
   /// Returns the tables whose layout has changed in this release, so that their rows must be rebuilt. Until catch_up()
   /// receives those rows, the file stays unchanged and no block can be added.
   [[nodiscard]] const Names& outdated() const { return outdated_; }
+
+  /// Decrypts the confidential values that `keyring` opens as they are written. Every reader of the file then sees
+  /// them. Null decrypts nothing. REQUIRES: the file holds all tables, and has been written only with the same keys and
+  /// seeds.
+  void use_keyring(std::shared_ptr<const Keyring> keyring) { values_.use_keyring(std::move(keyring)); }
 
   [[nodiscard]] const Position& position() const { return position_; }
   /// Return whether the file includes any event table or any record table. Event tables are filled from the log, and
@@ -133,6 +140,7 @@ class LedgerTables {
   std::map<std::string, Tables, std::less<>> records_;  ///< Indexed by the prefix of the records' state keys.
   std::map<const google::protobuf::Descriptor*, Tables> events_;
   std::unique_ptr<Statement> all_events_;
+  ValueTables values_;
   Position position_;
   TimeMs clock_;  ///< The ledger time. On a replay network, clock events set it.
   bool replay_{};

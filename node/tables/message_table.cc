@@ -2,12 +2,16 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 #include <utility>
 
+#include "kimberlite/v1/confidential.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/schema.h"
@@ -25,12 +29,35 @@ std::string column_name(const FieldDescriptor& field) {
   return shape_of(field) == Shape::kHundredths ? field.name() : json_name(field);
 }
 
+/// The dollars that may be unknown although they lack the option `price`, each with its Column::parts.
+constexpr std::pair<std::string_view, std::string_view> kOtherUnknownDollars[] = {
+    {"kimberlite.v1.Acknowledgement.value_cents", ""},
+    {"kimberlite.v1.CertificateRecord.received_value_cents", "received_values"},
+    {"kimberlite.v1.CertificateRecord.value_cents", ""},
+    {"kimberlite.v1.IncidentEntry.value_cents", ""},
+    {"kimberlite.v1.StatisticsRecord.exported_value_cents", "exported_certificates exported_centicarats"},
+    {"kimberlite.v1.StatisticsRecord.imported_value_cents", "imported_certificates imported_centicarats"},
+    {"kimberlite.v1.TradeFigures.value_cents", "certificates weight_centicarats"},
+};
+
+Column column_for(std::string name, std::vector<const FieldDescriptor*> path) {
+  const FieldDescriptor& field = *path.back();
+  Column column{std::move(name), std::move(path), field_option(field).price()};
+  for (const auto& [full_name, parts] : kOtherUnknownDollars) {
+    if (field.full_name() != full_name) continue;
+    column.may_be_unknown = true;
+    for (const auto part : absl::StrSplit(std::string(parts), ' ', absl::SkipEmpty()))
+      column.parts.push_back(field.containing_type()->FindFieldByName(std::string(part)));
+  }
+  return column;
+}
+
 void add_columns(const Descriptor& type, const std::string& prefix,
                  const std::vector<const FieldDescriptor*>& parent_path, std::vector<Column>& columns,
                  std::vector<const FieldDescriptor*>& lists) {
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor* field = type.field(index);
-    if (is_salt(*field)) continue;
+    if (is_salt(*field) || field->message_type() == v1::ConfidentialValue::descriptor()) continue;
     if (field->is_repeated()) {
       if (parent_path.empty()) lists.push_back(field);
       continue;
@@ -40,7 +67,7 @@ void add_columns(const Descriptor& type, const std::string& prefix,
     if (field->message_type() != nullptr)
       add_columns(*field->message_type(), prefix + column_name(*field) + "_", path, columns, lists);
     else
-      columns.push_back({prefix + column_name(*field), std::move(path)});
+      columns.push_back(column_for(prefix + column_name(*field), std::move(path)));
   }
 }
 
@@ -89,7 +116,16 @@ std::string text_of(const Message& message, const FieldDescriptor* field) {
                                           : format_time(TimeMs{number});
 }
 
-void bind_value(Statement& statement, int parameter, const Message& message, const Column& column) {
+/// Returns true if the column's dollars are unknown on a network with confidential values. `message` has the field.
+bool has_unknown_dollars(const Message& message, const Column& column) {
+  if (!column.may_be_unknown || number_of(message, column.path.back()) != 0) return false;
+  return column.parts.empty() || std::ranges::any_of(column.parts, [&](const FieldDescriptor* part) {
+           return (part->is_repeated() ? message.GetReflection()->FieldSize(message, part) : number_of(message, part)) >
+                  0;
+         });
+}
+
+void bind_value(Statement& statement, int parameter, const Message& message, const Column& column, ZeroPrice zero) {
   const Message* at = &message;
   for (std::size_t step = 0; step + 1 < column.path.size(); ++step) {
     if (!at->GetReflection()->HasField(*at, column.path[step])) return (void)statement.bind_null(parameter);
@@ -97,6 +133,7 @@ void bind_value(Statement& statement, int parameter, const Message& message, con
   }
   if (is_optional_number(column) && !at->GetReflection()->HasField(*at, column.path.back()))
     return (void)statement.bind_null(parameter);
+  if (zero == ZeroPrice::kUnknown && has_unknown_dollars(*at, column)) return (void)statement.bind_null(parameter);
   if (!is_text(column)) return (void)statement.bind(parameter, number_of(*at, column.path.back()));
   const std::string text = text_of(*at, column.path.back());
   text.empty() ? statement.bind_null(parameter) : statement.bind(parameter, std::string_view(text));
@@ -167,16 +204,19 @@ std::string insert_statement(const MessageTable& table) {
          (changes.empty() ? "NOTHING" : changes + differs);
 }
 
-void bind_entry(Statement& statement, int parameter, const MessageTable& table, const Message& message, int index) {
+void bind_entry(Statement& statement, int parameter, const MessageTable& table, const Message& message, int index,
+                ZeroPrice zero) {
   const Reflection& reflection = *message.GetReflection();
   if (table.entries->message_type() != nullptr)
-    return bind_message(statement, parameter, table, reflection.GetRepeatedMessage(message, table.entries, index));
+    return bind_message(statement, parameter, table, reflection.GetRepeatedMessage(message, table.entries, index),
+                        zero);
   const std::string text = reflection.GetRepeatedString(message, table.entries, index);
   statement.bind(parameter, std::string_view(text));
 }
 
-void bind_message(Statement& statement, int parameter, const MessageTable& table, const Message& message) {
-  for (const Column& column : table.columns) bind_value(statement, parameter++, message, column);
+void bind_message(Statement& statement, int parameter, const MessageTable& table, const Message& message,
+                  ZeroPrice zero) {
+  for (const Column& column : table.columns) bind_value(statement, parameter++, message, column, zero);
 }
 
 }  // namespace kimberlite::tables

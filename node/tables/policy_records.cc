@@ -31,6 +31,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "contest_cause contest_at contest_response contest_responded",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
+    {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},
     {"certificates_closing", kCertificates, "key entry value"},
     {"certificates_earlier_acknowledgements", kCertificates,
      "key entry trader weight_centicarats parcels seals_intact at", "value_cents"},
@@ -52,6 +53,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"controls", kMembersAndObservers, "key participant from buyers_sign"},
     {"convictions", kMembersAndObservers,
      "key id participant name_digest trader offence judged_date sentence quashed cause"},
+    {"encrypted_totals", kMembersAndObservers,
+     "key participant flow period commitment entries recorded_entries omitted_entries proven"},
     {"evidence", kMembersAndObservers, "key participant node_key epoch view log_size reported_by at envelope_id"},
     {"export_notes", kMembersAndObservers, "key number noted released"},
     {"export_notes_sources", kMembersAndObservers, "key entry note weight_centicarats"},
@@ -106,7 +109,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "parameters_self_objection parameters_key_delay_days parameters_receipt_withdrawal_hours "
      "parameters_late_entry_days parameters_rule_notice_days parameters_daily_kilobytes development rules_number "
      "rules_before rules_block rules_release lists_traders began parameters_meeting_notice_days "
-     "parameters_motion_valid_days"},
+     "parameters_motion_valid_days parameters_confidential_values"},
     {"network_departures", kPublic, "key entry participant at"},
     {"network_parameter_changes", kPublic, "key entry parameter value from motion"},
     {"node_change", kMembersAndObservers, "key at"},
@@ -126,6 +129,9 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"prefixes", kPublic, "key"},
     {"prefixes_holders", kPublic, "key entry participant from to digits"},
     {"proposal", kMembersAndObservers, "key event hindrance"},
+    {"proven_totals", kMembersAndObservers,
+     "key participant flow from_period period entries recorded_entries omitted_entries proven envelope_id",
+     "value_cents"},
     {"recognitions", kPublic, "key importer participant from cause"},
     {"recommendations", kMembersAndObservers, "key id review text owner state due_date made_by"},
     {"recommendations_progress", kMembersAndObservers, "key entry state by text evidence_digest at"},
@@ -140,7 +146,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"reviews_governments", kReviews, "key entry value"},
     {"reviews_observers", kReviews, "key entry value"},
     {"reviews_recused", kReviews, "key entry party cause"},
-    {"reviews_signatures", kReviewReports, "key entry party dissent at"},
+    {"reviews_signatures", kReviewReports, "key entry party dissent at dissent_digest"},
     {"sealed_key", kMembersAndObservers, "key public_key"},
     {"specimens", kMembersAndObservers, "key participant"},
     {"specimens_papers", kMembersAndObservers, "key entry digest features from_date to_date"},
@@ -162,6 +168,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"unknown_origin_bans_origins", kPublic, "key entry value"},
     {"validators", kPublic, "key epoch changes_left"},
     {"validators_validators", kPublic, "key entry participant node_key node_address"},
+    {"viewing_keys", kPublic, "key participant serial public_key from"},
+    {"viewing_keys_earlier", kPublic, "key entry serial public_key from"},
 };
 
 }  // namespace

@@ -9,8 +9,11 @@ namespace {
 
 constexpr TablePolicy kViewPolicies[] = {
     // Tables.
+    {"certificates_values", kCertificates,
+     "key entry role number commitment exporter_serial importer_serial invalid_for", "value_cents"},
     {"recovery_signatures", kGovernmentTable, "epoch participant public_key height log_index at block"},
-    {"sums", kTotals, "what participant partner period kind certificates centicarats", "cents"},
+    {"sums", kTotals, "what participant partner period kind certificates centicarats",
+     "cents unknown_values known_cents"},
     {"tables", kSchemeParties, "version chain_id height log_size clock clock_ms replay"},
 
     // Views.
@@ -36,7 +39,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"imports", kDerivedView,
      "number exporter importer origin at quarter certificates weight_centicarats origins vouched_by receipt_vouched_by",
      "value_cents"},
-    {"indicators", kPublic, "indicator name unit watch ask urgent minimum benign_cause not_here"},
+    {"indicators", kPublic, "indicator name unit watch ask urgent minimum benign_cause not_here computed_by"},
     {"issuing_keys", kPublic, "participant body public_key from to revoked"},
     {"key_status", kMembersAndObservers,
      "public_key participant kind holder status revoked recovery_key recovery_from"},
@@ -45,7 +48,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"parameters_now", kPublic,
      "validity_days tolerance_basis_points confirmation_clock_days correction_percent issue_date_slack_days "
      "node_change_rest_hours objection_days written_quorum self_objection key_delay_days receipt_withdrawal_hours "
-     "late_entry_days rule_notice_days daily_kilobytes meeting_notice_days motion_valid_days"},
+     "late_entry_days rule_notice_days daily_kilobytes meeting_notice_days motion_valid_days confidential_values"},
     {"parcels", kDerivedView,
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
@@ -54,9 +57,10 @@ constexpr TablePolicy kViewPolicies[] = {
     {"periods", kDerivedView, "kind period ended due"},
     {"published", kPublic,
      "year participant mined_centicarats mined_cents exports exported_centicarats exported_cents imports "
-     "imported_centicarats imported_cents periods"},
+     "imported_centicarats imported_cents periods mined_status exported_status imported_status exported_part_cents "
+     "imported_part_cents exported_periods imported_periods recorded_imports"},
     {"report_duties", kGovernmentView, "participant duty about due remarks"},
-    {"reported", kDerivedView, "participant period what reported ledger version"},
+    {"reported", kDerivedView, "participant period what reported ledger version status"},
     {"review_terms", kPublic, "kind report_days comment_days"},
     {"root_key_uses", kDerivedView, "participant at action public_key envelope_id"},
     {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks"},
@@ -64,18 +68,23 @@ constexpr TablePolicy kViewPolicies[] = {
     {"summary", kDerivedView,
      "year participant mined_centicarats exports exported_centicarats imports imported_centicarats incomplete coverage",
      "mined_cents exported_cents imported_cents"},
-    {"sums_counted", kDerivedView, "what participant partner period kind certificates centicarats", "cents"},
+    {"sums_counted", kDerivedView, "what participant partner period kind certificates centicarats",
+     "cents unknown_values known_cents"},
     {"supplements", kDerivedView, "number at weight_centicarats", "value_cents"},
     {"supports", kGovernmentView, "id given needed"},
     {"today", kToday, "participant duty about due partner record event days_late next remarks"},
+    {"totals", kGovernmentView,
+     "participant flow year quarter certificates centicarats status from_quarter to_quarter recorded_entries "
+     "omitted_entries coverage",
+     "cents proven_cents ledger_cents"},
     {"trade", kDerivedView,
      "exporter importer quarter export_certs export_centicarats import_certs import_centicarats unconfirmed_certs "
      "unconfirmed_centicarats overdue_certs export_coverage import_coverage",
      "export_cents import_cents"},
-    {"usual", kAssessment, "exporter weight_centicarats", "carat_cents"},
+    {"usual", kAssessment, "exporter weight_centicarats coverage", "carat_cents"},
     {"vintages", kDerivedView,
      "participant period version since until exported_certificates exported_centicarats imported_certificates "
-     "imported_centicarats produced_centicarats cause log_index",
+     "imported_centicarats produced_centicarats cause log_index exported_status imported_status produced_status",
      "exported_cents imported_cents produced_cents"},
     {"visits", kAssessment, "participant name visited planned round outstanding connected"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
@@ -143,6 +152,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"acting_participants", kInternalView},
     {"asked_indications", kInternalView},
     {"case_handlers", kInternalView},
+    {"certificate_sides", kInternalTable, "number exporter importer"},
+    {"confidentiality", kInternalSetting, "confidential_values"},
     {"connected_participants", kInternalView},
     {"contested_certificates", kInternalView},
     {"current_offices", kOfficeView},
@@ -167,7 +178,9 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_confirm_review", kInternalView},
     {"duty_hand_over_chair", kInternalView},
     {"duty_name_review_team", kInternalView},
+    {"duty_prove_total", kInternalView},
     {"duty_publish_review_report", kInternalView},
+    {"duty_register_viewing_key", kInternalView},
     {"duty_renew_key", kInternalView},
     {"duty_renew_measure", kInternalView},
     {"duty_sign_review_report", kInternalView},
@@ -176,6 +189,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_vote_on_motion", kInternalView},
     {"duty_weigh_indication", kInternalView},
     {"duty_write_review_report", kInternalView},
+    {"held_viewing_keys", kInternalTable, "participant serial"},
     {"importer_reports", kInternalView},
     {"notice_of_assigned_key", kInternalView},
     {"notice_of_motion", kInternalView},
@@ -187,7 +201,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_arrival", kInternalView},
     {"odd_arrivals", kInternalTable,
      "exporter importer quarter certificates short declared_centicarats missing_centicarats priced_centicarats "
-     "received_centicarats",
+     "received_centicarats unknown_prices unknown_centicarats",
      "priced_cents received_cents"},
     {"odd_arrivals_counted", kInternalView},
     {"odd_departure", kInternalView},
@@ -232,11 +246,16 @@ constexpr TablePolicy kViewPolicies[] = {
     {"open_incident_reports", kInternalView},
     {"partial_coverage", kInternalView},
     {"presidency", kInternalView},
+    {"proven_quarters", kInternalView},
+    {"public_dollars", kInternalView},
+    {"public_reports", kInternalView},
     {"recording_events", kUnfilteredInternalView},
     {"review_team_members", kInternalView},
     {"rule_constants", kInternalView},
     {"rules_features", kInternalView},
     {"usable_decisions", kInternalView},
+    {"viewing_key_serials", kInternalTable, "participant serial"},
+    {"value_privacy", kInternalView},
 };
 
 }  // namespace

@@ -91,7 +91,7 @@ Result<void> remove_refusals(Database& ledger) {
   std::string statements;
   {
     TRY_ASSIGN(auto made,
-               ledger.prepare("SELECT 'DROP VIEW temp.' || name FROM temp.sqlite_schema WHERE type = 'view' "
+               ledger.prepare("SELECT 'DROP VIEW temp.' || name FROM temp.sqlite_schema WHERE name LIKE 'refusals%' "
                               "UNION ALL SELECT 'DETACH seen' FROM pragma_database_list WHERE name = 'seen'"));
     auto more = made.step();
     for (; more && *more; more = made.step()) statements += made.text(0) + ";";

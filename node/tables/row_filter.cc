@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,53 +45,92 @@ std::string as_temporary_view(std::string statement) {
 /// The columns of a table as one reader sees them.
 struct Projection {
   std::string select_list = "*";
-  bool hides_column = false;
+  bool replaces_column = false;
   bool hides_key = false;  ///< A hidden column is part of the primary key.
 };
 
+/// Returns the expression for a dollar column of the table with the alias `shown`. Where the amount is unknown and the
+/// row belongs to the trader, it is taken from the attached database `opened`.
+std::string with_own_price(const std::string& table, const std::string& column, const std::vector<std::string>& keys,
+                           std::string_view own_rows) {
+  std::string same_row;
+  for (const std::string& key : keys) absl::StrAppend(&same_row, key, " = shown.", key, " AND ");
+  return absl::StrCat("coalesce(\"", column, "\", (SELECT \"", column, "\" FROM opened.\"", table, "\" WHERE ",
+                      same_row, std::string(own_rows), "))");
+}
+
 /// Returns a select list for `table` in which the hidden columns are NULL. A column is hidden if the reader may not see
 /// it, or if the access policy does not list it.
-Result<Projection> projection_of(Database& database, const std::string& table, const Visibility& visibility) {
+Result<Projection> projection_of(Database& database, const std::string& table, AccessScope scope,
+                                 bool adds_own_prices) {
   TRY_ASSIGN(auto statement, database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main')"));
-  Projection projection;
-  std::vector<std::string> columns;
+  std::vector<std::string> names;
+  std::vector<std::string> keys;
   auto more = statement.bind(0, std::string_view(table)).step();
   for (; more && *more; more = statement.step()) {
-    const std::string name = statement.text(0);
-    const bool is_hidden = visibility.column_access(table, name) != ColumnAccess::kVisible;
-    columns.push_back(absl::StrCat(is_hidden ? "NULL AS \"" : "\"", name, "\""));
-    if (is_hidden) projection.hides_column = true;
-    if (is_hidden && statement.number(1) > 0) projection.hides_key = true;
+    names.push_back(statement.text(0));
+    if (statement.number(1) > 0) keys.push_back(names.back());
   }
   TRY(more);
-  if (projection.hides_column) projection.select_list = absl::StrJoin(columns, ", ");
+
+  const RowRule own_rows = row_rule(table, AccessScope::kOwnParcels);
+  const bool has_own_rows = adds_own_prices && own_rows.kind == RowRule::Kind::kWhere;
+  Projection projection;
+  std::vector<std::string> columns;
+  for (const std::string& name : names) {
+    std::string replacement;
+    if (Visibility(scope).column_access(table, name) != ColumnAccess::kVisible) {
+      replacement = "NULL";
+      if (std::ranges::find(keys, name) != keys.end()) projection.hides_key = true;
+    } else if (has_own_rows && is_dollar_column(table, name)) {
+      replacement = with_own_price(table, name, keys, own_rows.sql);
+    }
+    if (!replacement.empty()) projection.replaces_column = true;
+    columns.push_back(absl::StrCat(replacement, replacement.empty() ? "\"" : " AS \"", name, "\""));
+  }
+  if (projection.replaces_column) projection.select_list = absl::StrJoin(columns, ", ");
   return projection;
 }
 
 /// Returns the statement that creates a temporary view in place of a table or view. SQLite resolves a name among the
 /// temporary views first. Returns an empty string if the reader may use the original.
-Result<std::string> filter_statement(Database& database, const SchemaObject& object, AccessScope scope) {
+Result<std::string> filter_statement(Database& database, const SchemaObject& object, AccessScope scope,
+                                     bool adds_own_prices) {
   using Kind = RowRule::Kind;
   const RowRule rule = row_rule(object.name, scope);
   const bool is_view = object.kind == "view";
-  if (!has_derived_views(scope) && (rule.kind == Kind::kDenied || rule.kind == Kind::kUnfiltered)) return "";
-  if (is_view && (rule.kind == Kind::kDerived || rule.kind == Kind::kDenied))
+  if (!has_derived_views(scope) && !adds_own_prices && (rule.kind == Kind::kDenied || rule.kind == Kind::kUnfiltered))
+    return "";
+  // A reader with full access is filtered only if it is a trader on a public log, whose views must show its prices.
+  if (is_view && (rule.kind == Kind::kDerived || rule.kind == Kind::kDenied || scope == AccessScope::kEverything))
     return as_temporary_view(object.statement);
   const std::string create = absl::StrCat("CREATE TEMP VIEW \"", object.name, "\" AS SELECT ");
   if (rule.kind == Kind::kSubstitute) return absl::StrCat(create, "* FROM ", std::string(rule.sql), ";");
 
   Projection projection;
   if (!is_view) {
-    TRY_ASSIGN(auto of_table, projection_of(database, object.name, Visibility(scope)));
+    TRY_ASSIGN(auto of_table, projection_of(database, object.name, scope, adds_own_prices));
     projection = std::move(of_table);
   }
-  const std::string select = absl::StrCat(create, projection.select_list, " FROM main.\"", object.name, "\"");
+  const std::string select = absl::StrCat(create, projection.select_list, " FROM main.\"", object.name, "\" AS shown");
   // Return no rows if a hidden column is part of the primary key, because the number and order of the rows would
   // disclose its values.
   if (projection.hides_key || (rule.kind != Kind::kUnfiltered && rule.kind != Kind::kWhere))
     return select + " WHERE 0;";
   if (rule.kind == Kind::kWhere) return absl::StrCat(select, " WHERE ", std::string(rule.sql), ";");
-  return projection.hides_column ? select + ";" : "";
+  return projection.replaces_column ? select + ";" : "";
+}
+
+/// Attaches the tables with decrypted values as `opened`. Returns false, and attaches nothing, while the main tables
+/// have another release's schema: SQLite would look up a name that they lack in the attached file.
+Result<bool> attach_opened_tables(Database& database, const std::filesystem::path& opened) {
+  {
+    TRY_ASSIGN(auto current, database.prepare("SELECT 1 FROM main.tables WHERE version = ?"));
+    TRY_ASSIGN(const bool is_current, current.bind(0, schema_fingerprint()).step());
+    if (!is_current) return false;
+  }
+  TRY(database.attach(opened, "opened"));
+  return true;
 }
 
 /// Creates the temporary table `reader`, through which the row conditions refer to the reader's identity.
@@ -118,14 +158,18 @@ Result<void> may_query(const Reader& reader, const Query& query) {
                            : "a participant, an observer or a trader named on the certificates");
 }
 
-Result<void> apply_row_filter(Database& database, const Reader& reader) {
-  if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kOpenRecords) return {};
+Result<void> apply_row_filter(Database& database, const Reader& reader, const std::filesystem::path& opened) {
+  const Result<bool> adds_own_prices =
+      reader.is_local_trader && !opened.empty() ? attach_opened_tables(database, opened) : false;
+  TRY(adds_own_prices);
+  if (!*adds_own_prices && (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kOpenRecords))
+    return {};
   TRY(create_reader_table(database, reader));
   TRY_ASSIGN(const auto objects, read_schema(database));
   std::string statements = "BEGIN;" + std::string(audiences::kHelperViews);
   for (const SchemaObject& object : objects) {
     if (object.kind != "table" && object.kind != "view") continue;
-    TRY_ASSIGN(const auto statement, filter_statement(database, object, reader.scope));
+    TRY_ASSIGN(const auto statement, filter_statement(database, object, reader.scope, *adds_own_prices));
     statements += statement;
   }
   return database.run(statements + "COMMIT");

@@ -2,6 +2,8 @@
 // every query on the connection is restricted in the same way. Thread-safe, except for the database argument.
 #pragma once
 
+#include <filesystem>
+
 #include "node/access/reader.h"
 #include "node/tables/query.h"
 #include "node/tables/rows.h"
@@ -15,7 +17,11 @@ Result<void> may_query(const access::Reader& reader, const Query& query);
 
 /// Restricts a connection to the rows and values that `reader` may see. Call it once for each connection. Tables that
 /// the reader may not query at all can stay unfiltered, so each query must also pass may_query().
-Result<void> apply_row_filter(Database& database, const access::Reader& reader);
+///
+/// `opened` may name the copy of the tables with decrypted values. A trader of the node's own participant then also
+/// sees the prices of its own certificates, and nothing else from that file. It has no effect for other readers.
+Result<void> apply_row_filter(Database& database, const access::Reader& reader,
+                              const std::filesystem::path& opened = {});
 
 /// Starts a query on behalf of `reader`. REQUIRES: apply_row_filter() was called for this reader on the connection.
 /// Fails like may_query() and Rows::open().

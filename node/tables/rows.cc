@@ -15,6 +15,7 @@
 
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
+#include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::tables {
@@ -134,21 +135,38 @@ constexpr VirtualTable kVirtualTables[] = {
 };
 
 /// Returns true if a total of this column is meaningful. Weights, values and counts add up, but prices per carat do
-/// not.
+/// not, and a total of `known_cents` would pass for the whole.
 bool adds_up(const std::string& column) {
   const bool amount = column.ends_with("centicarats") || column.ends_with(kCents) || column == "certificates";
-  return amount && !column.ends_with("price_cents") && column != "carat_cents";
+  return amount && !column.ends_with("price_cents") && column != "carat_cents" && column != "known_cents";
 }
 
 /// The state that is collected while a query is translated into SQL.
 struct SqlBuilder {
   const Query& query;
   std::vector<TableColumn> columns;
+  bool has_confidential_values{};
   std::vector<std::variant<std::string, std::int64_t>> values = {};  ///< The values to bind to the parameters.
   std::vector<std::size_t> cursor_columns = {};  ///< The columns that identify a row's position for paging.
 
   [[nodiscard]] std::string name(std::size_t column) const { return "\"" + columns[column].name + "\""; }
 };
+
+/// Returns the SQL condition under which the total of `column` is unknown. If values are confidential, one unknown
+/// price is enough, because the sum of the others would pass for the whole. A row without the corresponding weight,
+/// such as a certificate that has not been received, has no price to be unknown.
+std::string unknown_total_condition(const SqlBuilder& builder, const std::string& column) {
+  std::string none_known = absl::StrCat("count(*) > 0 AND count(\"", column, "\") = 0");
+  if (!builder.has_confidential_values || !column.ends_with(kCents)) return none_known;
+  std::string_view stem = std::string_view(column).substr(0, column.size() - kCents.size());
+  if (constexpr std::string_view kValue = "value_"; stem.ends_with(kValue)) stem.remove_suffix(kValue.size());
+  const auto weight = std::ranges::find_if(builder.columns, [&](const TableColumn& other) {
+    return other.name == std::string(stem).append("centicarats") ||
+           other.name == std::string(stem).append("weight_centicarats");
+  });
+  const std::string has_goods = weight == builder.columns.end() ? "" : absl::StrCat(" AND \"", weight->name, "\" <> 0");
+  return absl::StrCat(none_known, " OR max(\"", column, "\" IS NULL", has_goods, ")");
+}
 
 /// Returns a statement that counts the rows and totals their amounts. The argument `from` holds the FROM and WHERE
 /// clauses. The statement uses SQLite's total(), which unlike sum() cannot overflow. The total of no rows
@@ -171,8 +189,8 @@ Result<std::string> sums_of(SqlBuilder& builder, const std::string& from) {
       shown.push_back({.name = column.name});
     }
     if (!adds_up(column.name)) continue;
-    absl::StrAppend(&text, ", iif(count(*) > 0 AND count(\"", column.name, "\") = 0, NULL, CAST(total(\"", column.name,
-                    "\") AS INTEGER)) AS \"", column.name, "\"");
+    absl::StrAppend(&text, ", iif(", unknown_total_condition(builder, column.name), ", NULL, CAST(total(\"",
+                    column.name, "\") AS INTEGER)) AS \"", column.name, "\"");
     shown.push_back({.name = column.name});
   }
   builder.columns = std::move(shown);
@@ -333,7 +351,8 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
     return rows(list->rows(database, value));
   }
   TRY_ASSIGN(auto columns, columns_of(database, query.table, visibility));
-  SqlBuilder builder{query, columns};
+  TRY_ASSIGN(const bool is_confidential, query.sums ? has_confidential_values(database) : false);
+  SqlBuilder builder{query, columns, is_confidential};
   TRY_ASSIGN(const auto text, statement_of(builder));
   auto statement = database.prepare(text + " LIMIT ? OFFSET ?");
   TRY(statement);

@@ -5,6 +5,7 @@
 
 #include "node/tables/schema_tables.h"
 #include "node/tables/schema_views.h"
+#include "node/tables/value_tables.h"
 #include "node/tables/views.h"
 #include "proto/base/assert.h"
 #include "proto/digest.h"
@@ -29,6 +30,7 @@ std::string statements() {
     for (const MessageTable& table : record_tables(kind)) all += create_statement(table) + ";";
   for (const EventKind& kind : event_kinds())
     for (const MessageTable& table : event_tables(kind)) all += create_statement(table) + ";";
+  all += value_tables_schema();
   all += schema_views();
   for (const std::string_view view : kViews) all += view;
   return all;

@@ -47,6 +47,11 @@ const TablePolicy* find_table_policy(std::string_view table) {
   return found == kByName.end() ? nullptr : found->second;
 }
 
+bool is_dollar_column(std::string_view table, std::string_view column) {
+  const TablePolicy* policy = find_table_policy(table);
+  return policy != nullptr && contains_word(policy->dollar_columns, column);
+}
+
 bool Visibility::has_table(std::string_view table) const {
   const TablePolicy* policy = find_table_policy(table);
   if (policy == nullptr) return !scope_;

@@ -59,6 +59,9 @@ std::span<const TablePolicy> view_policies();
 /// Returns the declaration of a table or view, or null if it has none.
 const TablePolicy* find_table_policy(std::string_view table);
 
+/// Returns true if the declaration of `table` lists `column` among its dollar columns.
+bool is_dollar_column(std::string_view table, std::string_view column);
+
 /// How a column appears in a query result.
 enum class ColumnAccess {
   kAbsent,  ///< The column is omitted, and a query cannot name it.

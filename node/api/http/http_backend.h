@@ -12,6 +12,7 @@
 #include "node/access/read_access.h"
 #include "node/tables/connection_pool.h"
 #include "proto/base/error.h"
+#include "proto/confidential/keyring.h"
 #include "proto/digest.h"
 #include "proto/validator_set.h"
 #include "storage/store.h"
@@ -58,6 +59,8 @@ struct HttpBackend {
       authorize;
   /// Returns the path of the SQLite file with the node's tables (node/tables/).
   std::function<std::filesystem::path()> tables;
+  /// Returns the path of the copy of the tables with decrypted values, like `runtime::Node::opened_tables`.
+  std::function<std::filesystem::path()> opened_tables = [] { return std::filesystem::path(); };
   /// Returns the path of the SQLite file that records the envelopes that this node refused.
   std::function<std::filesystem::path()> refusals;
   /// Pool of connections to the tables file and the refusals file.
@@ -65,6 +68,10 @@ struct HttpBackend {
   /// Reports an error from the tables file or the refusals file as suspected corruption, like
   /// `runtime::Node::report_table_error`.
   std::function<void(const Error& why)> report_table_error;
+  /// The code of the participant that runs this node.
+  std::string participant = {};
+  /// Returns the keys with which this node opens confidential values. The result is never null.
+  std::function<std::shared_ptr<const Keyring>()> keyring = [] { return std::make_shared<const Keyring>(Digest{}); };
   /// Returns the path of the SQLite file with the private notes that officers attach to certificates and keys.
   std::function<std::filesystem::path()> notes;
   /// Parses an uploaded register (an office's spreadsheet of certificates) in a separate process and returns the JSON

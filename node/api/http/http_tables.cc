@@ -2,6 +2,7 @@
 
 #include <absl/cleanup/cleanup.h>
 
+#include <algorithm>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -117,9 +118,19 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
   return page;
 }
 
+/// Returns true if the reader may see decrypted values, but the tables that have them are being rebuilt.
+bool awaits_decrypted_values(const HttpBackend& backend, const access::Reader& reader) {
+  if (!access::may_open_values(reader) && !reader.is_local_trader) return false;
+  const std::filesystem::path opened = backend.opened_tables();
+  std::error_code ignored;
+  return !opened.empty() && !std::filesystem::exists(opened, ignored);
+}
+
 /// Returns the reason why the tables may be stale, or an empty string if they are current.
-std::string staleness_warning(const HttpBackend& backend) {
+std::string staleness_warning(const HttpBackend& backend, bool lacks_values) {
   const auto readiness = backend.readiness();
+  if (readiness.ready && lacks_values)
+    return "the node is still decrypting its values, and shows them as confidential until it has finished";
   return printable(readiness.ready ? readiness.tables_stale_reason : readiness.why);
 }
 
@@ -147,17 +158,28 @@ Result<tables::PartyNames> party_names(tables::Database& database) {
   return names;
 }
 
+/// Returns the height of the tables that `reader` gets, or nullopt if they cannot be read.
+std::optional<std::uint64_t> table_height(const HttpBackend& backend, const access::Reader& reader) {
+  const auto database = backend.table_connections->borrow(backend.tables(), {}, reader, backend.opened_tables());
+  const auto result = database ? tables::run_query(**database, {.table = "tables"}) : std::unexpected(database.error());
+  return result ? std::optional(result->height) : std::nullopt;
+}
+
 /// Blocks until the tables include block `height`. Fails with UNAVAILABLE after kHttpWaitMs.
-Result<void> wait_for_table_height(const HttpBackend& backend, std::uint64_t height) {
+Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height) {
+  const bool sees_values =
+      (access::may_open_values(reader) || reader.is_local_trader) && !backend.opened_tables().empty();
+  const access::Reader own_program{.scope = access::AccessScope::kEverything, .is_local = true};
   const auto latest = steady_clock::now() + std::chrono::milliseconds(kHttpWaitMs);
   std::uint64_t found = 0;
   for (;; std::this_thread::sleep_for(kHeightPollInterval)) {
-    const auto database = backend.table_connections->borrow(backend.tables(), {}, {});
-    const auto result =
-        database ? tables::run_query(**database, {.table = "tables"}) : std::unexpected(database.error());
-    if (result) found = result->height;
+    const bool is_late = steady_clock::now() > latest;
+    // A rebuild of the decrypted values is worth a short wait, but must not make the query fail.
+    if (!is_late && awaits_decrypted_values(backend, reader)) continue;
+    found = table_height(backend, {}).value_or(found);
+    if (sees_values) found = std::min(found, table_height(backend, own_program).value_or(0));
     if (found >= height) return {};
-    if (steady_clock::now() > latest)
+    if (is_late)
       return fail(Reason::UNAVAILABLE, "wait_for",
                   "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
                       std::to_string(height));
@@ -173,7 +195,9 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
     return error_response(why);
   };
-  auto database = backend.table_connections->borrow(backend.tables(), backend.refusals(), reader);
+  const bool lacks_values = awaits_decrypted_values(backend, reader);
+  auto database =
+      backend.table_connections->borrow(backend.tables(), backend.refusals(), reader, backend.opened_tables());
   if (!database) return failed(database.error());
   const auto file = std::make_shared<TableDownload>(*std::move(database));
   if (query.format == Format::kSheet) {
@@ -187,7 +211,7 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
   const bool whole = query.limit == tables::kAllRows;
   auto result = whole ? file->rows->next(kChunkRows) : file->rows->page();
   if (!result) return failed(result.error());
-  result->stale_reason = staleness_warning(backend);
+  result->stale_reason = staleness_warning(backend, lacks_values);
   if (query.format == Format::kAtom) {
     auto feed = feed_of(backend, *file->database, *result);
     return feed ? *std::move(feed) : failed(feed.error());
@@ -220,7 +244,7 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
   if (query->table == tables::kCheck) return handle_check(backend, *query);
   if (query->wait_for == 0) return run_table_query(backend, *reader, *query);
   const auto wait_for_tables = [&]() -> Result<bool> {
-    const Result<void> reached = wait_for_table_height(backend, query->wait_for);
+    const Result<void> reached = wait_for_table_height(backend, *reader, query->wait_for);
     return reached ? Result<bool>(true) : std::unexpected(reached.error());
   };
   return respond_blocking(wait_for_tables, [&](bool) { return run_table_query(backend, *reader, *query); });

@@ -27,6 +27,9 @@ const std::vector<Setting>& settings() {
        "from a backup."},
       {"node.genesis_file", "`genesis.json`",
        "File that contains the network's genesis document. It must be identical on all nodes."},
+      {"node.viewing_keys_dir", "`viewing-keys`",
+       "Folder with the participant's viewing keys (`*.key`) and with values that others have exported (`*.values`). "
+       "Only a network with confidential values uses it. The node notices new and removed files without a restart."},
       {"node.production", "`false`",
        "If `true`, the node refuses to start on a test network: one with a simulated clock (a replay network) or one "
        "that allows fewer than 4 validators (a development network)."},
@@ -296,6 +299,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.key_file = reader.path("node.key_file");
   out.data_dir = reader.path("node.data_dir");
   out.genesis_file = reader.path("node.genesis_file");
+  out.viewing_keys_dir = reader.path("node.viewing_keys_dir");
   out.production = reader.flag("node.production");
   out.libsodium_only = reader.flag("node.libsodium_only");
   out.listen_peer = reader.endpoint("listen.peer");

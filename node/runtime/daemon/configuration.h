@@ -19,6 +19,7 @@ struct Configuration {
   std::filesystem::path key_file;
   std::filesystem::path data_dir;
   std::filesystem::path genesis_file;
+  std::filesystem::path viewing_keys_dir;
   std::string listen_peer;
   std::string listen_grpc;
   std::string listen_http;

@@ -24,6 +24,7 @@
 #include "node/runtime/daemon/conflict_files.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/evidence_files.h"
+#include "node/runtime/daemon/opened_tables.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/machine/clock.h"
@@ -124,6 +125,9 @@ class RunningNode final : public Node {
     TRY(restore_evidence(*startup_.store, configuration_.data_dir / "evidence"));
     tables_ = std::make_unique<TableWriter>(configuration_.data_dir / "tables" / "ledger.sqlite", startup_.genesis,
                                             [this] { return snapshot(); });
+    opened_tables_ =
+        std::make_unique<OpenedTables>(configuration_.viewing_keys_dir, tables_->file().parent_path() / "opened",
+                                       startup_.genesis, [this] { return snapshot(); });
     engine_ = std::make_unique<Engine>(
         NodeParts{.genesis = startup_.genesis,
                   .key = startup_.key,
@@ -142,7 +146,7 @@ class RunningNode final : public Node {
                   .journal_thread = journal_thread_.get_executor(),
                   .store_thread = store_thread_.get_executor(),
                   .committed = [this](auto snapshot) { publish(std::move(snapshot)); },
-                  .blocks_final = [this](const auto& blocks) { tables_->add(blocks); },
+                  .blocks_final = [this](const auto& blocks) { add_to_tables(blocks); },
                   .on_unsupported_rules = ended_,
                   .recovery_conflicts = read_conflicts(configuration_.data_dir),
                   .keep_conflict = [this](const std::string& conflict) { keep_conflict(conflict); },
@@ -228,8 +232,13 @@ class RunningNode final : public Node {
   }
 
   std::filesystem::path tables() const override { return tables_->file(); }
+  std::filesystem::path opened_tables() const override { return opened_tables_->file(); }
+  std::shared_ptr<const Keyring> keyring() const override { return opened_tables_->keyring(); }
   std::filesystem::path refusals() const override { return tables_->refusals_file(); }
-  void report_table_error(const Error& why) override { tables_->report_read_error(why); }
+  void report_table_error(const Error& why) override {
+    tables_->report_read_error(why);
+    opened_tables_->report_read_error(why);
+  }
   std::filesystem::path notes() const override { return configuration_.data_dir / "notes.sqlite"; }
 
   std::vector<std::string> evidence() const override { return startup_.store->evidence(); }
@@ -292,6 +301,11 @@ class RunningNode final : public Node {
 
  private:
   Core& core() { return engine_->core(); }
+
+  void add_to_tables(const std::vector<ExecutedPtr>& blocks) {
+    tables_->add(blocks);
+    opened_tables_->add(blocks);
+  }
 
   // Writes a disaster recovery conflict to its file. A write failure is only logged: the node halts regardless, and
   // after a restart its peers reveal the conflict again.
@@ -403,7 +417,7 @@ class RunningNode final : public Node {
 
   /// Returns a message if the query tables are stale, and an empty string otherwise. A lag of a few seconds is normal.
   std::string describe_table_lag(const storage::Snapshot& state) const {
-    const Height height = tables_->height();
+    const Height height = std::min(tables_->height(), opened_tables_->height().value_or(state.tip().height));
     if (height >= state.tip().height) return {};
     const auto record = state.record_leaf(Height{height.value + 1});
     const auto missing = record ? decode_block_leaf(*record) : std::unexpected(Error{});
@@ -441,6 +455,7 @@ class RunningNode final : public Node {
     out.tables_stale_reason = describe_table_lag(*now);
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
     if (!notes_warning_.empty()) out.warnings.push_back(notes_warning_);
+    if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
     if (!store.damage.empty())
       out.warnings.push_back("the ledger is corrupted in " + (configuration_.data_dir / "store").string() + " (" +
                              store.damage +
@@ -478,7 +493,8 @@ class RunningNode final : public Node {
   std::atomic<std::int64_t> certificate_expiry_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
-  std::unique_ptr<TableWriter> tables_;  // its thread reads `snapshot_`, so it must be destroyed first
+  std::unique_ptr<TableWriter> tables_;          // its thread reads `snapshot_`, so it must be destroyed first
+  std::unique_ptr<OpenedTables> opened_tables_;  // so do its threads
   std::unique_ptr<Engine> engine_;
   FairQueue<std::function<void()>> calls_{[this](auto work) { boost::asio::post(context_, std::move(work)); },
                                           [](std::size_t, auto& call) {

@@ -17,6 +17,10 @@
 #include "node/runtime/peers/checkpoints.h"
 #include "proto/genesis.h"
 
+namespace kimberlite {
+class Keyring;
+}
+
 namespace kimberlite::runtime {
 
 /// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
@@ -101,6 +105,12 @@ class Node {
   virtual std::shared_ptr<const storage::Snapshot> snapshot() const = 0;
   /// Returns the path of the SQLite file with the query tables (node/tables/).
   virtual std::filesystem::path tables() const = 0;
+  /// Returns the path of the copy of the query tables in which confidential values are decrypted, or an empty path if
+  /// the keyring is empty. The file is missing while it is rebuilt. Read it only through tables::ConnectionPool.
+  virtual std::filesystem::path opened_tables() const = 0;
+  /// Returns the keys and seeds that are now in the folder of viewing keys. The result is never null, and is empty on a
+  /// network with plaintext values. The caller must check access::may_open_values() before it discloses a value.
+  virtual std::shared_ptr<const Keyring> keyring() const = 0;
   /// Returns the path of the SQLite file with the submissions that this node rejected (node/tables/refusals.h).
   virtual std::filesystem::path refusals() const = 0;
   /// Reports an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.

@@ -90,8 +90,13 @@ Error stopping_error() {
 
 }  // namespace
 
-TableWriter::TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest)
-    : file_(std::move(file)), genesis_(genesis), newest_(std::move(newest)), thread_([this] { run(); }) {}
+TableWriter::TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest,
+                         std::shared_ptr<const Keyring> keyring)
+    : file_(std::move(file)),
+      genesis_(genesis),
+      newest_(std::move(newest)),
+      keyring_(std::move(keyring)),
+      thread_([this] { run(); }) {}
 
 TableWriter::~TableWriter() {
   {
@@ -256,18 +261,23 @@ Result<void> TableWriter::open() {
   if (!problem) std::filesystem::permissions(file_.parent_path(), std::filesystem::perms::owner_all, problem);
   if (problem) return fail(Reason::STORE_IO, file_.parent_path().string(), problem.message());
   auto found = tables::LedgerTables::open_and_migrate(file_, genesis_.chain_id, [this] { return stopping_.load(); });
+  // Decrypting a value depends on the whole log before it, so tables with decrypted values are never refilled singly.
+  if (found && keyring_ && !found->outdated().empty()) found = fail(Reason::NOT_FOUND, file_.string(), "outdated");
   if (found) {
     if (!found->outdated().empty()) TRY(fill(found->outdated(), found->position().height));
   } else {
     if (found.error().reason != Reason::NOT_FOUND) return std::unexpected(found.error());
     tables::remove_database(file_);
     TRY(fill({}, Height{}));
-    std::filesystem::rename(filling_file(), file_, problem);
+    using std::filesystem::perms;
+    if (keyring_) std::filesystem::permissions(filling_file(), perms::owner_read | perms::owner_write, problem);
+    if (!problem) std::filesystem::rename(filling_file(), file_, problem);
     if (problem) return fail(Reason::STORE_IO, file_.string(), problem.message());
     found = tables::LedgerTables::open(file_, genesis_.chain_id);
     TRY(found);
   }
   tables_.emplace(*std::move(found));
+  tables_->use_keyring(keyring_);
   // Readers may have reported the file as missing while it was rebuilt. That is not corruption.
   corruption_suspected_ = false;
   return {};
@@ -278,6 +288,7 @@ Result<void> TableWriter::open() {
 Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height at_least) {
   if (tables::is_inaccessible(filling_file())) tables::remove_database(filling_file());
   TRY_ASSIGN(auto filling, tables::LedgerTables::open(filling_file(), genesis_.chain_id, names));
+  filling.use_keyring(keyring_);
   if (filling.position() == tables::Position{}) {
     const TimeMs begin{genesis_.genesis->genesis_time_ms()};
     TRY(filling.add_genesis(ledger::genesis_state(genesis_), begin));

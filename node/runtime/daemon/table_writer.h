@@ -38,8 +38,10 @@ class TableWriter {
  public:
   using Newest = std::function<std::shared_ptr<const storage::Snapshot>()>;
   /// Starts the thread. `file` must be in a folder of its own, which is made private to this account. The callback
-  /// `newest` returns the current final state. `genesis` must outlive this object.
-  TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest);
+  /// `newest` returns the current final state. `genesis` must outlive this object. With a keyring, the tables have the
+  /// confidential values that it opens. REQUIRES: no other keyring has written to the folder.
+  TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest,
+              std::shared_ptr<const Keyring> keyring = {});
   ~TableWriter();
   TableWriter(const TableWriter&) = delete;
   TableWriter& operator=(const TableWriter&) = delete;
@@ -77,6 +79,7 @@ class TableWriter {
   const std::filesystem::path file_;
   const GenesisDocument& genesis_;
   const Newest newest_;
+  const std::shared_ptr<const Keyring> keyring_;
   std::optional<tables::LedgerTables> tables_;  // writer thread only
   Epoch next_link_{1};  // the first epoch that add_recoveries() has not read; writer thread only
   std::atomic<std::uint64_t> height_{0};

@@ -14,6 +14,7 @@ participant = "BW"
 key_file = "node.key"
 data_dir = "data"
 genesis_file = "../genesis.json"
+viewing_keys_dir = "../secrets"
 
 [listen]
 peer = "127.0.0.1:7101"
@@ -43,6 +44,7 @@ TEST(Configuration, ReadsEverySetting) {
   EXPECT_EQ(read->participant, "BW");
   EXPECT_EQ(read->key_file, "/srv/kimberlite/node.key");
   EXPECT_EQ(read->genesis_file, "/srv/genesis.json");
+  EXPECT_EQ(read->viewing_keys_dir, "/srv/secrets");
   EXPECT_EQ(read->listen_http, "[::1]:7301");
   EXPECT_EQ(read->peers.at("EC"), "peer.example:7101");
   EXPECT_EQ(read->peer_keys.at("EC").bytes[31], 0x1f);

@@ -1,0 +1,185 @@
+#include "node/tables/value_tables.h"
+
+#include <google/protobuf/message.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/roll.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/confidentiality.h"
+#include "proto/base/assert.h"
+#include "proto/base/encoding.h"
+#include "proto/confidential/keyring.h"
+#include "proto/confidential/prices.h"
+
+namespace kimberlite::tables {
+namespace {
+
+/// Returns the message as a `Type`, or null if it has another type.
+template <typename Type>
+const Type* message_as(const google::protobuf::Message& message) {
+  return message.GetDescriptor() == Type::descriptor() ? &static_cast<const Type&>(message) : nullptr;
+}
+
+}  // namespace
+
+// During a catch-up, all events are written before any record. `viewing_key_serials` and `certificate_sides` therefore
+// repeat the two facts from the records that the decryption of events needs. They are empty without a keyring.
+std::string_view value_tables_schema() {
+  return "CREATE TABLE confidentiality (confidential_values INTEGER);"
+         "CREATE TABLE certificates_values (key TEXT, entry INTEGER, role TEXT, number TEXT, commitment TEXT, "
+         "exporter_serial INTEGER, importer_serial INTEGER, value_cents INTEGER, invalid_for TEXT, "
+         "PRIMARY KEY (key, entry)) WITHOUT ROWID;"
+         "CREATE INDEX invalid_values ON certificates_values (invalid_for) WHERE invalid_for IS NOT NULL;"
+         "CREATE TABLE held_viewing_keys (participant TEXT, serial INTEGER, PRIMARY KEY (participant, serial)) "
+         "WITHOUT ROWID;"
+         "CREATE TABLE viewing_key_serials (participant TEXT PRIMARY KEY, serial INTEGER) WITHOUT ROWID;"
+         "CREATE TABLE certificate_sides (number TEXT PRIMARY KEY, exporter TEXT, importer TEXT) WITHOUT ROWID;";
+}
+
+Result<bool> has_confidential_values(Database& database) {
+  // The files of older releases lack the table, and their networks have plaintext values.
+  TRY_ASSIGN(auto table, database.prepare("SELECT 1 FROM main.sqlite_schema WHERE name = ?"));
+  TRY_ASSIGN(const bool has_table, table.bind(0, kConfidentialityTable).step());
+  if (!has_table) return false;
+  TRY_ASSIGN(auto row, database.prepare("SELECT 1 FROM main.confidentiality"));
+  return row.step();
+}
+
+Result<void> ValueTables::read_confidentiality(Database& database) {
+  TRY_ASSIGN(const bool found, has_confidential_values(database));
+  is_confidential_ = found;
+  return {};
+}
+
+Result<void> ValueTables::prepare(Database& database) {
+  TRY_ASSIGN(auto next_serial, database.prepare("INSERT INTO viewing_key_serials VALUES (?, 1) ON CONFLICT "
+                                                "(participant) DO UPDATE SET serial = serial + 1 RETURNING serial"));
+  TRY_ASSIGN(auto add_held_key, database.prepare("INSERT INTO held_viewing_keys VALUES (?, ?)"));
+  TRY_ASSIGN(auto add_sides, database.prepare("INSERT OR REPLACE INTO certificate_sides VALUES (?, ?, ?)"));
+  TRY_ASSIGN(auto find_sides, database.prepare("SELECT exporter, importer FROM certificate_sides WHERE number = ?"));
+  TRY_ASSIGN(auto remove_values, database.prepare("DELETE FROM certificates_values WHERE key = ?"));
+  TRY_ASSIGN(auto add_value, database.prepare("INSERT INTO certificates_values VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
+  statements_ = Statements{std::move(next_serial), std::move(add_held_key),  std::move(add_sides),
+                           std::move(find_sides),  std::move(remove_values), std::move(add_value)};
+
+  TRY_ASSIGN(auto rows, database.prepare("SELECT participant, serial FROM held_viewing_keys "
+                                         "UNION ALL SELECT code, NULL FROM event_participant_merge"));
+  auto more = rows.step();
+  for (; more && *more; more = rows.step()) {
+    candidates_.insert(rows.text(0));
+    if (!rows.is_null(1)) held_keys_.emplace(rows.text(0), rows.number(1));
+  }
+  TRY(more);
+  return {};
+}
+
+Result<void> ValueTables::add_genesis(Database& database, const StateChanges& state) {
+  v1::NetworkRecord network;
+  network.ParseFromString(state.at("network"));
+  is_confidential_ = ledger::has_confidential_values(network);
+  if (!is_confidential_) return {};
+  TRY(database.run("DELETE FROM confidentiality; INSERT INTO confidentiality VALUES (1)"));
+  if (!keyring_ || !statements_) return {};
+  // The genesis state is added again if a rebuild is interrupted before the first block.
+  TRY(database.run("DELETE FROM viewing_key_serials; DELETE FROM held_viewing_keys"));
+  for (const auto& [key, value] : state) {
+    if (record_kind_of_key(key)->type != v1::ViewingKeyRecord::descriptor()) continue;
+    v1::ViewingKeyRecord record;
+    KIMBERLITE_ASSERT(record.ParseFromString(value), "every state record can be parsed");
+    TRY(add_viewing_key(record.participant(), record.public_key()));
+  }
+  return {};
+}
+
+Result<void> ValueTables::add_viewing_key(const std::string& participant, const std::string& public_key) {
+  Statement& next_serial = statements_->next_serial;
+  const Result<bool> counted = next_serial.bind(0, participant).step();
+  const std::int64_t serial = next_serial.number(0);
+  next_serial.reset();
+  TRY(counted);
+  if (!keyring_->has_key(public_key)) return {};
+  held_keys_.emplace(participant, serial);
+  candidates_.insert(participant);
+  return statements_->add_held_key.bind(0, participant).bind(1, serial).run();
+}
+
+bool ValueTables::may_hold_key_of(const std::string& participant) const {
+  return candidates_.contains(participant);
+}
+
+// A recorded certificate has no row in `certificate_sides`. Only its importer has a box, and that is the signer.
+Result<bool> ValueTables::may_hold_key_for(const std::string& signer, const std::string& number) {
+  if (may_hold_key_of(signer)) return true;
+  Statement& sides = statements_->find_sides;
+  Result<bool> found = sides.bind(0, number).step();
+  if (found && *found) found = may_hold_key_of(sides.text(0)) || may_hold_key_of(sides.text(1));
+  sides.reset();
+  return found;
+}
+
+Result<std::unique_ptr<google::protobuf::Message>> ValueTables::add_event(const std::string& signer,
+                                                                          const EventKind& kind,
+                                                                          const google::protobuf::Message& event) {
+  if (!is_confidential_ || !keyring_ || !statements_) return nullptr;
+  const auto add_sides = [&](const auto& issued) {
+    return statements_->add_sides.bind(0, issued.number()).bind(1, signer).bind(2, issued.importer()).run();
+  };
+  if (const auto* key = message_as<v1::KeyViewing>(event)) TRY(add_viewing_key(signer, key->public_key()));
+  if (const auto* merge = message_as<v1::ParticipantMerge>(event)) candidates_.insert(merge->code());
+  if (const auto* issue = message_as<v1::CertificateIssue>(event)) TRY(add_sides(*issue));
+  if (const auto* replace = message_as<v1::CertificateReplace>(event)) TRY(add_sides(*replace));
+
+  const v1::ConfidentialValue* value = encrypted_value_of(kind, event);
+  if (value == nullptr) return nullptr;
+  TRY_ASSIGN(const bool may_hold_key, may_hold_key_for(signer, value->number()));
+  if (!may_hold_key && !keyring_->has_seed_for(*value)) return nullptr;
+  std::unique_ptr<google::protobuf::Message> revealed(event.New());
+  revealed->CopyFrom(event);
+  if (!reveal_prices(kind, *revealed, keyring_->opener())) return nullptr;
+  return revealed;
+}
+
+// Returns the code of the side to whose held key the value claims to be encrypted, or an empty string.
+std::string_view ValueTables::side_with_held_key(const v1::CertificateRecord& certificate,
+                                                 const v1::ConfidentialValue& value) const {
+  if (held_keys_.contains({certificate.importer(), value.importer_serial()})) return certificate.importer();
+  if (held_keys_.contains({certificate.exporter(), value.exporter_serial()})) return certificate.exporter();
+  return {};
+}
+
+Result<void> ValueTables::add_certificate(std::string_view key, v1::CertificateRecord& certificate) {
+  if (!statements_ || !certificate.has_declared_value()) return {};
+  const bool may_hold_key = may_hold_key_of(certificate.exporter()) || may_hold_key_of(certificate.importer());
+  std::vector<std::pair<const v1::ConfidentialValue*, std::optional<OpenedValue>>> contents;
+  for (const v1::ConfidentialValue* value : values_of(certificate)) {
+    const bool is_worth_trying = keyring_ && (may_hold_key || keyring_->has_seed_for(*value));
+    contents.emplace_back(value, is_worth_trying ? keyring_->open(*value) : std::nullopt);
+  }
+  const auto content_of = [&](const v1::ConfidentialValue& value) {
+    return std::ranges::find_if(contents, [&](const auto& one) { return is_same_value(*one.first, value); })->second;
+  };
+
+  TRY(statements_->remove_values.bind(0, key).run());
+  std::int64_t entry = 0;
+  const auto add_row = [&](std::string_view role, const v1::ConfidentialValue& value) {
+    Statement& row = statements_->add_value;
+    row.bind(0, key).bind(1, entry++).bind(2, role).bind(3, value.number()).bind(4, to_hex(value.commitment()));
+    if (value.exporter_serial() != 0) row.bind(5, std::int64_t{value.exporter_serial()});
+    if (value.importer_serial() != 0) row.bind(6, std::int64_t{value.importer_serial()});
+    if (const std::optional<OpenedValue> opened = content_of(value))
+      row.bind(7, opened->cents);
+    else if (const std::string_view side = side_with_held_key(certificate, value); !side.empty())
+      row.bind(8, side);
+    return row.run();
+  };
+  TRY(add_row("declared", certificate.declared_value()));
+  for (const v1::ConfidentialValue& value : certificate.received_values()) TRY(add_row("received", value));
+  for (const v1::ConfidentialValue& value : certificate.earlier_values()) TRY(add_row("earlier", value));
+  reveal_prices(certificate, content_of);
+  return {};
+}
+
+}  // namespace kimberlite::tables
