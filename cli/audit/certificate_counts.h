@@ -27,6 +27,7 @@ struct RecordedCounts {
 struct CertificateCounts {
   std::map<std::string, std::uint64_t> by_state;  ///< such as "confirmed" -> 93; includes recorded certificates
   RecordedCounts recorded;
+  std::uint64_t proven_totals{};  ///< totals of confidential values that match their commitments
 };
 
 /// Returns the counts as text, or "" if nothing was entered from paper.

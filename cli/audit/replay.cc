@@ -14,6 +14,7 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr std::string_view kCertificatePrefix = "certificate/";
+constexpr std::string_view kProvenTotalPrefix = "proven-total/";
 /// Number of records per commit when loading a resume file.
 constexpr std::size_t kLoadBatchRecords = 4'096;
 
@@ -266,6 +267,7 @@ CertificateCounts Replay::certificates() const {
   CertificateCounts counts;
   std::map<v1::CertificateState, std::uint64_t> by_state;
   state_.committed().for_each([&](std::string_view key, std::string_view value) {
+    if (key.starts_with(kProvenTotalPrefix)) ++counts.proven_totals;
     if (!key.starts_with(kCertificatePrefix)) return;
     v1::CertificateRecord record;
     KIMBERLITE_ASSERT(record.ParseFromArray(value.data(), static_cast<int>(value.size())),

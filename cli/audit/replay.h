@@ -73,7 +73,7 @@ class Replay {
   [[nodiscard]] std::uint64_t blocks() const { return blocks_; }
   [[nodiscard]] std::uint64_t envelopes() const { return envelopes_; }
   [[nodiscard]] const std::optional<BlockHeader>& last_block() const { return last_; }
-  /// Counts the certificate records in the state.
+  /// Counts the certificate records and the proven totals in the state.
   [[nodiscard]] CertificateCounts certificates() const;
 
  private:

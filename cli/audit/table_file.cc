@@ -1,5 +1,10 @@
 #include "cli/audit/table_file.h"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -9,12 +14,22 @@
 
 namespace kimberlite::cli {
 
-Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& file, const GenesisDocument& genesis) {
+Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& file, const GenesisDocument& genesis,
+                                                   std::shared_ptr<const Keyring> keyring) {
   std::error_code status;
   if (std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(),
                 "the file already exists and will not be overwritten. Choose another file name.");
+  if (keyring) {
+    const int descriptor = ::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
+    if (descriptor < 0)
+      return fail(Reason::STORE_IO, file.string(),
+                  "the file cannot be created (" + std::generic_category().message(errno) +
+                      "). Choose a folder that you may write to.");
+    ::close(descriptor);
+  }
   TRY_ASSIGN(auto tables, tables::LedgerTables::create_for_bulk_load(file, genesis.chain_id));
+  tables.use_keyring(std::move(keyring));
   const TimeMs begin{genesis.genesis->genesis_time_ms()};
   TRY(tables.add_genesis(ledger::genesis_state(genesis), begin));
   return std::unique_ptr<TableFile>(new TableFile(file, std::move(tables)));

@@ -24,8 +24,10 @@ inline constexpr std::size_t kUnwrittenBytesMax = 2UL * 1024 * 1024;
 
 class TableFile : public AuditSink {
  public:
-  /// Creates the file. Fails with BAD_REQUEST if it already exists, or with STORE_IO.
-  static Result<std::unique_ptr<TableFile>> make(const std::filesystem::path& file, const GenesisDocument& genesis);
+  /// Creates the file. With a keyring, the file gets the confidential values that it opens, and only this account may
+  /// read it. Fails with BAD_REQUEST if the file already exists, or with STORE_IO.
+  static Result<std::unique_ptr<TableFile>> make(const std::filesystem::path& file, const GenesisDocument& genesis,
+                                                 std::shared_ptr<const Keyring> keyring);
   ~TableFile() override;
 
   void add_block(tables::TableBlock block) override;

@@ -19,6 +19,8 @@
 #include "cli/commands/commands.h"
 #include "cli/home/access_key.h"
 #include "cli/home/home.h"
+#include "cli/home/viewing_keys.h"
+#include "cli/nodes/value_reader.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/progress.h"
@@ -26,6 +28,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
+#include "proto/confidential/genesis_setting.h"
 #include "proto/frequent_signer.h"
 #include "proto/genesis_copy.h"
 
@@ -112,6 +115,23 @@ Result<GenesisDocument> open_genesis(const Context& context, const AuditOptions&
   return load_genesis(of_home);
 }
 
+/// Returns the keys and seeds with which --sqlite decrypts values, or null if there are none. They are those of the
+/// participant in --read-as, or else of every participant that has a subfolder in the folder of viewing keys.
+Result<std::shared_ptr<const Keyring>> keyring_for_tables(const GlobalOptions& options,
+                                                          const GenesisDocument& genesis) {
+  if (!has_confidential_values(genesis)) return nullptr;
+  TRY_ASSIGN(auto keyring, load_keyring(options, genesis.chain_id));
+  const std::filesystem::path folder =
+      options.viewing_keys.empty() ? home_viewing_keys(options.home) : std::filesystem::path(options.viewing_keys);
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
+    const bool is_reader = options.read_as.empty() || entry->path().filename() == options.read_as;
+    if (std::error_code ignored; is_reader && entry->is_directory(ignored)) TRY(keyring.add_folder(entry->path()));
+  }
+  if (keyring.empty()) return nullptr;
+  return std::make_shared<const Keyring>(std::move(keyring));
+}
+
 json::object finding_to_json(const Finding& finding) {
   return {{"reason", reason_name(finding.reason)}, {"link", finding.link},   {"place", finding.place},
           {"expected", finding.expected},          {"found", finding.found}, {"cause", finding.cause}};
@@ -129,27 +149,28 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
   }
   json::array signers;
   for (const auto& signer : report.signers) signers.push_back(json::value(signer));
-  context.out << json::object{{"verified", report.finding_count == 0},
-                              {"network_name", genesis.genesis->network_name()},
-                              {"chain_id", genesis.chain_id.hex()},
-                              {"source", source},
-                              {"leaves", report.size.value},
-                              {"envelopes", report.envelopes},
-                              {"blocks", report.blocks},
-                              {"tiles", report.tiles},
-                              {"log_root", report.log_root.hex()},
-                              {"state_root", report.state_root.hex()},
-                              {"signers", std::move(signers)},
-                              {"signers_needed", report.signers_needed},
-                              {"recoveries", recoveries_to_json(report.recoveries)},
-                              {"certificate_count", total},
-                              {"certificates", std::move(certificates)},
-                              {"recorded", to_json(report.recorded)},
-                              {"continued_from", report.continued_from.value},
-                              {"finding_count", report.finding_count},
-                              {"findings", std::move(findings)},
-                              {"seconds", seconds}}
-              << '\n';
+  json::object summary{{"verified", report.finding_count == 0},
+                       {"network_name", genesis.genesis->network_name()},
+                       {"chain_id", genesis.chain_id.hex()},
+                       {"source", source},
+                       {"leaves", report.size.value},
+                       {"envelopes", report.envelopes},
+                       {"blocks", report.blocks},
+                       {"tiles", report.tiles},
+                       {"log_root", report.log_root.hex()},
+                       {"state_root", report.state_root.hex()},
+                       {"signers", std::move(signers)},
+                       {"signers_needed", report.signers_needed},
+                       {"recoveries", recoveries_to_json(report.recoveries)},
+                       {"certificate_count", total},
+                       {"certificates", std::move(certificates)},
+                       {"recorded", to_json(report.recorded)},
+                       {"continued_from", report.continued_from.value},
+                       {"finding_count", report.finding_count},
+                       {"findings", std::move(findings)},
+                       {"seconds", seconds}};
+  if (has_confidential_values(genesis)) summary["proven_totals"] = report.proven_totals;
+  context.out << summary << '\n';
 }
 
 /// Returns a statement of what is wrong with the part of the log that the finding is about.
@@ -208,6 +229,10 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   fields.add("certificates",
              total == 0 ? "none" : format_count(total) + " (" + absl::StrJoin(certificates, ", ") + ")");
   fields.add("from paper", describe(report.recorded));
+  if (has_confidential_values(genesis))
+    fields.add("proven totals", report.proven_totals == 0
+                                    ? "none"
+                                    : format_count(report.proven_totals) + " checked against the encrypted values");
   fields.add("speed", format_count(static_cast<std::uint64_t>(progress.rate())) + " log entries per second");
   fields.print(context.out);
   context.out << "\nAudit passed: the log is valid from the genesis document to the checkpoint.\n";
@@ -220,8 +245,12 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   const auto source = open_source(context, options);
   if (!source) return context.report(source.error());
   std::unique_ptr<TableFile> tables;
+  bool decrypts_values = false;
   if (!options.sqlite.empty()) {
-    auto made = TableFile::make(options.sqlite, *genesis);
+    const auto keyring = keyring_for_tables(context.options, *genesis);
+    if (!keyring) return context.report(keyring.error(), ExitCode::kUsage);
+    decrypts_values = *keyring != nullptr;
+    auto made = TableFile::make(options.sqlite, *genesis, *keyring);
     if (!made) return context.report(made.error(), ExitCode::kUsage);
     tables = *std::move(made);
   }
@@ -247,6 +276,11 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   if (!context.options.json) {
     print_text(context, *genesis, *report, (*source)->name(), *progress);
     if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
+    if (tables && has_confidential_values(*genesis))
+      context.out
+          << (decrypts_values
+                  ? "It contains the confidential values that your keys decrypt, so only your account may read it.\n"
+                  : "The confidential values in it are NULL. To decrypt your own, add --viewing-keys FOLDER.\n");
   }
   return ExitCode::kOk;
 }
@@ -370,7 +404,9 @@ void add_audit_commands(CLI::App& app, Context& context) {
       "check, it prints the expected value, the value found and the likely cause.\nWith --keep, the audit also checks "
       "that the entries that it verified before are unchanged. The --keep file contains all records of the ledger. If "
       "the file is damaged, "
-      "the whole log is audited again.");
+      "the whole log is audited again.\nOn a network with confidential values, the audit also checks every proven "
+      "total, which needs no key. With --sqlite, the database has the values that the keys and exports in "
+      "--viewing-keys decrypt (default: viewing-keys in the home folder). All other prices in it are NULL.");
   audit_command->callback([&context, audit_options] {
     context.action = [&context, audit_options] { return audit(context, *audit_options); };
   });
