@@ -11,6 +11,7 @@
 #include "kimberlite/v1/certificate_state.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/access/reader.h"
 #include "node/ledger/reviews/reviews.h"
 #include "proto/base/assert.h"
 #include "proto/parameter_defaults.h"
@@ -64,6 +65,10 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"confirmation to request", "receipt.record"},
     {"contest to answer", "cert.answer_contest"},
     {"to attest", "cert.attest"},
+    {"viewing key to register", "key.viewing"},
+    {"viewing key to renew", "key.viewing"},
+    {"exports to prove", "stats.prove"},
+    {"imports to prove", "stats.prove"},
 };
 
 /// The duties and notices that no fixed event ends, each with advice on what to do.
@@ -75,6 +80,7 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"withdrawal", "If you did not sign the withdrawal, replace your root key with your recovery key"},
     {"recovery key change", "If you did not sign this change, have your root key replaced before it takes effect"},
     {"presented twice", "Ask the exporter which certificate is genuine"},
+    {"value does not open", "Hold the goods and ask for a correction, or confirm the value on the printed certificate"},
     {"write quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 
@@ -170,7 +176,9 @@ std::string rules_features_view() {
 
 std::string rule_constants() {
   return absl::StrCat("CREATE VIEW rule_constants AS SELECT ", kMotionValidDaysDefault,
-                      " AS default_motion_valid_days, ", kDailyKilobytesDefault, " AS default_daily_kilobytes;");
+                      " AS default_motion_valid_days, ", kDailyKilobytesDefault, " AS default_daily_kilobytes, ",
+                      kLateEntryDaysDefault, " AS default_late_entry_days, ", access::kProvenTotalDelayQuarters,
+                      " AS proven_total_delay_quarters;");
 }
 
 }  // namespace

@@ -2,7 +2,8 @@
 -- columns that indicators.sql describes. A percentage that is compared with figures from other sources has two
 -- decimals, and is rounded half up in integer arithmetic.
 
--- A03: a reported figure that differs from the ledger's figure by more than half a percent.
+-- A03: a reported figure that differs from the ledger's figure by more than half a percent. Dollars are compared only
+-- if both figures are known.
 CREATE VIEW a03 AS
 SELECT 'A03' AS indicator, participant AS subject, period, 'reported_' || what || '_vs_ledger_pct' AS quantity,
        printf('%d.%02d', (reported * 20000 + ledger) / (2 * ledger) / 100, (reported * 20000 + ledger) / (2 * ledger) % 100)
@@ -39,7 +40,7 @@ CREATE VIEW a07 AS
 WITH places AS (
   SELECT exporter, basis, carat_cents / 10 AS dimes, sum(certificates) OVER (PARTITION BY exporter, basis) AS n,
          sum(certificates) OVER (PARTITION BY exporter, basis ORDER BY carat_cents) - certificates AS cheaper, certificates
-  FROM odd_prices
+  FROM odd_prices WHERE carat_cents >= 0
 ), middle AS (  -- The exact median, found within its price bucket of a tenth of a dollar.
   SELECT exporter, basis, n, avg(price) AS median
   FROM (SELECT p.exporter, p.basis, n, value_cents * 1.0 / weight_centicarats AS price,
@@ -58,7 +59,9 @@ WITH places AS (
 SELECT 'A07' AS indicator, number AS subject,
        substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS period,
        'usd_per_carat' AS quantity, printf('%.2f', value_cents * 1.0 / weight_centicarats) AS value,
-       'the middle of ' || n || ' certificates of ' || f.exporter || ' is ' || printf('%.2f', median) AS detail,
+       'the middle of ' || n || ' certificates of ' || f.exporter || ' is ' || printf('%.2f', median) ||
+         coalesce((SELECT '; confidential values left out: ' || certificates FROM odd_prices u
+                   WHERE u.exporter = f.exporter AND u.basis = f.basis AND carat_cents = -1 AND certificates > 0), '') AS detail,
        round(median, 2) AS baseline, n AS sample_size
 FROM far f CROSS JOIN certificates c INDEXED BY certificates_by_price
 WHERE likelihood(f.n > 0, 0.0001) AND c.exporter = f.exporter AND c.basis = f.basis AND state NOT IN ('voided', 'replaced')

@@ -31,12 +31,13 @@ WHERE pct >= 500
 CREATE VIEW a02 AS
 SELECT 'A02' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'import_over_export_price_pct' AS quantity,
        printf('%.2f', pct) AS value,
-       'USD a carat ' || printf('%.2f', declared) || ' declared, ' || printf('%.2f', received) || ' received' AS detail,
+       'USD a carat ' || printf('%.2f', declared) || ' declared, ' || printf('%.2f', received) || ' received' ||
+         iif(unknown_prices > 0, '; confidential values left out: ' || unknown_prices, '') AS detail,
        round(received, 2) AS observed, round(declared, 2) AS baseline
 FROM (
   SELECT *, 100.0 * (received - declared) / declared AS pct
   FROM (SELECT exporter, importer, quarter, priced_cents * 1.0 / priced_centicarats AS declared,
-               received_cents * 1.0 / received_centicarats AS received
+               received_cents * 1.0 / (received_centicarats - unknown_centicarats) AS received, unknown_prices
         FROM odd_arrivals)
   WHERE declared > 0
 )

@@ -18,13 +18,14 @@ WITH RECURSIVE digits(digit, share) AS (
 ), seen AS (
   SELECT exporter, year, first_of_cents AS digit, certificates AS k FROM odd_digits
 ), totals AS (
-  SELECT exporter, year, sum(k) AS n FROM seen GROUP BY exporter, year
+  SELECT exporter, year, sum(k * (digit > 0)) AS n, sum(k * (digit = 0)) AS unknown_values FROM seen GROUP BY exporter, year
 )
 SELECT 'A15' AS indicator, exporter AS subject, year AS period, 'first_digit_deviation' AS quantity,
-       printf('%.4f', deviation) AS value, n || ' certificates, chi-square ' || printf('%.2f', chi) AS detail,
+       printf('%.4f', deviation) AS value, n || ' certificates, chi-square ' || printf('%.2f', chi) ||
+         iif(unknown_values > 0, '; confidential values left out: ' || unknown_values, '') AS detail,
        n AS sample_size
 FROM (
-  SELECT exporter, year, n, sum(abs(coalesce(k, 0) * 1.0 / n - share)) / 9 AS deviation,
+  SELECT exporter, year, n, unknown_values, sum(abs(coalesce(k, 0) * 1.0 / n - share)) / 9 AS deviation,
          sum((coalesce(k, 0) - n * share) * (coalesce(k, 0) - n * share) / (n * share)) AS chi
   FROM totals JOIN digits LEFT JOIN seen USING (exporter, year, digit)
   WHERE n >= 100 GROUP BY exporter, year
@@ -129,11 +130,13 @@ WHERE n >= 20 AND voided * 20 >= n;
 CREATE VIEW a28 AS
 SELECT 'A28' AS indicator, exporter AS subject, quarter AS period, 'out_over_in_price_pct' AS quantity,
        printf('%.2f', 100.0 * (sold - bought) / bought) AS value,
-       'USD a carat ' || printf('%.2f', bought) || ' in, ' || printf('%.2f', sold) || ' out' AS detail,
+       'USD a carat ' || printf('%.2f', bought) || ' in, ' || printf('%.2f', sold) || ' out' ||
+         iif(unknown_values > 0, '; confidential values left out: ' || unknown_values, '') AS detail,
        round(sold, 2) AS observed, round(bought, 2) AS baseline
 FROM (
-  SELECT exporter, quarter, total(cents) / total(centicarats) AS sold,
-         total(bought_millicents) / 1000 / total(drawn_centicarats) AS bought
-  FROM odd_resales GROUP BY exporter, quarter
+  SELECT exporter, quarter, total(is_known * cents) / total(is_known * centicarats) AS sold,
+         total(is_known * bought_millicents) / 1000 / total(is_known * drawn_centicarats) AS bought,
+         sum(NOT is_known) AS unknown_values
+  FROM (SELECT *, cents IS NOT NULL AND bought_millicents IS NOT NULL AS is_known FROM odd_resales) GROUP BY exporter, quarter
 )
 WHERE bought > 0 AND (sold * 10 <= bought * 6 OR sold * 10 >= bought * 16);

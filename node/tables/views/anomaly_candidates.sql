@@ -103,11 +103,14 @@ BEGIN
 END;
 
 -- Shipped re-exports with the cost of their sources, if the ledger has a receipt for every source. The cost is in
--- thousandths of a cent, so that rounding errors in sums stay below a cent.
+-- thousandths of a cent, so that rounding errors in sums stay below a cent. It is NULL if the value of a source is
+-- unknown.
 CREATE VIEW odd_resales_counted AS
 SELECT e.exporter, e.quarter, e.number, e.weight_centicarats AS centicarats, e.value_cents AS cents,
        sum(d.centicarats) AS drawn_centicarats,
-       CAST(round(sum(1000.0 * d.centicarats * s.received_value_cents / s.received_centicarats)) AS INTEGER) AS bought_millicents
+       iif(count(s.received_value_cents) = count(*),
+           CAST(round(sum(1000.0 * d.centicarats * s.received_value_cents / s.received_centicarats)) AS INTEGER), NULL)
+         AS bought_millicents
 FROM exports e JOIN draws d ON d.number = e.number LEFT JOIN certificates s ON s.key = d.source
 GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centicarats) > 0;
 CREATE TABLE odd_resales (exporter TEXT, quarter TEXT, number TEXT, centicarats INTEGER, cents INTEGER, drawn_centicarats INTEGER,

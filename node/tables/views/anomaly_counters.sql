@@ -19,18 +19,20 @@ FROM odd_issue GROUP BY exporter, issuing_body, quarter;
 CREATE TABLE odd_issues (exporter TEXT, issuing_body TEXT, quarter TEXT, certificates INTEGER, voided INTEGER, carats INTEGER,
                          tens INTEGER, hundreds INTEGER, PRIMARY KEY (exporter, issuing_body, quarter)) WITHOUT ROWID;
 
--- The first digits of certificate values, counted by exporter and year.
+-- The first digits of certificate values, counted by exporter and year. The digit 0 counts the unknown values.
 CREATE VIEW odd_digit AS
-SELECT key AS number, exporter, substr(issued, 1, 4) AS year, CAST(substr(value_cents, 1, 1) AS INTEGER) AS first_of_cents
-FROM certificates WHERE value_cents > 0 AND printed_number IS NULL;
+SELECT key AS number, exporter, substr(issued, 1, 4) AS year,
+       coalesce(CAST(substr(value_cents, 1, 1) AS INTEGER), 0) AS first_of_cents
+FROM certificates WHERE (value_cents > 0) IS NOT 0 AND printed_number IS NULL;
 CREATE VIEW odd_digits_counted AS
 SELECT exporter, year, first_of_cents, count(*) AS certificates FROM odd_digit GROUP BY exporter, year, first_of_cents;
 CREATE TABLE odd_digits (exporter TEXT, year TEXT, first_of_cents INTEGER, certificates INTEGER,
                          PRIMARY KEY (exporter, year, first_of_cents)) WITHOUT ROWID;
 
--- A histogram of prices per carat, in buckets of a tenth of a dollar.
+-- A histogram of prices per carat, in buckets of a tenth of a dollar. The bucket -1 counts the unknown prices.
 CREATE VIEW odd_price AS
-SELECT key AS number, exporter, coalesce(basis, '') AS basis, value_cents * 10 / weight_centicarats * 10 AS carat_cents
+SELECT key AS number, exporter, coalesce(basis, '') AS basis,
+       coalesce(value_cents * 10 / weight_centicarats * 10, -1) AS carat_cents
 FROM certificates WHERE weight_centicarats > 0 AND state NOT IN ('voided', 'replaced') AND printed_number IS NULL;
 CREATE VIEW odd_prices_counted AS
 SELECT exporter, basis, carat_cents, count(*) AS certificates FROM odd_price GROUP BY exporter, basis, carat_cents;
@@ -76,7 +78,8 @@ CREATE TABLE odd_sales (exporter TEXT, importer TEXT, year TEXT, exporter_trader
                         PRIMARY KEY (exporter, importer, year, exporter_trader, importer_trader)) WITHOUT ROWID;
 
 -- Declared and received amounts of the shipments that were received or will never arrive. The `priced_` columns hold
--- the declared amounts of only those shipments that also have a received price.
+-- the declared amounts of only those shipments that also have a received price. If one of a received shipment's
+-- two values is unknown, both are left out, and the `unknown_` columns count the shipment and its received carats.
 CREATE VIEW odd_arrival AS
 SELECT key AS number, exporter, importer,
        substr(coalesce(receipt_date, received, ship_date, shipped), 1, 4) || 'Q' ||
@@ -85,22 +88,27 @@ SELECT key AS number, exporter, importer,
        iif(shipped IS NULL OR state = 'replaced', 0, min(weight_centicarats, 1000000000000)) AS declared_centicarats,
        iif(state = 'confirmed_short', min(weight_centicarats, 1000000000000) - min(received_centicarats, 1000000000000), 0)
          AS missing_centicarats,
-       iif(received_centicarats > 0, min(weight_centicarats, 1000000000000), 0) AS priced_centicarats,
-       iif(received_centicarats > 0, min(value_cents, 1000000000000), 0) AS priced_cents,
+       iif(is_priced, min(weight_centicarats, 1000000000000), 0) AS priced_centicarats,
+       iif(is_priced, min(value_cents, 1000000000000), 0) AS priced_cents,
        iif(received_centicarats > 0, min(received_centicarats, 1000000000000), 0) AS received_centicarats,
-       iif(received_centicarats > 0, min(received_value_cents, 1000000000000), 0) AS received_cents
-FROM certificates
+       iif(is_priced, min(received_value_cents, 1000000000000), 0) AS received_cents,
+       iif(received_centicarats > 0 AND NOT is_priced, 1, 0) AS unknown_prices,
+       iif(received_centicarats > 0 AND NOT is_priced, min(received_centicarats, 1000000000000), 0) AS unknown_centicarats
+FROM (SELECT *, received_centicarats > 0 AND value_cents IS NOT NULL AND received_value_cents IS NOT NULL AS is_priced
+      FROM certificates)
 WHERE received IS NOT NULL OR (shipped IS NOT NULL AND state NOT IN
   ('replaced', 'pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held'));
 CREATE VIEW odd_arrivals_counted AS
 SELECT exporter, importer, quarter, sum(certificates) AS certificates, sum(short) AS short,
        sum(declared_centicarats) AS declared_centicarats, sum(missing_centicarats) AS missing_centicarats,
        sum(priced_centicarats) AS priced_centicarats, sum(priced_cents) AS priced_cents,
-       sum(received_centicarats) AS received_centicarats, sum(received_cents) AS received_cents
+       sum(received_centicarats) AS received_centicarats, sum(received_cents) AS received_cents,
+       sum(unknown_prices) AS unknown_prices, sum(unknown_centicarats) AS unknown_centicarats
 FROM odd_arrival GROUP BY exporter, importer, quarter;
 CREATE TABLE odd_arrivals (exporter TEXT, importer TEXT, quarter TEXT, certificates INTEGER, short INTEGER,
                            declared_centicarats INTEGER, missing_centicarats INTEGER, priced_centicarats INTEGER,
                            priced_cents INTEGER, received_centicarats INTEGER, received_cents INTEGER,
+                           unknown_prices INTEGER, unknown_centicarats INTEGER,
                            PRIMARY KEY (exporter, importer, quarter)) WITHOUT ROWID;
 
 -- Inserting into one of the three `_tally` views acts as a procedure call. It adds a certificate to a group of running
@@ -110,15 +118,18 @@ CREATE TABLE odd_arrivals (exporter TEXT, importer TEXT, quarter TEXT, certifica
 CREATE VIEW odd_tally AS SELECT key AS number, 1 AS times, 1 AS departure FROM certificates;
 CREATE TRIGGER odd_tally_counts INSTEAD OF INSERT ON odd_tally BEGIN
   INSERT INTO sums
-  SELECT what, participant, partner, period, kind, NEW.times, NEW.times * centicarats, NEW.times * cents
+  SELECT what, participant, partner, period, kind, NEW.times, NEW.times * centicarats, NEW.times * cents,
+         NEW.times * (cents IS NULL), NEW.times * coalesce(cents, 0)
   FROM counted WHERE number = NEW.number AND (NEW.departure OR what IN ('issued', 'import'))
   ON CONFLICT (what, participant, partner, period, kind) DO UPDATE
   SET certificates = certificates + excluded.certificates, centicarats = centicarats + excluded.centicarats,
-      cents = cents + excluded.cents;
+      cents = iif(unknown_values + excluded.unknown_values = 0, known_cents + excluded.known_cents, NULL),
+      unknown_values = unknown_values + excluded.unknown_values, known_cents = known_cents + excluded.known_cents;
   INSERT INTO odd_arrivals
   SELECT exporter, importer, quarter, NEW.times * certificates, NEW.times * short, NEW.times * declared_centicarats,
          NEW.times * missing_centicarats, NEW.times * priced_centicarats, NEW.times * priced_cents,
-         NEW.times * received_centicarats, NEW.times * received_cents
+         NEW.times * received_centicarats, NEW.times * received_cents, NEW.times * unknown_prices,
+         NEW.times * unknown_centicarats
   FROM odd_arrival WHERE number = NEW.number
   ON CONFLICT (exporter, importer, quarter) DO UPDATE
   SET certificates = certificates + excluded.certificates, short = short + excluded.short,
@@ -126,7 +137,8 @@ CREATE TRIGGER odd_tally_counts INSTEAD OF INSERT ON odd_tally BEGIN
       missing_centicarats = missing_centicarats + excluded.missing_centicarats,
       priced_centicarats = priced_centicarats + excluded.priced_centicarats, priced_cents = priced_cents + excluded.priced_cents,
       received_centicarats = received_centicarats + excluded.received_centicarats,
-      received_cents = received_cents + excluded.received_cents;
+      received_cents = received_cents + excluded.received_cents, unknown_prices = unknown_prices + excluded.unknown_prices,
+      unknown_centicarats = unknown_centicarats + excluded.unknown_centicarats;
 END;
 CREATE VIEW odd_issue_tally AS SELECT key AS number, 1 AS times FROM certificates;
 CREATE TRIGGER odd_issue_counts INSTEAD OF INSERT ON odd_issue_tally BEGIN

@@ -8,6 +8,8 @@
 -- corrections never change a row, because a reader who queries twice would see the difference. For the same reason, a
 -- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended. A
 -- receipt still counts if its record was amended or voided that late. Partial quarters have no row.
+--
+-- On a network with confidential values, the rows are instead the proven totals that lack no value.
 CREATE VIEW dollars AS
 WITH RECURSIVE backdated AS (
   SELECT * FROM certificates INDEXED BY certificates_backdated
@@ -67,7 +69,8 @@ WITH RECURSIVE backdated AS (
                certificates, cents
         FROM undone)
   JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last
-  WHERE (SELECT clock FROM tables) >= date(year || '-01-01', '+' || (3 * last + 3) || ' months')
+  WHERE NOT (SELECT is_confidential FROM value_privacy)
+    AND (SELECT clock FROM tables) >= date(year || '-01-01', '+' || (3 * last + 3) || ' months')
     AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = participant AND year || 'Q' || first <= last_quarter)
   GROUP BY participant, flow, year, first, last, partner
 ), privacy(is_public) AS (
@@ -89,7 +92,13 @@ SELECT s.participant, flow, year || 'Q' || last AS quarter, certificates,
        s.cents - coalesce(sum(l.cents), 0) AS cents, year || 'Q' || first AS first_quarter
 FROM spans s LEFT JOIN later l ON flow = 'export' AND l.participant = s.participant
                                   AND l.quarter BETWEEN year || 'Q' || first AND year || 'Q' || last
-GROUP BY s.participant, flow, year, last;
+GROUP BY s.participant, flow, year, last
+UNION ALL
+SELECT participant, flow, period,
+       (SELECT coalesce(sum(certificates), 0) FROM sums s
+        WHERE what = flow AND s.participant = p.participant AND s.period BETWEEN from_period AND p.period),
+       value_cents, from_period
+FROM proven_totals p WHERE omitted_entries = 0;
 -- Holds the few certificates that `dollars` may omit, so that it need not scan all certificates.
 CREATE INDEX certificates_backdated ON certificates (key)
   WHERE julianday(shipped) - julianday(ship_date) > 90 OR julianday(received) - julianday(receipt_date) > 90;

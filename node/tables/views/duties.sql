@@ -245,7 +245,7 @@ SELECT party, 'key to approve', public_key, NULL, NULL, 'key', holder FROM table
 WHERE awaits_approval AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM keys r WHERE r.key = k.registered_by AND r.revoked IS NOT NULL);
 
--- All duties of this file, and the notices of notices.sql. The view `today` includes them.
+-- All duties of this file and of totals.sql, and the notices of notices.sql. The view `today` includes them.
 CREATE VIEW scheme_duties AS
 SELECT * FROM duty_vote_on_motion
 UNION ALL SELECT * FROM duty_close_motion
@@ -275,6 +275,8 @@ UNION ALL SELECT * FROM duty_approve_key
 UNION ALL SELECT * FROM duty_attend_meeting
 UNION ALL SELECT * FROM duty_hand_over_chair
 UNION ALL SELECT * FROM duty_confirm_review
+UNION ALL SELECT * FROM duty_register_viewing_key
+UNION ALL SELECT * FROM duty_prove_total
 UNION ALL SELECT * FROM notice_of_motion
 UNION ALL SELECT * FROM notice_of_assigned_key
 UNION ALL SELECT * FROM notice_of_withdrawal

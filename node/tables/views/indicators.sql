@@ -1,7 +1,14 @@
 -- The anomaly indicators, with their thresholds and common harmless causes. The columns `watch`, `ask` and `urgent` are
 -- thresholds of increasing severity for an anomaly's absolute value. They are this program's defaults and have no
--- official status. If an indicator never appears in the view `anomalies`, the column `not_here` explains why.
-CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benign_cause, not_here) AS VALUES
+-- official status. If an indicator never appears in the view `anomalies`, the column `not_here` explains why. On a
+-- network with confidential values, the column `computed_by` states who can compute an indicator that needs prices.
+CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benign_cause, not_here, computed_by) AS
+SELECT *, CASE WHEN NOT (SELECT is_confidential FROM value_privacy) THEN NULL
+               WHEN column1 = 'A02' THEN 'only the exporter and the importer'
+               WHEN column1 = 'A03' THEN 'everybody, but dollars only by the reporting participant until its total is proven'
+               WHEN column1 IN ('A07', 'A15') THEN 'only the exporter, or an importer for its own imports'
+               WHEN column1 = 'A28' THEN 'only the re-exporter, or a partner that both supplied and bought the goods' END
+FROM (VALUES
 ('A01', 'declared and received carats differ, excluding goods in transit', '%', 5, 15, NULL, '',
  'goods that were lost, seized or refused', NULL),
 ('A02', 'the price per carat changes between export and import', '%', 10, 30, NULL, '',
@@ -66,14 +73,15 @@ CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benig
  'a typing error, or parcels that arrived later', NULL),
 ('A34', 'the exporter contests a recorded certificate', 'carats', 0, 0, NULL, '', 'a typing error in the record', NULL),
 ('A35', 'a certificate number was presented more than once', 'certificates', 2, 2, 2, '', 'a typing error in the number',
- NULL);
+ NULL));
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
 -- - `subject`: a participant, an exporter and importer such as "BW/EC", an office, a certificate or a lot.
 -- - `quantity`: the name of what was measured.
 -- - `value`: the measurement, as text.
--- - `detail`: the underlying figures in English.
+-- - `detail`: the underlying figures in English. A price indicator uses the values that this file has, and ends with
+--   the number of certificates that it leaves out because their values are confidential.
 --
 -- The columns after `level` repeat those figures for programs. Each is NULL if the indicator has no such figure:
 -- - `observed` is the unusual amount or count, and `baseline` is the amount that it was compared with. Both are in

@@ -1,39 +1,57 @@
--- Every version of each statistical report. A version was current from `since` to `until`.
+-- Every version of each statistical report. A version was current from `since` to `until`. The status of a dollar
+-- figure is 'proven' if it equals the quarter's proven total, 'held_back' if the report leaves it out, and otherwise
+-- 'reported'.
 CREATE VIEW vintages AS
 SELECT participant, period, row_number() OVER versions AS version, at AS since,
        lead(at, 1, '9999-01-01') OVER versions AS until, exported_certificates, exported_centicarats, exported_cents,
-       imported_certificates, imported_centicarats, imported_cents, produced_centicarats, produced_cents, cause, log_index
-FROM (
+       imported_certificates, imported_centicarats, imported_cents, produced_centicarats, produced_cents, cause, log_index,
+       CASE WHEN exported_certificates IS NULL THEN NULL WHEN NOT is_confidential THEN 'reported'
+            WHEN exported_cents IS NULL THEN 'held_back'
+            WHEN exported_cents = (SELECT proven_cents FROM proven_quarters p
+                                   WHERE p.key = r.participant || '-export-' || r.period) THEN 'proven'
+            ELSE 'reported' END AS exported_status,
+       CASE WHEN imported_certificates IS NULL THEN NULL WHEN NOT is_confidential THEN 'reported'
+            WHEN imported_cents IS NULL THEN 'held_back'
+            WHEN imported_cents = (SELECT proven_cents FROM proven_quarters p
+                                   WHERE p.key = r.participant || '-import-' || r.period) THEN 'proven'
+            ELSE 'reported' END AS imported_status,
+       iif(produced_centicarats IS NULL, NULL, 'reported') AS produced_status
+FROM value_privacy, (
   SELECT e.party AS participant, t.period, e.at, t.exports_certs AS exported_certificates,
          t.exports_weight_centicarats AS exported_centicarats, t.exports_value_cents AS exported_cents,
          t.imports_certs AS imported_certificates, t.imports_weight_centicarats AS imported_centicarats,
          t.imports_value_cents AS imported_cents, NULL AS produced_centicarats, NULL AS produced_cents, t.cause, log_index,
          position
-  FROM event_stats_trade t JOIN events e USING (log_index, position)
+  FROM event_stats_trade t CROSS JOIN events e USING (log_index, position)
   UNION ALL
   SELECT e.party, p.period, e.at, NULL, NULL, NULL, NULL, NULL, NULL, p.weight_centicarats, p.value_cents, p.cause, log_index,
          position
-  FROM event_stats_production p JOIN events e USING (log_index, position)
-)
+  FROM event_stats_production p CROSS JOIN events e USING (log_index, position)
+) r
 WINDOW versions AS (PARTITION BY participant, period ORDER BY log_index, position);
 
--- The public yearly figures of each participant. A report is included six months after it was filed, as agreed in
--- Gaborone in 2006. Whole-year reports are included at once, because they were published before the ledger began. Each
--- amount is capped at ten trillion carats or dollars, so that no sum overflows.
+-- The reports that are public. A report becomes public six months after it was filed, as agreed in Gaborone in 2006.
+-- Whole-year reports are public at once, because they were published before the ledger began.
+CREATE VIEW public_reports AS
+SELECT vintages.* FROM vintages, tables
+WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
+  AND date(until, iif(length(period) = 4, '0 months', '+6 months')) > clock;
+
+-- The public yearly figures of each participant. Each amount is capped at ten trillion carats or dollars, so that no
+-- sum overflows. On a network with confidential values, the dollars of exports and imports come from the view
+-- `public_dollars`, which also describes the columns after `periods`.
 --
--- On a members-only log, some dollar values are withheld, so that subtracting two published figures cannot reveal the
--- price of one parcel:
+-- On a members-only log with plaintext values, some dollar values are withheld, so that subtracting two published
+-- figures cannot reveal the price of one parcel:
 -- - An export or import value appears only if it equals a year-to-date total of the rows in the view `dollars`. Any
 --   other value could be compared with those rows, or with an earlier version of the report.
 -- - A production value is withheld if it merely repeats a half-year's export value that is itself withheld.
 CREATE VIEW published AS
 WITH due AS (
-  SELECT vintages.*, produced_cents = (
-           SELECT sum(cents) FROM sums s WHERE what = 'export' AND s.participant = vintages.participant
-             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = vintages.period) AS repeats_exports
-  FROM vintages, tables
-  WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
-    AND date(until, iif(length(period) = 4, '0 months', '+6 months')) > clock
+  SELECT r.*, NOT is_confidential AND produced_cents = (
+           SELECT sum(cents) FROM sums s WHERE what = 'export' AND s.participant = r.participant
+             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = r.period) AS repeats_exports
+  FROM public_reports r, value_privacy
 ), years AS (
   SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
          sum(min(produced_cents, most)) AS mined_cents, sum(min(exported_certificates, most)) AS exports,
@@ -48,18 +66,30 @@ WITH due AS (
   FROM dollars
 ), privacy(is_public) AS (
   SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
+), shown AS MATERIALIZED (  -- Only as a condition does OR skip its later operands, which compute the view `dollars`.
+  SELECT *, iif(is_public OR NOT repeats_exports OR (participant, year, 'export', mined_cents) IN released, 1, 0) AS shows_mined,
+         iif(is_public OR exported_cents = 0 OR (participant, year, 'export', exported_cents) IN released, 1, 0) AS shows_exported,
+         iif(is_public OR imported_cents = 0 OR (participant, year, 'import', imported_cents) IN released, 1, 0) AS shows_imported
+  FROM years, privacy
+), confidential AS (
+  SELECT * FROM public_dollars
 )
-SELECT year, participant, mined_centicarats,
-       iif(is_public OR NOT repeats_exports OR (participant, year, 'export', mined_cents) IN released, mined_cents, NULL)
-         AS mined_cents,
-       exports, exported_centicarats,
-       iif(is_public OR exported_cents = 0 OR (participant, year, 'export', exported_cents) IN released, exported_cents, NULL)
-         AS exported_cents,
-       imports, imported_centicarats,
-       iif(is_public OR imported_cents = 0 OR (participant, year, 'import', imported_cents) IN released, imported_cents, NULL)
-         AS imported_cents,
-       periods
-FROM years, privacy ORDER BY year, participant;
+SELECT year, participant, mined_centicarats, iif(shows_mined, mined_cents, NULL) AS mined_cents,
+       exports, exported_centicarats, iif(is_confidential, e.cents, iif(shows_exported, exported_cents, NULL)) AS exported_cents,
+       imports, imported_centicarats, iif(is_confidential, i.cents, iif(shows_imported, imported_cents, NULL)) AS imported_cents,
+       shown.periods,
+       CASE WHEN mined_cents IS NULL THEN NULL WHEN shows_mined THEN 'reported' ELSE 'held_back' END AS mined_status,
+       CASE WHEN is_confidential OR exports IS NULL THEN e.status WHEN shows_exported THEN 'reported' ELSE 'held_back' END
+         AS exported_status,
+       CASE WHEN is_confidential OR imports IS NULL THEN i.status WHEN shows_imported THEN 'reported' ELSE 'held_back' END
+         AS imported_status,
+       e.part_cents AS exported_part_cents, i.part_cents AS imported_part_cents, e.periods AS exported_periods,
+       i.periods AS imported_periods, i.recorded_entries AS recorded_imports
+FROM value_privacy, (SELECT year, participant FROM shown UNION SELECT year, participant FROM confidential)
+LEFT JOIN shown USING (year, participant)
+LEFT JOIN (SELECT * FROM confidential WHERE flow = 'export') e USING (year, participant)
+LEFT JOIN (SELECT * FROM confidential WHERE flow = 'import') i USING (year, participant)
+ORDER BY year, participant;
 
 -- The adopted motions.
 CREATE VIEW decisions AS
@@ -103,14 +133,14 @@ WITH totals(participant, year, place, item, certificates, centicarats, cents, is
   UNION ALL
   SELECT participant, year, iif(flow = 'export', 2, 3), -sum(centicarats),
          iif(flow = 'export', 'Exports by destination', 'Imports by provenance'), coalesce(p.name, partner),
-         sum(certificates), sum(centicarats), sum(cents), max(coverage)
+         sum(certificates), sum(centicarats), iif(count(cents) = count(*), sum(cents), NULL), max(coverage)
   FROM flows LEFT JOIN participants p ON p.key = partner GROUP BY participant, year, flow, partner
   UNION ALL
   SELECT participant, year, 4, hs, 'Exports by kind of goods',
          'HS ' || substr(hs, 1, 4) || '.' || substr(hs, 5) || CASE hs WHEN '710210' THEN ', unsorted'
                                                                      WHEN '710221' THEN ', industrial'
                                                                      WHEN '710231' THEN ', not industrial' ELSE '' END,
-         sum(certificates), sum(centicarats), sum(cents), max(coverage)
+         sum(certificates), sum(centicarats), iif(count(cents) = count(*), sum(cents), NULL), max(coverage)
   FROM goods GROUP BY participant, year, hs
   UNION ALL
   SELECT participant, period, 5, -certificates, 'Certificates issued, by what became of them', replace(kind, '_', ' '),

@@ -7,6 +7,10 @@
 --
 -- Amounts are in centicarats and cents. They are capped at ten billion carats or dollars, because a few hundred
 -- certificates with the maximum amount would overflow the sums.
+--
+-- A confidential value that this file does not have is NULL, and so is every total in `cents` that includes one. SQL's
+-- sum() skips NULL, so each view that adds dollars must check for it. The columns `unknown_values` and `known_cents`
+-- let the triggers restore a total when its last unknown value is removed.
 CREATE VIEW counted AS
 SELECT key AS number, NULL AS entry, 'export' AS what, exporter AS participant, importer AS partner,
        substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
@@ -30,21 +34,26 @@ FROM certificates_hs h JOIN certificates c ON c.key = h.key WHERE c.shipped IS N
 
 -- Computes the contents of `sums` from scratch.
 CREATE VIEW sums_counted AS
-SELECT what, participant, partner, period, kind, count(*) AS certificates, sum(centicarats) AS centicarats, sum(cents) AS cents
+SELECT what, participant, partner, period, kind, count(*) AS certificates, sum(centicarats) AS centicarats,
+       iif(count(cents) = count(*), sum(cents), NULL) AS cents, count(*) - count(cents) AS unknown_values,
+       coalesce(sum(cents), 0) AS known_cents
 FROM counted GROUP BY what, participant, partner, period, kind;
 
 CREATE TABLE sums (what TEXT, participant TEXT, partner TEXT, period TEXT, kind TEXT, certificates INTEGER, centicarats INTEGER,
-                   cents INTEGER, PRIMARY KEY (what, participant, partner, period, kind)) WITHOUT ROWID;
+                   cents INTEGER, unknown_values INTEGER, known_cents INTEGER,
+                   PRIMARY KEY (what, participant, partner, period, kind)) WITHOUT ROWID;
 
 -- These triggers update the totals by kind of goods when a certificate's HS lines (its breakdown by customs tariff
 -- code) change. The triggers for the certificate's other fields are in anomaly_counters.sql.
 CREATE VIEW odd_goods AS SELECT key AS number, entry, 1 AS times FROM certificates_hs;
 CREATE TRIGGER goods_count INSTEAD OF INSERT ON odd_goods BEGIN
-  INSERT INTO sums SELECT what, participant, partner, period, kind, NEW.times, NEW.times * centicarats, NEW.times * cents
+  INSERT INTO sums SELECT what, participant, partner, period, kind, NEW.times, NEW.times * centicarats, NEW.times * cents,
+                          NEW.times * (cents IS NULL), NEW.times * coalesce(cents, 0)
   FROM counted WHERE number = NEW.number AND entry = NEW.entry
   ON CONFLICT (what, participant, partner, period, kind) DO UPDATE
   SET certificates = certificates + excluded.certificates, centicarats = centicarats + excluded.centicarats,
-      cents = cents + excluded.cents;
+      cents = iif(unknown_values + excluded.unknown_values = 0, known_cents + excluded.known_cents, NULL),
+      unknown_values = unknown_values + excluded.unknown_values, known_cents = known_cents + excluded.known_cents;
 END;
 CREATE TRIGGER goods_with AFTER INSERT ON certificates_hs BEGIN
   INSERT INTO odd_goods VALUES (NEW.key, NEW.entry, 1);

@@ -94,6 +94,15 @@ WITH now AS (
   SELECT exporter, 'to attest', c.key, NULL, importer, 'optional'
   FROM partial_coverage CROSS JOIN certificates c INDEXED BY certificates_to_attest ON exporter = code
   WHERE connected IS NOT NULL AND vouched_by = 'importer_only' AND contest_at IS NULL AND state <> 'voided'
+  -- Only a file with the participant's viewing key has these rows. A declared value matters until the receipt is
+  -- confirmed. No event of the exporter corrects a received value, so that row lapses.
+  UNION ALL
+  SELECT DISTINCT invalid_for, 'value does not open', c.key, NULL, iif(invalid_for = exporter, importer, exporter),
+         role || ' value'
+  FROM now, certificates_values v CROSS JOIN certificates c ON c.key = v.key
+  WHERE invalid_for IS NOT NULL
+    AND CASE role WHEN 'declared' THEN state IN ('pending_coapproval', 'issued', 'shipped', 'arrived', 'held')
+                  WHEN 'received' THEN (SELECT date(max(at), time) FROM certificates_history h WHERE h.key = c.key) >= day END
   -- Each importer is told of a duplicate while any of the shipments is undecided, and at least for as long as it would
   -- have to confirm the latest one.
   UNION ALL

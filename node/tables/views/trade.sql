@@ -1,6 +1,7 @@
 -- Trade statistics as the Kimberley Process counts them. An export counts when it is shipped, with its latest corrected
 -- figures, and a replaced certificate counts only once. An import counts when it is confirmed, with the received
--- figures, and a supplement counts in its own quarter. Amounts are in centicarats and cents. NULL means unknown.
+-- figures, and a supplement counts in its own quarter. Amounts are in centicarats and cents. NULL means unknown,
+-- and a sum that includes an unknown amount is NULL too.
 --
 -- The column `at` is the time of entry. The quarter is that of the local date of shipment or receipt, if the
 -- certificate has one. Trade counts for the participants that the certificate names, even after one of them has merged.
@@ -37,10 +38,11 @@ SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at,
        substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
          ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
        1 AS certificates, c.received_centicarats - coalesce(later.weight_centicarats, 0) AS weight_centicarats,
-       c.received_value_cents - coalesce(later.value_cents, 0) AS value_cents, c.origins, c.voucher AS vouched_by,
-       c.receipt_voucher AS receipt_vouched_by
+       c.received_value_cents - iif(later.number IS NULL, 0, later.value_cents) AS value_cents, c.origins,
+       c.voucher AS vouched_by, c.receipt_voucher AS receipt_vouched_by
 FROM described_certificates c
-LEFT JOIN (SELECT number, sum(weight_centicarats) AS weight_centicarats, sum(value_cents) AS value_cents
+LEFT JOIN (SELECT number, sum(weight_centicarats) AS weight_centicarats,
+                  iif(count(value_cents) = count(*), sum(value_cents), NULL) AS value_cents
            FROM supplements GROUP BY number) later ON later.number = c.key
 WHERE c.received IS NOT NULL
 UNION ALL
@@ -52,7 +54,8 @@ FROM supplements s JOIN described_certificates c ON c.key = s.number;
 -- Each participant's exports and imports by quarter and partner, as its statistical report should state them.
 CREATE VIEW flows AS
 SELECT participant, what AS flow, substr(period, 1, 4) AS year, period AS quarter, partner, sum(certificates) AS certificates,
-       sum(centicarats) AS centicarats, sum(cents) AS cents, sum(cents) * 100 / sum(centicarats) AS price_cents,
+       sum(centicarats) AS centicarats, iif(count(cents) = count(*), sum(cents), NULL) AS cents,
+       iif(count(cents) = count(*), sum(cents), NULL) * 100 / sum(centicarats) AS price_cents,
        (SELECT 'partial' FROM partial_coverage WHERE code = participant AND period <= last_quarter) AS coverage
 FROM (
   SELECT what, participant, partner, period, certificates, centicarats, cents
@@ -96,10 +99,10 @@ CREATE VIEW trade AS
 SELECT exporter, importer, quarter,
        coalesce(sum(export_certs), no_exports) AS export_certs,
        coalesce(sum(export_centicarats), no_exports) AS export_centicarats,
-       coalesce(sum(export_cents), no_exports) AS export_cents,
+       iif(count(export_certs) = 0, no_exports, sum(export_cents)) AS export_cents,
        coalesce(sum(import_certs), no_imports) AS import_certs,
        coalesce(sum(import_centicarats), no_imports) AS import_centicarats,
-       coalesce(sum(import_cents), no_imports) AS import_cents,
+       iif(count(import_certs) = 0, no_imports, sum(import_cents)) AS import_cents,
        sum(unconfirmed_certs) AS unconfirmed_certs, sum(unconfirmed_centicarats) AS unconfirmed_centicarats,
        sum(overdue_certs) AS overdue_certs,
        (SELECT 'partial' FROM partial_coverage WHERE code = exporter AND quarter <= last_quarter) AS export_coverage,
@@ -151,15 +154,16 @@ SELECT year, participant, sum(halves) AS reported_halves, sum(quarters) AS repor
        sum(mined_centicarats) AS mined_centicarats, sum(mined_cents) AS mined_cents,
        sum(certificates) FILTER (WHERE flow = 'export') AS exports,
        sum(centicarats) FILTER (WHERE flow = 'export') AS exported_centicarats,
-       sum(cents) FILTER (WHERE flow = 'export') AS exported_cents,
+       iif(max(flow = 'export' AND cents IS NULL), NULL, sum(cents) FILTER (WHERE flow = 'export')) AS exported_cents,
        sum(certificates) FILTER (WHERE flow = 'import') AS imports,
        sum(centicarats) FILTER (WHERE flow = 'import') AS imported_centicarats,
-       sum(cents) FILTER (WHERE flow = 'import') AS imported_cents
+       iif(max(flow = 'import' AND cents IS NULL), NULL, sum(cents) FILTER (WHERE flow = 'import')) AS imported_cents
 FROM lines GROUP BY year, participant;
 
 -- Each participant's yearly totals as the Kimberley Process publishes them, plus a row 'all' with the sum of the known
 -- figures. Production without a report is unknown, unless the participant has no mines. Trade without certificates or
--- a report is unknown if the participant was not yet on the ledger. Partial totals are never 0.
+-- a report is unknown if the participant was not yet on the ledger. Partial totals are never 0. Dollars are unknown,
+-- also in the row 'all', if they would include a confidential value.
 --
 -- The column `incomplete` names the figures that miss a part of the year. In the row 'all', it also considers that
 -- year's members without any figures.
@@ -188,20 +192,20 @@ WITH known AS (
   SELECT year, participant, coalesce(mined_centicarats, no_production) AS mined_centicarats,
          coalesce(mined_cents, no_production) AS mined_cents, coalesce(exports, no_trade) AS exports,
          coalesce(exported_centicarats, no_trade) AS exported_centicarats,
-         coalesce(exported_cents, no_trade) AS exported_cents, coalesce(imports, no_trade) AS imports,
+         iif(exports IS NULL, no_trade, exported_cents) AS exported_cents, coalesce(imports, no_trade) AS imports,
          coalesce(imported_centicarats, no_trade) AS imported_centicarats,
-         coalesce(imported_cents, no_trade) AS imported_cents, lacks_production, lacks_trade, is_partial
+         iif(imports IS NULL, no_trade, imported_cents) AS imported_cents, lacks_production, lacks_trade, is_partial
   FROM defaults WHERE is_listed
   UNION ALL
   SELECT year, 'all', coalesce(sum(mined_centicarats), iif(max(lacks_production), NULL, 0)),
          coalesce(sum(mined_cents), iif(max(lacks_production), NULL, 0)),
          coalesce(sum(exports), iif(max(lacks_trade), NULL, 0)),
          coalesce(sum(exported_centicarats), iif(max(lacks_trade), NULL, 0)),
-         coalesce(sum(exported_cents), iif(max(lacks_trade), NULL, 0)),
+         iif(count(exported_cents) < count(exports), NULL, coalesce(sum(exported_cents), iif(max(lacks_trade), NULL, 0))),
          coalesce(sum(imports), iif(max(lacks_trade), NULL, 0)),
          coalesce(sum(imported_centicarats), iif(max(lacks_trade), NULL, 0)),
-         coalesce(sum(imported_cents), iif(max(lacks_trade), NULL, 0)), max(lacks_production), max(lacks_trade),
-         max(is_partial)
+         iif(count(imported_cents) < count(imports), NULL, coalesce(sum(imported_cents), iif(max(lacks_trade), NULL, 0))),
+         max(lacks_production), max(lacks_trade), max(is_partial)
   FROM defaults GROUP BY year
 )
 SELECT year, participant, mined_centicarats, mined_cents, exports, exported_centicarats, exported_cents, imports,
@@ -213,31 +217,37 @@ FROM totals;
 
 -- Compares each figure of a quarterly trade report with the ledger. All figures are in hundredths, including counts.
 -- The ledger's figure is unknown for a quarter before the participant was on the ledger, even if some of that quarter's
--- certificates were entered later.
+-- certificates were entered later. If the quarter has a proven total of its own, that is the ledger's figure in dollars.
+-- The column `status` marks reported dollars as in the view `vintages`.
 CREATE VIEW reported AS
 WITH reportable AS (
   SELECT participant, quarter AS period, flow, sum(certificates) AS certificates, sum(centicarats) AS centicarats,
-         sum(cents) AS cents
+         iif(count(cents) = count(*), sum(cents), NULL) AS cents
   FROM flows GROUP BY participant, quarter, flow
 ), both AS (
-  SELECT s.*, flow,
+  SELECT s.*, flow, iif(flow = 'export', exported_value_cents, imported_value_cents) AS reported_cents, proven_cents,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
-         CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
+         CASE WHEN s.period < first_quarter THEN NULL WHEN proven_cents IS NOT NULL THEN proven_cents
+              WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
   FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import')
   LEFT JOIN reportable USING (participant, period, flow) LEFT JOIN first_days USING (participant)
+  LEFT JOIN proven_quarters USING (participant, period, flow)
   WHERE s.version > 0 AND s.period LIKE '%Q%'
 )
 SELECT participant, period, flow || '_certs' AS what,
-       100 * iif(flow = 'export', exported_certificates, imported_certificates) AS reported, 100 * certificates AS ledger, version
+       100 * iif(flow = 'export', exported_certificates, imported_certificates) AS reported, 100 * certificates AS ledger, version,
+       NULL AS status
 FROM both
 UNION ALL
 SELECT participant, period, flow || '_carats', iif(flow = 'export', exported_centicarats, imported_centicarats), centicarats,
-       version
+       version, NULL
 FROM both
 UNION ALL
-SELECT participant, period, flow || '_usd', iif(flow = 'export', exported_value_cents, imported_value_cents), cents, version
-FROM both;
+SELECT participant, period, flow || '_usd', reported_cents, cents, version,
+       CASE WHEN reported_cents = proven_cents THEN 'proven' WHEN is_confidential AND reported_cents IS NULL THEN 'held_back'
+            ELSE 'reported' END
+FROM both, value_privacy;
 
 -- Exports by kind of goods.
 CREATE VIEW goods AS
