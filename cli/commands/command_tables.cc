@@ -23,6 +23,7 @@
 #include "node/guidance/certificate_ids.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
+#include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 #include "proto/base/formats.h"
@@ -139,8 +140,11 @@ void print(const Context& context, std::string_view name, const QueryResult& res
               << (result.rows.size() == 1 ? " row" : " rows")
               << (result.more ? ". To see more, use --offset or a higher --limit." : "") << '\n';
   if (std::ranges::any_of(result.columns, [](const std::string& column) { return column.ends_with("coverage"); }))
-    context.out << "Partial totals are those of participants that were not connected to this ledger for the whole "
-                   "period.\nThey cover only the trade that connected participants recorded.\n";
+    context.out
+        << (name == "usual"
+                ? "A partial median price leaves out the values that you cannot read here.\n"
+                : "Partial totals are those of participants that were not connected to this ledger for the whole "
+                  "period.\nThey cover only the trade that connected participants recorded.\n");
   if (name == "anomalies" && !table.empty())
     context.out << "To see what each indicator means, run: kimberlite query indicators\n";
 }
@@ -184,17 +188,45 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   return newest.empty() ? options.subject : newest;
 }
 
-/// Removes the columns that only trade with unconnected participants fills, if they are empty in all rows.
+/// Removes the columns that only trade with unconnected participants or confidential values fill, if they are empty in
+/// all rows.
 QueryResult without_unused_columns(QueryResult result) {
+  constexpr std::string_view kRareSuffixes[] = {"coverage",      "on_behalf_of", "printed_number",  "computed_by",
+                                                "ed_part_cents", "ed_periods",   "recorded_imports"};
   for (std::size_t column = result.columns.size(); column-- > 0;) {
     const std::string& name = result.columns[column];
-    if (!name.ends_with("coverage") && name != "on_behalf_of" && name != "printed_number") continue;
+    if (std::ranges::none_of(kRareSuffixes, [&](std::string_view suffix) { return name.ends_with(suffix); })) continue;
     if (std::ranges::any_of(result.rows, [&](const auto& row) { return !row[column].is_null; })) continue;
     const auto offset = static_cast<std::ptrdiff_t>(column);
     for (auto& row : result.rows) row.erase(row.begin() + offset);
     result.columns.erase(result.columns.begin() + offset);
   }
   return result;
+}
+
+/// Returns false also if the query fails, because the answer only changes how a result is explained.
+bool values_are_confidential(const Context& context, const TableOptions& options) {
+  const auto found = query_tables(context, {.table = "parameters_now"}, options.file);
+  if (!found || found->rows.empty()) return false;
+  const auto column = std::ranges::find(found->columns, "confidential_values");
+  return column != found->columns.end() && found->rows.front().at(column - found->columns.begin()).text == "1";
+}
+
+/// Prints a result as text. On a network with confidential values, it explains the dollars that are missing.
+void print_explained(const Context& context, const TableOptions& options, const std::string& table,
+                     const QueryResult& result, std::string_view empty_message) {
+  const QueryResult plain = without_unused_columns(tables::without_anomaly_figures(result));
+  QueryResult named = plain;
+  std::vector<std::string_view> footnotes = tables::name_unknown_dollars(table, named);
+  if (table == "anomalies")
+    footnotes.emplace_back(
+        "Values are confidential on this network, so price indicators cover only those that you can read here.");
+  if (!footnotes.empty() && (table == "flows" || table == "trade" || table == "summary" || table == "yearbook"))
+    footnotes.emplace_back("To see the proven and reported totals, run: kimberlite query totals");
+  if (footnotes.empty() || !values_are_confidential(context, options))
+    return print(context, table, plain, empty_message);
+  print(context, table, named, empty_message);
+  for (const std::string_view footnote : footnotes) context.out << footnote << '\n';
 }
 
 /// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.
@@ -269,8 +301,7 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   else if (context.options.json)
     for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
-    print(context, query->table, without_unused_columns(tables::without_anomaly_figures(*result)),
-          options.offset ? "" : empty_message);
+    print_explained(context, options, query->table, *result, options.offset ? "" : empty_message);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && options.office.empty() &&
       !options.csv && !context.options.json)
     print_root_key_uses(context, options);

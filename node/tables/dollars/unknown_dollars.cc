@@ -1,0 +1,93 @@
+#include "node/tables/dollars/unknown_dollars.h"
+
+#include <algorithm>
+#include <string>
+
+namespace kimberlite::tables {
+namespace {
+
+struct UnknownCause {
+  std::string_view word;
+  std::string_view footnote;
+};
+
+constexpr UnknownCause kConfidentialCause{
+    "confidential",
+    "confidential: the figure needs a value that you cannot read here. Only the exporter and the importer can, each at "
+    "its own node."};
+constexpr UnknownCause kHeldBackCause{
+    "held back",
+    "held back: the participant has not published these dollars, because they could reveal a single price."};
+constexpr UnknownCause kInSpanCause{"in span", "in span: these dollars are proven only together with other quarters."};
+constexpr UnknownCause kIncompleteCause{
+    "incomplete", "incomplete: the proven total lacks values that were not encrypted to the participant."};
+constexpr UnknownCause kNotComparedCause{
+    "unknown", "unknown: the quarter has a value that you cannot read here, or it precedes the ledger."};
+
+/// One row of a result, with its cells by column name.
+struct NamedRow {
+  const QueryResult& result;
+  const std::vector<QueryResult::Cell>& cells;
+
+  /// Returns null if the result has no such column.
+  [[nodiscard]] const QueryResult::Cell* find(std::string_view column) const {
+    const auto found = std::ranges::find(result.columns, column);
+    return found == result.columns.end() ? nullptr : &cells[static_cast<std::size_t>(found - result.columns.begin())];
+  }
+  [[nodiscard]] std::string_view text(std::string_view column) const {
+    const QueryResult::Cell* cell = find(column);
+    return cell == nullptr ? std::string_view() : std::string_view(cell->text);
+  }
+};
+
+const UnknownCause* cause_of_status(std::string_view status) {
+  if (status == "held_back") return &kHeldBackCause;
+  if (status == "partial") return &kIncompleteCause;
+  return status == "proven" ? &kInSpanCause : nullptr;
+}
+
+/// Returns true if the row has the weight that belongs to the dollar column with this prefix, such as
+/// `received_centicarats` for "received_value_".
+bool has_goods_for(const NamedRow& row, std::string_view prefix) {
+  for (const std::string_view kind : {"value_", "price_", "carat_", "ledger_"})
+    if (prefix.ends_with(kind)) prefix.remove_suffix(kind.size());
+  for (const std::string_view unit : {"centicarats", "weight_centicarats"})
+    if (const QueryResult::Cell* weight = row.find(std::string(prefix).append(unit)))
+      return !weight->is_null && weight->text != "0";
+  return false;
+}
+
+/// Returns why the row's cell in `column` is NULL, or null if the cell is not an unknown amount of dollars.
+const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, std::string_view column) {
+  if (table == "reported" && row.text("what").ends_with("_usd"))
+    return column == "ledger" ? &kNotComparedCause : column == "reported" ? &kHeldBackCause : nullptr;
+  constexpr std::string_view kSuffix = "cents";
+  if (!column.ends_with(kSuffix)) return nullptr;
+  const std::string_view prefix = column.substr(0, column.size() - kSuffix.size());
+  if (const QueryResult::Cell* status = row.find(std::string(prefix).append("status")))
+    return cause_of_status(status->text);
+  // These two events state no dollars.
+  if (table == "history" && (row.text("event") == "cert.replace" || row.text("event") == "receipt.acknowledge"))
+    return nullptr;
+  if (table != "certificates_values" && !has_goods_for(row, prefix)) return nullptr;
+  const bool is_report = table.starts_with("statistics") || table.starts_with("event_stats_") || table == "published" ||
+                         table == "vintages";
+  return is_report ? &kHeldBackCause : &kConfidentialCause;
+}
+
+}  // namespace
+
+std::vector<std::string_view> name_unknown_dollars(std::string_view table, QueryResult& result) {
+  std::vector<std::string_view> footnotes;
+  for (auto& cells : result.rows)
+    for (std::size_t column = 0; column < cells.size(); ++column) {
+      if (!cells[column].is_null) continue;
+      const UnknownCause* cause = cause_of_null(table, {result, cells}, result.columns[column]);
+      if (cause == nullptr) continue;
+      cells[column] = {std::string(cause->word), false, false};
+      if (std::ranges::count(footnotes, cause->footnote) == 0) footnotes.push_back(cause->footnote);
+    }
+  return footnotes;
+}
+
+}  // namespace kimberlite::tables
