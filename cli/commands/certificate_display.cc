@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "cli/event/value_display.h"
 #include "cli/terminal/table.h"
 #include "node/guidance/vouching.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -84,7 +85,10 @@ void print_records_of_number(std::ostream& out, const std::vector<v1::Certificat
   for (const v1::CertificateRecord& record : records)
     table.add({record.number(), value_name(*v1::CertificateState_descriptor()->FindValueByNumber(record.state())),
                record.exporter(), record.importer(), ledger::origins_of(record).to_string(),
-               format_hundredths_grouped(record.weight_centicarats()), format_hundredths_grouped(record.value_cents()),
+               format_hundredths_grouped(record.weight_centicarats()),
+               record.has_declared_value() && record.value_cents() == 0
+                   ? std::string(kConfidentialCell)
+                   : format_hundredths_grouped(record.value_cents()),
                format_date(record.issue_day()), format_date(day_of(TimeMs{record.issued_ms()})),
                record.state() == v1::CERTIFICATE_STATE_VOIDED
                    ? ""

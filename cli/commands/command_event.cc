@@ -33,6 +33,8 @@ namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
 constexpr std::string_view kReplaceEvent = "key.replace";
+constexpr std::string_view kCommentEvent = "review.comment";
+constexpr std::string_view kConfidentialOnly = "; only on a network with confidential values";
 
 /// Prints whether the ledger accepted or refused the event, and returns the exit code. `more` has further members for
 /// the JSON output.
@@ -48,6 +50,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
                         {"node", verdict.node},
                         {"event", event_to_json(submission.event())},
                         {"doubts", guidance::warnings_to_json(submission.event_warnings())}};
+    if (submission.plaintext()) object["plaintext"] = event_to_json(*submission.plaintext());
     if (const auto& warnings = submission.safety_warnings(); !warnings.empty())
       object["warnings"] = json::array(warnings.begin(), warnings.end());
     if (verdict.refusal) {
@@ -210,6 +213,9 @@ std::string_view input_hint(const FieldDescriptor& field) {
 std::string field_help(const FieldDescriptor& field) {
   std::string help = help_of(field);
   help.insert(field_option(field).help().size(), input_hint(field));
+  if (field_option(field).confidential_only()) help += kConfidentialOnly;
+  if (field_option(field).price() && field.containing_type()->FindFieldByName("encrypted_value") == nullptr)
+    help += "; omitted on a network with confidential values";
   if (!help.empty()) help.front() = absl::ascii_toupper(static_cast<unsigned char>(help.front()));
   return help;
 }
@@ -382,11 +388,50 @@ std::string_view stand_in_note(const EventKind& event) {
   return " If the importer does not use this ledger, an exporting office signs for it.";
 }
 
+/// Adds the options for signing a price offline, and for the findings of a review.
+void add_confidential_options(CLI::App& command, const EventKind& event, EventArguments& arguments) {
+  constexpr std::pair<std::string_view, std::string_view> kFindingsHelp[] = {
+      {"review.report",
+       "File to write the findings to, or without --finding to read them from (default: ID.findings.json)"},
+      {"review.sign", "The findings file from the team's leader, which is checked against the ledger and shown"},
+      {"review.publish", "The findings file of the report, whose findings become public"}};
+  for (const auto& [name, help] : kFindingsHelp)
+    if (name == event.name)
+      command.add_option("--findings", arguments.findings_file, std::string(help).append(kConfidentialOnly))
+          ->type_name("FILE");
+  if (event.name == kCommentEvent) {
+    CLI::Option& text = *command.get_option("--text");
+    text.required(false)->description(text.get_description() +
+                                      "; required, except with --digest on a network with confidential values");
+  }
+  if (event.encrypted_value_field == nullptr) return;
+  command
+      .add_option(
+          "--with-proof", arguments.proof_files,
+          std::string("A file from `kimberlite prove` with a viewing key or the certificate, for --save when no "
+                      "node responds; repeat for each file")
+              .append(kConfidentialOnly))
+      ->type_name("FILE")
+      ->expected(1)
+      ->take_all()
+      ->allow_extra_args(false)
+      ->needs(command.get_option("--save"));
+}
+
+/// Throws CLI::RequiredError for a comment without text, unless the network takes a digest in its place.
+void require_comment_text(const Context& context, const EventVerb& verb, const EventArguments& arguments) {
+  if (verb.event->name != kCommentEvent || !arguments.texts.at("--text").empty()) return;
+  const auto genesis = load_home_genesis(context.options);
+  if (!genesis || !has_confidential_values(*genesis) || arguments.texts.at("--digest").empty())
+    throw CLI::RequiredError("--text");
+}
+
 void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   const v1::EventOption& event = *verb.event->option;
   auto* command = parent_of(app, verb).add_subcommand(verb.name, event.help());
   if (!verb.alias.empty()) command->alias(verb.alias);
-  command->footer("Signed by: " + signer_description(*verb.event) + "." + std::string(stand_in_note(*verb.event)));
+  command->footer("Signed by: " + signer_description(*verb.event) + "." + std::string(stand_in_note(*verb.event)) +
+                  (event.confidential_only() ? " Only a network with confidential values accepts this event." : ""));
   const auto arguments = std::make_shared<EventArguments>();
   command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, argument_help(*verb.first))
       ->required();
@@ -414,6 +459,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   if (verb.first->is_repeated()) add_listing_arguments(*command, *arguments);
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
   add_send_options(*command, *arguments, built_for_rules_version(*verb.event));
+  add_confidential_options(*command, *verb.event, *arguments);
   if (verb.event->name == kReplaceEvent)
     add_revoke_since(*command, arguments->revoke_since)->excludes("--save")->excludes("--dry-run");
   const auto others = std::make_shared<std::vector<std::string>>();
@@ -425,6 +471,7 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   command->callback([&context, &verb, arguments, others] {
     require_without_offer(verb, *arguments);
     require_motion(verb, *arguments);
+    require_comment_text(context, verb, *arguments);
     context.action = [&context, &verb, arguments, others] { return submit_all(context, verb, *arguments, *others); };
   });
 }

@@ -9,6 +9,7 @@
 #include "cli/commands/commands.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/offline_completion.h"
+#include "cli/event/value_display.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
 #include "cli/recovery/recovery_report.h"
@@ -82,7 +83,7 @@ std::optional<guidance::CertificateAssessment> assess_proven_certificate(const P
   return guidance::assess_record(certificate, replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms);
 }
 
-json::object proven_to_json(const ProvenState& proven, const GenesisDocument& genesis) {
+json::object proven_to_json(const ProvenState& proven, const GenesisDocument& genesis, ValueDisplay& values) {
   json::array signers;
   for (const std::size_t signer : proven.checkpoint.signers)
     signers.push_back(json::value(proven.validators[signer].participant));
@@ -102,7 +103,8 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
   if (const auto assessment = assess_proven_certificate(proven, genesis)) object["paper"] = to_json(*assessment);
   if (proven.value) {
     if (const auto message = parse_state_value(proven.key, *proven.value)) {
-      object["record"] = record_to_json(**message);
+      values.reveal(**message);
+      values.add_record(**message, object);
       add_vouching_and_origins(**message, object);
     }
   }
@@ -110,8 +112,9 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
   return object;
 }
 
-void print_proven(const Context& context, const ProvenState& proven, const GenesisDocument& genesis) {
-  const json::object all = proven_to_json(proven, genesis);
+void print_proven(const Context& context, const ProvenState& proven, const GenesisDocument& genesis,
+                  ValueDisplay& values) {
+  const json::object all = proven_to_json(proven, genesis, values);
   const std::string needed = std::to_string(proven.validators.weak_quorum_size());
   Table links({"check", "passed", "details"});
   links.add({"state", "yes",
@@ -148,13 +151,15 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   const auto message = parse_state_value(proven.key, *proven.value);
   if (!message) return;
   if (print_vouching(context.out, **message)) context.out << '\n';
-  const json::object& record = all.at("record").get_object();
+  values.reveal(**message);
+  const json::object record = all.contains("confidential") ? values.fields(**message) : all.at("record").get_object();
   record_fields(record).print(context.out);
   if (assessment) print_history(context.out, record);
 }
 
+/// Verifies and prints a proof. The nodes in `config`, which may have none, are asked only to open confidential values.
 ExitCode check_proof(const Context& context, const Result<std::string>& bytes, const std::string& file,
-                     const GenesisDocument& genesis) {
+                     const GenesisDocument& genesis, const ClientConfig& config) {
   const auto proven = bytes ? verify_state_proof(*bytes, genesis) : std::unexpected(bytes.error());
   if (!proven) {
     const Error& error = proven.error();
@@ -173,10 +178,12 @@ ExitCode check_proof(const Context& context, const Result<std::string>& bytes, c
               error.message + (has_fix ? "" : ". Do not trust this proof. Get a new one from a node.")},
         ExitCode::kVerificationFailed);
   }
+  auto values = ValueDisplay::create(context.options, config, &genesis);
+  if (!values) return context.report(values.error(), ExitCode::kUsage);
   if (context.options.json)
-    context.out << proven_to_json(*proven, genesis) << '\n';
+    context.out << proven_to_json(*proven, genesis, *values) << '\n';
   else
-    print_proven(context, *proven, genesis);
+    print_proven(context, *proven, genesis, *values);
   return ExitCode::kOk;
 }
 
@@ -226,7 +233,8 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   }
   const std::string bytes = serialize_canonical(*proof);
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
-  if (const ExitCode checked = check_proof(context, bytes, file, *genesis); checked != ExitCode::kOk) return checked;
+  if (const ExitCode checked = check_proof(context, bytes, file, *genesis, *config); checked != ExitCode::kOk)
+    return checked;
   if (auto written = replace_file(file, bytes); !written) return context.report(written.error());
   context.err << "Wrote " << file << " (" << format_count(bytes.size())
               << " bytes). To check it offline, run `kimberlite verify " << file << "`.\n";
@@ -240,7 +248,7 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
       load_genesis(options.genesis.empty() ? std::filesystem::path(context.options.home) / "genesis.json"
                                            : std::filesystem::path(options.genesis));
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  return check_proof(context, restore_binary_file(*bytes, ""), options.file, *genesis);
+  return check_proof(context, restore_binary_file(*bytes, ""), options.file, *genesis, {});
 }
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include "cli/event/certificate_records.h"
 #include "cli/event/current_parameters.h"
 #include "cli/event/referenced_records.h"
+#include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
@@ -131,10 +132,11 @@ Error missing_record_error(const Context& context, const ClientConfig& config, c
               unknown_certificate_advice(context, config, key, is_unconnected)};
 }
 
-json::array records_to_json(const std::vector<v1::CertificateRecord>& records) {
+json::array records_to_json(const std::vector<v1::CertificateRecord>& records, ValueDisplay& values) {
   json::array list;
   for (const v1::CertificateRecord& record : records) {
-    json::object entry{{"key", std::string(kCertificateKey) + record.number()}, {"record", record_to_json(record)}};
+    json::object entry{{"key", std::string(kCertificateKey) + record.number()}};
+    values.add_record(record, entry);
     add_vouching_and_origins(record, entry);
     list.emplace_back(std::move(entry));
   }
@@ -143,9 +145,10 @@ json::array records_to_json(const std::vector<v1::CertificateRecord>& records) {
 
 /// Shows a printed number that several importers have recorded, or one importer several times.
 ExitCode show_several(const Context& context, const std::string& key, std::uint64_t height,
-                      const Assessment& assessment, const std::vector<v1::CertificateRecord>& records) {
+                      const Assessment& assessment, const std::vector<v1::CertificateRecord>& records,
+                      ValueDisplay& values) {
   if (context.options.json) {
-    json::object response{{"key", key}, {"height", height}, {"records", records_to_json(records)}};
+    json::object response{{"key", key}, {"height", height}, {"records", records_to_json(records, values)}};
     if (assessment) response["paper"] = to_json(*assessment);
     context.out << response << '\n';
     return ExitCode::kOk;
@@ -176,6 +179,8 @@ Result<std::string> recorded_technical_key(const Context& context, const ClientC
 ExitCode show(const Context& context, const std::string& typed) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
+  auto values = ValueDisplay::create(context.options, *config);
+  if (!values) return context.report(values.error(), ExitCode::kUsage);
   auto key = state_key_of(typed);
   if (!key) return context.report(key.error(), ExitCode::kUsage);
   const auto fetch = [&] {
@@ -194,8 +199,10 @@ ExitCode show(const Context& context, const std::string& typed) {
     });
     if (!named && !value->found() && named.error().reason == Reason::UNAVAILABLE) return context.report(named.error());
     if (named) records = *std::move(named);
+    for (v1::CertificateRecord& record : records) values->reveal(record);
     const v1::CertificateRecord* meant = obvious_record(records);
-    if (meant == nullptr && !records.empty()) return show_several(context, *key, value->height(), assessment, records);
+    if (meant == nullptr && !records.empty())
+      return show_several(context, *key, value->height(), assessment, records, *values);
     if (meant != nullptr) key = std::string(kCertificateKey) + meant->number();
     // The verdict on a printed number ignores voided records.
     if (meant != nullptr && is_recorded_id(meant->number()) && meant->state() == v1::CERTIFICATE_STATE_VOIDED)
@@ -209,19 +216,21 @@ ExitCode show(const Context& context, const std::string& typed) {
   if (!value->found()) return context.report(missing_record_error(context, *config, *key, value->height(), assessment));
   const auto message = parse_state_value(*key, value->value());
   if (!message) return context.report(message.error());
+  values->reveal(**message);
   const auto behind = records_behind_motion(*key, [&](const std::string& other) {
     return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
   });
   if (!behind) return context.report(behind.error());
   const std::vector<std::string> notes = fetch_certificate_notes(context, *config, *key, value->value());
   if (context.options.json) {
-    json::object response{{"key", *key}, {"height", value->height()}, {"record", record_to_json(**message)}};
+    json::object response{{"key", *key}, {"height", value->height()}};
+    values->add_record(**message, response);
     json::object referenced;
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
     if (!referenced.empty()) response["referenced"] = std::move(referenced);
     if (assessment) response["paper"] = to_json(*assessment);
     add_vouching_and_origins(**message, response);
-    if (records.size() > 1) response["records"] = records_to_json(records);
+    if (records.size() > 1) response["records"] = records_to_json(records, *values);
     if (!notes.empty()) response["notes"] = json::array(notes.begin(), notes.end());
     context.out << response << '\n';
   } else {
@@ -229,7 +238,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     const bool has_voucher = print_vouching(context.out, **message);
     for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
     if (has_voucher) context.out << '\n';
-    const json::object fields = displayed_fields(**message);
+    const json::object fields = values->fields(**message);
     record_fields(fields).print(context.out);
     print_history(context.out, fields);
     if (records.size() > 1) {
@@ -313,6 +322,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
   }
   for (const std::string* code : {&options.exporter, &options.importer})
     if (auto known = check_participant(context, *config, *code); !known) return context.report(known.error());
+  auto values = ValueDisplay::create(context.options, *config);
+  if (!values) return context.report(values.error(), ExitCode::kUsage);
   std::vector<std::string> headers;
   for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
   std::vector<std::vector<std::string>> rows;
@@ -323,9 +334,14 @@ ExitCode list(const Context& context, const ListOptions& options) {
     json::object record = message ? record_to_json(**message) : json::object{};
     if (!is_wanted(options, record)) return true;
     ++shown;
+    const bool is_encrypted = record.contains("declared_value");
+    if (is_encrypted) values->reveal(**message);
     if (context.options.json) {
-      context.out << json::object{{"key", key}, {"record", std::move(record)}} << '\n';
+      json::object line{{"key", key}, {"record", std::move(record)}};
+      if (is_encrypted) values->add_record(**message, line);
+      context.out << line << '\n';
     } else {
+      if (is_encrypted) record = values->cells(**message);
       std::ranges::move(rows_of(wanted, key, record), std::back_inserter(rows));
       if (std::string remarks = message ? list_remarks(**message) : ""; !remarks.empty()) {
         rows.back().push_back(std::move(remarks));

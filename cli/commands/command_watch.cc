@@ -13,10 +13,13 @@
 #include "cli/commands/watch_alerts.h"
 #include "cli/nodes/follow.h"
 #include "cli/nodes/stale_warning.h"
+#include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/record_table.h"
 #include "proto/base/printable.h"
+#include "proto/event.h"
+#include "proto/text/event_json.h"
 #include "proto/text/leaf_json.h"
 #include "proto/text/message_json.h"
 
@@ -87,14 +90,34 @@ void print_leaf(std::ostream& out, const json::object& leaf) {
   out << '\n';
 }
 
+/// Adds the dollars to the leaf's events that have an encrypted value. They are null if the reader cannot open it.
+void reveal_events(json::object& leaf, const ValueOpener& open) {
+  json::value* events = leaf.if_contains("events");
+  if (events == nullptr) return;
+  for (json::value& entry : events->get_array()) {
+    json::object& fields = entry.get_object();
+    if (!fields.contains("encrypted_value")) continue;
+    fields["usd"] = nullptr;
+    const auto event = event_from_json(fields);
+    const auto content = event ? open_event(*event) : std::unexpected(event.error());
+    if (!content) continue;
+    const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+    message->CopyFrom(*content->message);
+    if (reveal_prices(*content->kind, *message, open)) fields = event_to_json(make_event(*message));
+  }
+}
+
 ExitCode watch(const Context& context, const WatchOptions& options) {
   if (options.alerts) return watch_alerts(context, options.count);
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
+  auto values = ValueReader::create(context.options, *config);
+  if (!values) return context.report(values.error(), ExitCode::kUsage);
   std::uint64_t seen = 0;
   std::mutex output_mutex;
   const auto each = [&](const v1::WatchResponse& response) {
-    const json::object leaf = leaf_to_json(response.index(), response.leaf());
+    json::object leaf = leaf_to_json(response.index(), response.leaf());
+    if (context.options.json && values->is_confidential()) reveal_events(leaf, values->opener());
     if (context.options.json)
       context.out << leaf << '\n' << std::flush;
     else

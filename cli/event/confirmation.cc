@@ -11,18 +11,36 @@
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/event.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
+namespace {
+
+/// Removes the dollar amounts that are 0, which on a network with confidential values means that none is stated.
+void remove_absent_dollars(boost::json::object& fields) {
+  const auto remove = [](boost::json::object& object) {
+    if (text_at(object, "usd") == "0.00") object.stable_erase("usd");
+  };
+  remove(fields);
+  for (auto& field : fields)
+    if (auto* entries = field.value().if_array())
+      for (boost::json::value& entry : *entries)
+        if (entry.is_object()) remove(entry.get_object());
+}
+
+}  // namespace
 
 bool on_terminal() {
   return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
 }
 
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
-                      const std::vector<ReferencedRecord>& referenced) {
+                      const std::vector<ReferencedRecord>& referenced, bool is_confidential) {
   for (const ReferencedRecord& record : referenced) print_referenced_record(record, context.err);
   context.err << "You are signing this event for " << party << ":\n\n";
-  labelled_fields(all_fields(event)).print(context.err);
+  boost::json::object fields = all_fields(event);
+  if (is_confidential) remove_absent_dollars(fields);
+  labelled_fields(fields).print(context.err);
   context.err << '\n';
 }
 

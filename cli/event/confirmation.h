@@ -19,7 +19,7 @@ bool on_terminal();
 
 /// Prints the records that the event refers to, and then every field of the event, on standard error.
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
-                      const std::vector<ReferencedRecord>& referenced);
+                      const std::vector<ReferencedRecord>& referenced, bool is_confidential);
 
 /// Returns sentences on what signing the event commits `party` to, if its fields do not show that, and "" otherwise.
 /// `acts_for` is the side that is not connected and whose event `party` signs, or empty.

@@ -10,19 +10,21 @@
 #include "cli/event/admission_offer.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
+#include "cli/event/event_fields.h"
 #include "cli/event/key_review.h"
 #include "cli/event/membership_fields.h"
 #include "cli/event/next_step.h"
 #include "cli/event/offline_completion.h"
+#include "cli/event/review_texts.h"
 #include "cli/event/slow_response_notice.h"
 #include "cli/event/trader_names.h"
-#include "cli/home/file_values.h"
 #include "cli/home/files.h"
 #include "cli/home/signing.h"
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/line_completion.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/proven_records.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
@@ -34,7 +36,6 @@
 #include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/genesis_copy.h"
-#include "proto/offer_check.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
@@ -44,7 +45,6 @@ namespace kimberlite::cli {
 namespace {
 
 namespace json = boost::json;
-using google::protobuf::FieldDescriptor;
 
 constexpr std::string_view kRecordEvent = "cert.record";
 
@@ -58,71 +58,6 @@ TimeMs wall_clock_now() {
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(since_epoch).count()};
 }
 
-/// Like resolve_file_value(), and notes in `sources` which key file a public key came from.
-Result<std::string> resolve_argument(const FieldDescriptor& field, const std::string& text, ProofSources& sources) {
-  auto value = resolve_file_value(field, text);
-  if (value && *value != text && field_option(field).form() == v1::FieldOption::PUBLIC_KEY)
-    sources.key_files.emplace(*value, text);
-  return value;
-}
-
-/// Replaces each key file in a list entry, such as "LR-AUTHORITY:office.key", with its public key.
-Result<void> resolve_key_files(const FieldDescriptor& list, json::value& entry, ProofSources& sources) {
-  const auto* type = list.message_type();
-  for (int index = 0; type != nullptr && index < type->field_count(); ++index) {
-    const FieldDescriptor& part = *type->field(index);
-    if (field_option(part).form() != v1::FieldOption::PUBLIC_KEY) continue;
-    json::value& key = entry.as_object()[json_name(part)];
-    TRY_ASSIGN(const auto resolved, resolve_argument(part, json_text(key), sources));
-    key = resolved;
-  }
-  return {};
-}
-
-/// Fails if the arguments contain a node address to which no node can connect. The ledger checks only its form.
-Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments) {
-  if (field_option(*verb.first).form() == v1::FieldOption::HOST_PORT && is_host_port(arguments.first))
-    TRY(canonical_node_address(arguments.first, json_name(*verb.first)));
-  if (const auto address = arguments.texts.find("--node-address");
-      address != arguments.texts.end() && is_host_port(address->second))
-    TRY(canonical_node_address(address->second, address->first));
-  return {};
-}
-
-/// Converts the command-line arguments to the event's JSON form, and adds the key files among them to `sources`.
-Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources) {
-  json::object fields{{"action", verb.event->name}};
-  const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
-    if (text.empty()) return {};
-    if (field.message_type() != nullptr) {
-      TRY_ASSIGN(auto parts, entry_from_text(field, text));
-      fields[json_name(field)] = std::move(parts);
-      return {};
-    }
-    TRY_ASSIGN(const auto value, resolve_argument(field, text, sources));
-    fields[json_name(field)] = value;
-    return {};
-  };
-  TRY(put(*verb.first, arguments.first));
-  for (const EventOption& option : verb.options) {
-    if (const auto flag = arguments.switches.find(option.flag); flag != arguments.switches.end()) {
-      if (flag->second) fields[json_name(*option.field)] = true;
-    } else if (const auto text = arguments.texts.find(option.flag); text != arguments.texts.end()) {
-      TRY(put(*option.field, text->second));
-    } else {
-      json::array list;
-      for (const auto& entry : arguments.lists.at(option.flag)) {
-        auto value = entry_from_text(*option.field, entry);
-        if (!value) return fail(value.error().reason, option.flag, value.error().message);
-        TRY(resolve_key_files(*option.field, *value, sources));
-        list.push_back(std::move(*value));
-      }
-      if (!list.empty()) fields[json_name(*option.field)] = std::move(list);
-    }
-  }
-  return fields;
-}
-
 }  // namespace
 
 EventSubmission::EventSubmission(const Context& context, ClientConfig config, GenesisDocument genesis)
@@ -133,7 +68,8 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       config_(config),
       submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor),
       pending_(std::filesystem::path(context.options.home) / "unanswered"),
-      completion_(submitter_, make_usual_figures_lookup(config_)) {}
+      completion_(submitter_, make_usual_figures_lookup(config_)),
+      encryption_(context, config_, genesis_) {}
 
 Result<std::string> EventSubmission::chair() {
   const auto value =
@@ -292,16 +228,56 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
                           : choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
                                            rules_assumed_ ? kNewestRulesVersion : rules_version_, !acts_for_.empty());
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
+  TRY(prepare_confidential_event(party, event));
   TRY_ASSIGN(auto completed, status_ ? completion_.complete(*signer, ledger_time_, event, typed)
                                      : complete_offline(genesis_, *signer, ledger_time_, event, typed));
   event = std::move(completed);
   if (status_) event_warnings_ = completion_.warnings_about(*signer, event);
   party_ = party;
   signing_key_ = signer->key->public_key().view();
-  event_ = event;
   action_ = event_name(event);
   number_ = event_certificate_number(event);
-  return sign_event(genesis_.chain_id, *signer, event, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
+  TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
+  return sign_event(genesis_.chain_id, *signer, event_, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
+}
+
+Result<void> EventSubmission::prepare_confidential_event(const std::string& party, v1::Event& event) {
+  if (!has_confidential_values(genesis_)) {
+    if (findings_file_.empty()) return {};
+    return fail(Reason::NOT_CONFIDENTIAL, "--findings",
+                "this network has plaintext values, so the findings are on the ledger. Omit this option.");
+  }
+  TRY_ASSIGN(values_, ValueReader::create(context_.options, status_ ? config_ : ClientConfig(), &genesis_));
+  values_->read_as_signer(party);
+  // An event without a price must not wait for the signer's own node.
+  if (!event_kind_named(event_name(event))->price_fields.empty()) completion_.reveal_with(values_->opener());
+  ReviewTextOptions options{.findings_file = findings_file_, .is_dry_run = dry_run_};
+  if (status_)
+    options.fetch_proven = [this](const std::string& key) {
+      return proven_state(config_, genesis_, context_.timeout_ms()).read([&](const StateReader& state) {
+        return state.get(key);
+      });
+    };
+  TRY_ASSIGN(event, protect_review_text(event, options, context_.err));
+  return {};
+}
+
+Result<v1::Event> EventSubmission::encrypt(v1::Event& event) {
+  TRY_ASSIGN(auto encrypted, encryption_.encrypt({.party = party_,
+                                                  .ledger_time = ledger_time_,
+                                                  .open = values_->opener(),
+                                                  .is_offline = !status_,
+                                                  .proof_files = proof_files_,
+                                                  .will_send = !dry_run_ && save_.empty()},
+                                                 event));
+  if (!encrypted.dropped_field.empty())
+    warn("this network keeps prices confidential, and " + action_ +
+         " cannot carry an encrypted one, so the event is signed without its dollars");
+  if (event_kind_named(action_)->encrypted_value_field == nullptr)
+    event = encrypted.event;
+  else
+    plaintext_ = event;
+  return std::move(encrypted.event);
 }
 
 void EventSubmission::warn(std::string text) {
@@ -316,11 +292,14 @@ void EventSubmission::show_to_signer(const std::string& party, const v1::Event& 
         if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responded");
         return submitter_.record(key, party);
       });
+  if (referenced && values_)
+    for (const ReferencedRecord& other : *referenced)
+      if (auto* certificate = dynamic_cast<v1::CertificateRecord*>(other.record.get())) values_->reveal(*certificate);
   if (!referenced) {
-    print_for_signer(context_, party, event, {});
+    print_for_signer(context_, party, event, {}, values_.has_value());
     warn("the record that this event refers to cannot be shown: " + referenced.error().to_string());
   } else if (prompts_user_ || from_motion_or_offer_ || !referenced->empty()) {
-    print_for_signer(context_, party, event, *referenced);
+    print_for_signer(context_, party, event, *referenced, values_.has_value());
   }
 }
 
@@ -357,6 +336,9 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
                 "the event was not sent, because --save writes it to a file instead. To send it, run the command "
                 "without --save.");
   }
+  // A refused publication would still have shown the findings to a node.
+  if (values_ && action_ == "review.publish" && !pending_.find_equivalent(envelope))
+    if (auto verdict = run_dry_run(envelope); !verdict || verdict->refusal) return verdict;
   declined_ = prompts_user_ && !confirm_sending(context_);
   if (declined_)
     return fail(
@@ -364,6 +346,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
         "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
   const std::string trader_message = unknown_trader_message(party, event);
   auto verdict = submit_deduplicated(envelope, party);
+  if (verdict) encryption_.forget_retry();
   if (verdict && !verdict->refusal) completion_.note_accepted(event);
   if (!trader_message.empty() && verdict) {
     if (!verdict->refusal)
@@ -402,7 +385,9 @@ Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope
     // envelope at any age. Only then is it safe to send the new envelope.
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
   }
-  if (const auto kept = pending_.add(envelope); !kept)
+  auto kept = encryption_.keep_for_retry();
+  if (kept) kept = pending_.add(envelope);
+  if (!kept)
     context_.err << "warning: could not save a copy of the envelope. If no response arrives, check the outcome with "
                     "`kimberlite tx` before you send the event again. "
                  << kept.error().to_string() << '\n';
@@ -433,6 +418,11 @@ std::string EventSubmission::created_id() {
 std::string EventSubmission::next_step_text() {
   const auto from_ledger = [&](const StateReader& state) { return next_step(state, event_, party_, signing_key_); };
   std::string text = current_state().read(from_ledger).value_or(next_step(action_));
+  if (const std::string& admitted = event_.participant_admit().code(); values_ && !admitted.empty())
+    text += (text.empty() ? "Next: " : "\nNext: ") + admitted +
+            " registers its viewing key, without which it cannot issue or confirm certificates (kimberlite key "
+            "rotate-viewing --as " +
+            admitted + ").";
   if (!text.empty() || number_.empty()) return text;
   const std::string id = certificate_id();
   return current_state()
@@ -492,6 +482,8 @@ Result<void> EventSubmission::add_key_proofs(const std::string& party, const Pro
 void EventSubmission::apply_send_options(const EventArguments& arguments) {
   dry_run_ = arguments.dry_run;
   save_ = arguments.save;
+  proof_files_ = arguments.proof_files;
+  findings_file_ = arguments.findings_file;
   quorum_checked_ = arguments.quorum_checked;
   with_recovery_key_ = arguments.with_recovery_key;
   prompts_user_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();

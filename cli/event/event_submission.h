@@ -12,6 +12,7 @@
 #include "cli/event/certificate_signer.h"
 #include "cli/event/event_verbs.h"
 #include "cli/event/possession_proofs.h"
+#include "cli/event/price_encryption.h"
 #include "cli/event/proposal.h"
 #include "cli/home/home.h"
 #include "cli/home/pending_envelopes.h"
@@ -20,6 +21,7 @@
 #include "cli/import/event_completion.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
+#include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings.h"
@@ -45,6 +47,8 @@ struct EventArguments {
   std::string save;                ///< --save: file to write the signed envelope to, instead of sending it
   std::uint32_t rules = 0;         ///< --rules: the network's rules version, for signing offline; 0 if it was not given
   std::string revoke_since;        ///< --revoke-since of `key replace`
+  std::vector<std::string> proof_files = {};  ///< --with-proof: proofs of the records that encryption needs offline
+  std::string findings_file = {};             ///< --findings of the review commands
 };
 
 class EventSubmission {
@@ -73,6 +77,8 @@ class EventSubmission {
   [[nodiscard]] std::string certificate_id();
   /// Returns the event as it was signed, including the defaults that were filled in.
   [[nodiscard]] const v1::Event& event() const { return event_; }
+  /// If the event has an encrypted value, returns the event with its dollars instead.
+  [[nodiscard]] const std::optional<v1::Event>& plaintext() const { return plaintext_; }
   /// Returns the warnings about unusual values in the event.
   [[nodiscard]] const std::vector<guidance::EventWarning>& event_warnings() const { return event_warnings_; }
   /// Returns the printed warnings that are not about unusual values, such as a warning that the event would halt the
@@ -110,6 +116,11 @@ class EventSubmission {
   /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
+  /// On a network with confidential values, lets completion read the signer's prices, and replaces unpublished text in
+  /// `event` with its digest.
+  Result<void> prepare_confidential_event(const std::string& party, v1::Event& event);
+  /// Returns the event to sign. Removes the prices from `event` that cannot be encrypted, and warns about them.
+  Result<v1::Event> encrypt(v1::Event& event);
   /// Prints the event and the ledger records that it refers to. Does so if the user will be asked to confirm, or if the
   /// signature approves content that the user did not type, such as a motion's event.
   void show_to_signer(const std::string& party, const v1::Event& event);
@@ -131,12 +142,17 @@ class EventSubmission {
   Submitter submitter_;
   PendingEnvelopes pending_;
   EventCompletion completion_;
+  PriceEncryption encryption_;
+  std::optional<ValueReader> values_;  ///< nullopt on a network with plaintext values
+  std::vector<std::string> proof_files_;
+  std::string findings_file_;
   std::string party_;
   std::string signing_key_;  ///< the public key that signed the event
   std::string acts_for_;     ///< the side that is not connected and whose event is signed; otherwise empty
   std::string action_;
   std::string number_;
   v1::Event event_;
+  std::optional<v1::Event> plaintext_;
   std::vector<guidance::EventWarning> event_warnings_;
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save

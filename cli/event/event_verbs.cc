@@ -71,7 +71,7 @@ EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
   for (int index = 1; index < event.type->field_count(); ++index) {
     const auto* field = event.type->field(index);
     // The signing office (`body` in the schema) is set by the common --office option.
-    if (field->name() == "body") continue;
+    if (field->name() == "body" || !is_typed_by_users(*field)) continue;
     const v1::FieldOption& option = field_option(*field);
     std::string flag = "--" + with_hyphens(option.entry().empty() ? json_name(*field) : option.entry());
     const std::string alias = use_standard_name(flag, flag);

@@ -15,6 +15,7 @@
 #include "node/guidance/empty_field.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/formats.h"
+#include "proto/confidential/genesis_setting.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
 
@@ -22,15 +23,18 @@ namespace kimberlite::cli {
 namespace {
 
 /// Returns the options that the user omitted and whose defaults come from records that can change after genesis.
-std::vector<std::string> options_needing_ledger(const v1::Event& event, const boost::json::object& typed) {
+std::vector<std::string> options_needing_ledger(const v1::Event& event, const boost::json::object& typed,
+                                                bool is_confidential) {
   std::vector<std::string> flags;
   const auto verb = std::ranges::find(event_verbs(), event_kind_named(event_name(event)), &EventVerb::event);
   const auto content = open_event(event);
   if (verb == event_verbs().end() || !content) return flags;
   for (const EventOption& option : verb->options) {
     const v1::FieldOption::Default source = field_option(*option.field).default_();
+    const bool is_dropped =
+        is_confidential && field_option(*option.field).price() && content->kind->encrypted_value_field == nullptr;
     const bool is_flag = option.field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
-    if ((source == v1::FieldOption::AS_DECLARED || source == v1::FieldOption::VALIDITY) && !is_flag &&
+    if ((source == v1::FieldOption::AS_DECLARED || source == v1::FieldOption::VALIDITY) && !is_flag && !is_dropped &&
         guidance::is_empty(*content->message, *option.field) && !typed.contains(json_name(*option.field)))
       flags.push_back(option.flag);
   }
@@ -47,7 +51,8 @@ RemoteState genesis_records(const GenesisDocument& genesis) {
 
 Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer& signer, TimeMs now,
                                    const v1::Event& event, const boost::json::object& typed) {
-  if (const std::vector<std::string> flags = options_needing_ledger(event, typed); !flags.empty())
+  if (const std::vector<std::string> flags = options_needing_ledger(event, typed, has_confidential_values(genesis));
+      !flags.empty())
     return fail(Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
                 "no node responded, so the ledger cannot supply the defaults of these options. Give their values, or "
                 "run the command where a node can be reached.");

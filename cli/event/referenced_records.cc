@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "cli/event/value_display.h"
 #include "cli/terminal/message_fields.h"
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/event.pb.h"
@@ -95,6 +96,9 @@ Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& eve
 
 boost::json::object displayed_fields(const google::protobuf::Message& record) {
   if (record.GetDescriptor() == v1::ProposalRecord::descriptor()) return all_fields(record);
+  if (const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record);
+      certificate != nullptr && certificate->has_declared_value())
+    return fields_without_ciphertext(*certificate, kConfidentialCell, kConfidentialCell);
   boost::json::object fields = record_to_json(record);
   if (record.GetDescriptor() == v1::ParticipantRecord::descriptor() && fields.stable_erase("unconnected") > 0)
     fields["connection"] = "not connected, so it has no keys, vote or duties; an admission connects it";

@@ -32,6 +32,16 @@ Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const Genes
   });
 }
 
+bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms) {
+  bool has_response = false;
+  for (const NodeAddress& address : config.nodes) {
+    const auto status = NodeClient(address, timeout_ms).checked_status(config.chain_id);
+    if (status && status->final_height() > 0) return false;
+    has_response = has_response || status.has_value();
+  }
+  return has_response;
+}
+
 RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms) {
   return RemoteState([&config, &genesis, timeout_ms](const std::string& key) -> Result<std::optional<std::string>> {
     TRY_ASSIGN(auto record, fetch_proven_record(config, genesis, timeout_ms, key));

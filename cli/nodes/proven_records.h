@@ -29,6 +29,10 @@ struct ProvenRecord {
 Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const GenesisDocument& genesis,
                                          std::int64_t timeout_ms, const std::string& key);
 
+/// Returns true if some node responds, and all that do report that the network has no final block. No proof exists
+/// then, and the genesis document is the current state.
+bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms);
+
 /// Returns a state that reads each record with fetch_proven_record(). REQUIRES: `config` and `genesis` outlive it.
 RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms);
 

@@ -8,10 +8,13 @@
 #include <utility>
 
 #include "cli/home/home.h"
+#include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/http_get.h"
 #include "node/tables/csv.h"
 #include "node/tables/rows.h"
+#include "proto/base/formats.h"
+#include "proto/confidential/genesis_setting.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -34,10 +37,29 @@ Result<void> write_csv_of_file(std::ostream& out, const tables::Query& query, co
   return piece ? Result<void>() : std::unexpected(piece.error());
 }
 
-/// Runs `request` on the default node, with failover to the others. A response for which `is_stale` returns true is
+bool has_condition_on_dollars(const tables::Query& query) {
+  return std::ranges::any_of(query.conditions, [](const tables::Condition& condition) {
+    return condition.column.contains("cents") || condition.column.contains("usd");
+  });
+}
+
+/// Returns true if the node belongs to the reader's government. A reader without keys trusts its default node.
+bool is_own_node(const Context& context, const ClientConfig& config, const NodeAddress& node) {
+  const std::string& read_as = context.options.read_as;
+  const std::vector<std::string> parties = read_as.empty()
+                                               ? Wallet(std::filesystem::path(context.options.home) / "keys").parties()
+                                               : std::vector{read_as.substr(0, read_as.find('/'))};
+  if (parties.empty()) return node.name == config.default_node;
+  if (is_participant_code(node.name)) return std::ranges::count(parties, node.name) > 0;
+  const auto status = NodeClient(node, context.timeout_ms()).status();
+  return status && std::ranges::count(parties, status->participant()) > 0;
+}
+
+/// Runs `request` on the default node, with failover to the others. On a network with confidential values, a query
+/// that has a typed price goes only to the reader's own node. A response for which `is_stale` returns true is
 /// used only if no node has a current one.
 template <typename Response, typename Request>
-Result<Response> request_from_nodes(const Context& context, const Request& request,
+Result<Response> request_from_nodes(const Context& context, const tables::Query& query, const Request& request,
                                     const std::function<bool(const Response&)>& is_stale = {}) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   Error problem{Reason::BAD_REQUEST, "--http",
@@ -45,6 +67,14 @@ Result<Response> request_from_nodes(const Context& context, const Request& reque
   std::optional<Response> stale;
   for (const NodeAddress& node : config.default_first()) {
     if (node.http.empty()) continue;
+    if (node.genesis && has_confidential_values(*node.genesis) && has_condition_on_dollars(query) &&
+        !is_own_node(context, config, node)) {
+      if (problem.reason == Reason::BAD_REQUEST)
+        problem = {Reason::BAD_REQUEST, "CONDITION",
+                   "a condition on dollars would reveal the amount to another government, and no node of your own is "
+                   "available. Omit the condition, or query a file from `kimberlite audit --sqlite` with --tables."};
+      continue;
+    }
     HttpGet http(node.http, context.timeout_ms(), node.access_key, node.tls);
     Result<Response> result = request(http);
     if (result && is_stale && is_stale(*result)) {
@@ -73,7 +103,7 @@ Result<tables::QueryResult> query_tables(const Context& context, const tables::Q
     if (result) result->stale_reason = http.stale_reason();
     return result;
   };
-  return request_from_nodes<tables::QueryResult>(context, request, is_stale);
+  return request_from_nodes<tables::QueryResult>(context, query, request, is_stale);
 }
 
 Result<void> write_csv(const Context& context, tables::Query query, const std::string& file) {
@@ -82,7 +112,7 @@ Result<void> write_csv(const Context& context, tables::Query query, const std::s
   if (!file.empty()) return write_csv_of_file(context.out, query, file);
   // Fail over only before the first chunk, because another node cannot continue a partial output. Later errors are
   // returned in the inner Result, which does not trigger a failover.
-  const auto written = request_from_nodes<Result<void>>(context, [&](HttpGet& http) -> Result<Result<void>> {
+  const auto written = request_from_nodes<Result<void>>(context, query, [&](HttpGet& http) -> Result<Result<void>> {
     bool begun = false;
     const Result<void> read = http.read("/v1/" + tables::to_target(query), [&](std::string_view piece) {
       begun = true;

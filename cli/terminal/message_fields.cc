@@ -29,6 +29,7 @@ constexpr std::string_view kUnreadableKey = "unreadable";
 constexpr std::string_view kUnreadableText =
     "contains data that this release cannot decode; upgrade kimberlite before you sign";
 constexpr std::string_view kNotSetText = "(not set)";
+constexpr std::string_view kEncryptedText = "(encrypted)";
 constexpr std::string_view kNoEntryText = "(none)";
 
 /// Returns every field of a listed participant on one line, with the defaults that the rules apply.
@@ -66,6 +67,11 @@ json::object all_event_fields(const v1::Event& event) {
   if (const auto* listing = dynamic_cast<const v1::ParticipantAddUnconnected*>(content->message))
     shorten_listing(*listing, fields);
   return fields;
+}
+
+bool is_set_in(const Message& message, const FieldDescriptor& field) {
+  const google::protobuf::Reflection& reflection = *message.GetReflection();
+  return field.is_repeated() ? reflection.FieldSize(message, &field) > 0 : reflection.HasField(message, &field);
 }
 
 /// Returns whether zero is a real value of the field, as for a count or a flag, and does not mean "not set".
@@ -178,8 +184,11 @@ json::object all_fields(const Message& message) {
   std::vector<int> numbers;
   for (int index = 0; index < type.field_count(); ++index) numbers.push_back(type.field(index)->number());
   json::object fields;
-  for (const auto& [name, formatted] : message_to_json(message, numbers))
-    fields[name] = complete_field(message, *field_named(type, name), formatted);
+  for (const auto& [name, formatted] : message_to_json(message, numbers)) {
+    const FieldDescriptor& field = *field_named(type, name);
+    if (field_option(field).confidential_only() && !is_set_in(message, field)) continue;
+    fields[name] = is_typed_by_users(field) ? complete_field(message, field, formatted) : json::value(kEncryptedText);
+  }
   if (!message.GetReflection()->GetUnknownFields(message).empty()) fields[kUnreadableKey] = kUnreadableText;
   return fields;
 }

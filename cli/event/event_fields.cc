@@ -1,0 +1,84 @@
+#include "cli/event/event_fields.h"
+
+#include <string>
+#include <utility>
+
+#include "cli/event/event_submission.h"
+#include "cli/home/file_values.h"
+#include "kimberlite/v1/options.pb.h"
+#include "proto/base/formats.h"
+#include "proto/offer_check.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+namespace json = boost::json;
+using google::protobuf::FieldDescriptor;
+
+/// Like resolve_file_value(), and notes in `sources` which key file a public key came from.
+Result<std::string> resolve_argument(const FieldDescriptor& field, const std::string& text, ProofSources& sources) {
+  auto value = resolve_file_value(field, text);
+  if (value && *value != text && field_option(field).form() == v1::FieldOption::PUBLIC_KEY)
+    sources.key_files.emplace(*value, text);
+  return value;
+}
+
+/// Replaces each key file in a list entry, such as "LR-AUTHORITY:office.key", with its public key.
+Result<void> resolve_key_files(const FieldDescriptor& list, json::value& entry, ProofSources& sources) {
+  const auto* type = list.message_type();
+  for (int index = 0; type != nullptr && index < type->field_count(); ++index) {
+    const FieldDescriptor& part = *type->field(index);
+    if (field_option(part).form() != v1::FieldOption::PUBLIC_KEY) continue;
+    json::value& key = entry.as_object()[json_name(part)];
+    TRY_ASSIGN(const auto resolved, resolve_argument(part, json_text(key), sources));
+    key = resolved;
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments) {
+  if (field_option(*verb.first).form() == v1::FieldOption::HOST_PORT && is_host_port(arguments.first))
+    TRY(canonical_node_address(arguments.first, json_name(*verb.first)));
+  if (const auto address = arguments.texts.find("--node-address");
+      address != arguments.texts.end() && is_host_port(address->second))
+    TRY(canonical_node_address(address->second, address->first));
+  return {};
+}
+
+Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources) {
+  json::object fields{{"action", verb.event->name}};
+  const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
+    if (text.empty()) return {};
+    if (field.message_type() != nullptr) {
+      TRY_ASSIGN(auto parts, entry_from_text(field, text));
+      fields[json_name(field)] = std::move(parts);
+      return {};
+    }
+    TRY_ASSIGN(const auto value, resolve_argument(field, text, sources));
+    fields[json_name(field)] = value;
+    return {};
+  };
+  TRY(put(*verb.first, arguments.first));
+  for (const EventOption& option : verb.options) {
+    if (const auto flag = arguments.switches.find(option.flag); flag != arguments.switches.end()) {
+      if (flag->second) fields[json_name(*option.field)] = true;
+    } else if (const auto text = arguments.texts.find(option.flag); text != arguments.texts.end()) {
+      TRY(put(*option.field, text->second));
+    } else {
+      json::array list;
+      for (const auto& entry : arguments.lists.at(option.flag)) {
+        auto value = entry_from_text(*option.field, entry);
+        if (!value) return fail(value.error().reason, option.flag, value.error().message);
+        TRY(resolve_key_files(*option.field, *value, sources));
+        list.push_back(std::move(*value));
+      }
+      if (!list.empty()) fields[json_name(*option.field)] = std::move(list);
+    }
+  }
+  return fields;
+}
+
+}  // namespace kimberlite::cli
