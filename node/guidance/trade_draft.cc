@@ -157,7 +157,7 @@ class FlowDrafter {
                                                 const v1::Booking& booking) const {
     for (const v1::ConfidentialValue* value : values_of(certificate))
       if (value->commitment() == booking.commitment())
-        if (auto opened = request_.open(*value)) return opened;
+        if (auto opened = request_.open(certificate, *value)) return opened;
     return std::nullopt;
   }
 
@@ -248,7 +248,7 @@ Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request) {
   draft.flows.push_back(imports.finish(*report.mutable_imports(), draft.events));
   const auto filed =
       rules.transaction.find<v1::StatisticsRecord>(absl::StrCat(request.participant, "-", request.period));
-  if (!filed || filed->version() == 0) draft.events.insert(draft.events.begin(), make_event(report));
+  if (!filed || filed->version() == 0) draft.events.push_back(make_event(report));
   return draft;
 }
 

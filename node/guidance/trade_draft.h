@@ -43,7 +43,7 @@ struct FlowDraft {
 };
 
 struct TradeDraft {
-  std::vector<v1::Event> events;  ///< To be signed together. Empty if nothing is left to publish.
+  std::vector<v1::Event> events;  ///< The proofs, then the report. Empty if nothing is left to publish.
   std::vector<FlowDraft> flows;   ///< Exports, then imports.
 };
 
@@ -56,7 +56,8 @@ struct TradeDraftRequest {
   v1::TradeFigures exports = {};
   v1::TradeFigures imports = {};
   bool discloses_thin_totals{};  ///< If true, nothing is held back for having too few certificates.
-  ValueOpener open = {};
+  /// Opens one of a certificate's values.
+  std::function<std::optional<OpenedValue>(const v1::CertificateRecord&, const v1::ConfidentialValue&)> open = {};
   /// Calls its argument with at least every certificate that the participant has exported or imported.
   std::function<Result<void>(const std::function<void(const v1::CertificateRecord&)>&)> for_each_certificate = {};
 };

@@ -39,7 +39,8 @@ Result<guidance::TradeDraft> draft_of(const test::World& world, const std::strin
   figures.set_certificates(1);
   figures.set_weight_centicarats(100);
   return guidance::draft_trade_report({world.state(), world.now(), participant, quarter, figures, figures, discloses,
-                                       keyring.opener(), [&](const auto& visit) -> Result<void> {
+                                       [&](const auto&, const auto& value) { return keyring.open(value); },
+                                       [&](const auto& visit) -> Result<void> {
                                          for (const v1::CertificateRecord& certificate : world.state().certificates())
                                            visit(certificate);
                                          return {};

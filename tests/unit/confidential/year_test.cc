@@ -54,18 +54,19 @@ struct ConfidentialYear {
       Keyring keyring(world_chain_id());
       keyring.add_key(viewing_key_of(member));
       for (const char* quarter : {"2007Q1", "2007Q2", "2007Q3", "2007Q4"}) {
-        const auto draft = guidance::draft_trade_report({copy.state(),
-                                                         copy.now(),
-                                                         member,
-                                                         quarter,
-                                                         {},
-                                                         {},
-                                                         discloses,
-                                                         keyring.opener(),
-                                                         [&](const auto& visit) -> Result<void> {
-                                                           std::ranges::for_each(certificates, visit);
-                                                           return {};
-                                                         }});
+        const auto draft =
+            guidance::draft_trade_report({copy.state(),
+                                          copy.now(),
+                                          member,
+                                          quarter,
+                                          {},
+                                          {},
+                                          discloses,
+                                          [&](const auto&, const auto& value) { return keyring.open(value); },
+                                          [&](const auto& visit) -> Result<void> {
+                                            std::ranges::for_each(certificates, visit);
+                                            return {};
+                                          }});
         // A member has no draft for a quarter before its admission.
         if (!draft) EXPECT_EQ(draft.error().reason, Reason::BAD_DATES);
         for (const v1::Event& event : draft ? draft->events : std::vector<v1::Event>()) {

@@ -1,0 +1,151 @@
+// The command `stats publish`, which reports a quarter's trade and proves its totals on a network with confidential
+// values. It computes the draft itself, so it also works for a participant that has viewing keys but no node.
+#include <CLI/CLI.hpp>
+#include <boost/json.hpp>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "cli/commands/commands.h"
+#include "cli/event/confirmation.h"
+#include "cli/event/event_submission.h"
+#include "cli/nodes/any_node.h"
+#include "cli/nodes/client.h"
+#include "cli/nodes/record_pages.h"
+#include "cli/nodes/table_queries.h"
+#include "cli/nodes/value_reader.h"
+#include "cli/terminal/table.h"
+#include "node/guidance/trade_draft.h"
+#include "node/ledger/state_key.h"
+#include "node/tables/dollars/quarter_trade.h"
+#include "proto/base/decimal.h"
+#include "proto/event.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+struct PublishArguments {
+  std::string period;
+  std::string party;
+  bool discloses{};
+  bool dry_run{};
+  bool yes{};
+};
+
+Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientConfig& config,
+                                           const GenesisDocument& genesis, const PublishArguments& arguments) {
+  TRY(check_party(context, arguments.party));
+  TRY_ASSIGN(const auto status,
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto trade, query_tables(context, tables::quarter_trade_query(arguments.party, arguments.period)));
+  TRY_ASSIGN(ValueReader values, ValueReader::create(context.options, config, &genesis));
+  values.read_as_signer(arguments.party);
+  const auto for_each_certificate = [&](const auto& visit) {
+    return for_each_record(config, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(),
+                           [&](const std::string&, const std::string& value) {
+                             v1::CertificateRecord certificate;
+                             if (certificate.ParseFromString(value)) visit(certificate);
+                             return true;
+                           });
+  };
+  const auto open = [&](const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
+    values.fetch_seeds(certificate);
+    return values.opener()(value);
+  };
+  RemoteState remote([&](const std::string& key) {
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+  });
+  TRY_ASSIGN(auto draft, remote.read([&](const StateReader& state) {
+    return guidance::draft_trade_report({state, TimeMs{status.ledger_time_ms()}, arguments.party, arguments.period,
+                                         tables::quarter_figures(trade, "export"),
+                                         tables::quarter_figures(trade, "import"), arguments.discloses, open,
+                                         for_each_certificate});
+  }));
+  return draft;
+}
+
+void print_draft(std::ostream& out, const guidance::TradeDraft& draft) {
+  const auto name = [](const guidance::FlowDraft& flow) {
+    return flow.flow == v1::TRADE_FLOW_EXPORT ? "exports" : "imports";
+  };
+  Table table({"total", "from", "to", ">US$", "status"});
+  for (const guidance::FlowDraft& flow : draft.flows)
+    table.add({name(flow), flow.from_period, flow.period,
+               flow.cents ? format_hundredths_grouped(*flow.cents) : "unknown",
+               flow.status == guidance::FigureStatus::kProven     ? "proven"
+               : flow.status == guidance::FigureStatus::kReported ? "reported"
+                                                                  : "held back"});
+  table.print(out);
+  for (const guidance::FlowDraft& flow : draft.flows)
+    if (!flow.reason.empty()) out << "\nNote on the " << name(flow) << ": " << flow.reason << '\n';
+}
+
+Result<void> send_draft_event(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
+                              const std::string& party, const v1::Event& event) {
+  EventArguments arguments;
+  arguments.raw = boost::json::serialize(event_to_json(event));
+  arguments.party = party;
+  arguments.yes = true;
+  TRY_ASSIGN(const Verdict verdict, EventSubmission(context, config, genesis).submit_raw(arguments));
+  if (verdict.refusal)
+    return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), verdict.refusal->field,
+                verdict.refusal->message);
+  if (!context.options.json)
+    context.out << "accepted " << event_name(event) << ": final in block " << verdict.height << '\n';
+  return {};
+}
+
+Result<void> publish_quarter(const Context& context, const PublishArguments& arguments) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  TRY_ASSIGN(const auto draft, draft_quarter(context, config, genesis, arguments));
+  if (!context.options.json) {
+    print_draft(context.out, draft);
+    context.out << '\n';
+  }
+  const bool asks = on_terminal() && !arguments.yes;
+  const bool sends = !arguments.dry_run && !draft.events.empty() && (!asks || confirm_sending(context));
+  if (sends)
+    for (const v1::Event& event : draft.events) TRY(send_draft_event(context, config, genesis, arguments.party, event));
+  if (context.options.json) {
+    boost::json::object result = guidance::trade_draft_to_json(draft);
+    result["sent"] = sends;
+    context.out << result << '\n';
+  } else if (!sends) {
+    context.out << (draft.events.empty() ? "Nothing is left to publish for this quarter.\n" : "Nothing was sent.\n");
+  }
+  return {};
+}
+
+}  // namespace
+
+void add_publish_totals_command(CLI::App& app, Context& context) {
+  auto* command = app.get_subcommand("stats")->add_subcommand(
+      "publish", "Report a quarter's trade and prove its totals, on a network with confidential values");
+  const auto arguments = std::make_shared<PublishArguments>();
+  command
+      ->add_option("PERIOD,--period", arguments->period,
+                   "A quarter that no longer accepts late entries, such as 2007Q1")
+      ->required();
+  command
+      ->add_option("--as", arguments->party,
+                   "Your participant; its root key or a delegate's key must be in the home folder")
+      ->type_name("CODE")
+      ->required();
+  command->add_flag("--disclose", arguments->discloses,
+                    "Publish a total even if it has so few certificates that it could reveal a single price");
+  command->add_flag("--dry-run", arguments->dry_run, "Show the totals, but send nothing");
+  command->add_flag("--yes,-y", arguments->yes, "Do not prompt for confirmation");
+  command->footer(
+      "A total with too few certificates is held back, and is published later together with the following quarters. "
+      "If the command is interrupted, run it again.");
+  command->callback([&context, arguments] {
+    context.action = [&context, arguments] {
+      const Result<void> published = publish_quarter(context, *arguments);
+      return published ? ExitCode::kOk : context.report(published.error());
+    };
+  });
+}
+
+}  // namespace kimberlite::cli
