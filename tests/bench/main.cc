@@ -60,7 +60,8 @@ struct Options {
 };
 
 CLI::App* add_versions_study(CLI::App& app, VersionsStudy& study) {
-  auto* versions = app.add_subcommand("versions", "Compare the CPU time per event of the two newest rules versions");
+  auto* versions = app.add_subcommand(
+      "versions", "Compare the CPU time per event of the two newest rules versions, and of confidential values");
   versions->add_option("--certificates", study.certificates, "Number of certificates in each round")
       ->check(CLI::Range(1, 100'000))
       ->capture_default_str();

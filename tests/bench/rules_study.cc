@@ -13,6 +13,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/encryption.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/rules_version/rules_version.h"
@@ -21,6 +22,7 @@
 #include "proto/envelope.h"
 #include "proto/strict.h"
 #include "tests/bench/studies.h"
+#include "tests/world/confidential.h"
 #include "tests/world/events.h"
 #include "tests/world/genesis.h"
 #include "tests/world/keys.h"
@@ -115,23 +117,36 @@ constexpr std::int32_t kAmpleQuotaKilobytes = 1'000'000;
 /// The number of envelopes that one version applies before the other takes its turn.
 constexpr std::size_t kEnvelopesPerTurn = 200;
 constexpr double kCostRatioTarget = 1.10;
+constexpr double kConfidentialCostRatioTarget = 1.15;
+
+/// The work that is timed for each envelope.
+enum class TimedWork : std::uint8_t { kRules, kSignatureAndRules };
 
 /// A new ledger, and envelopes that issue, ship, acknowledge and confirm certificates. Each envelope has one event.
 struct VersionWorkload {
   StateChanges genesis;
+  Digest chain_id;
   std::vector<EnvelopePtr> envelopes;
 };
 
-VersionWorkload workload_of(std::uint32_t version, std::int32_t daily_kilobytes, std::size_t certificates) {
+VersionWorkload workload_of(std::uint32_t version, std::int32_t daily_kilobytes, std::size_t certificates,
+                            bool is_confidential = false) {
   v1::Genesis genesis = test::network_of({"BW", "EC", "IN", "AE"});
   genesis.set_rules(version);
+  if (is_confidential) test::make_confidential(genesis);
   genesis.mutable_parameters()->set_daily_kilobytes(daily_kilobytes);
   for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
     participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY);
   const GenesisDocument document = test::document_of(genesis);
-  VersionWorkload workload{ledger::genesis_state(document), {}};
-  const auto add = [&](const test::Signer& signer, v1::Event event) {
-    workload.envelopes.push_back(envelope_of(document.chain_id, signer, {std::move(event)}));
+  VersionWorkload workload{ledger::genesis_state(document), document.chain_id, {}};
+  HashedState state;
+  state.apply(workload.genesis);
+  const Keyring keyring = test::keyring_of({"BW"}, document.chain_id);
+  const auto add = [&](const test::Signer& signer, const v1::Event& event) {
+    const auto encrypted =
+        guidance::encrypt_prices({state, kNow, document.chain_id.view(), signer.party, keyring.opener()}, event);
+    workload.envelopes.push_back(envelope_of(document.chain_id, signer, {encrypted.value().event}));
+    state.apply(ledger::apply_envelope(state, {kNow, Epoch{1}}, *workload.envelopes.back()).value().changes);
   };
   for (std::size_t at = 0; at < certificates; ++at) {
     const std::string number = number_of(at);
@@ -144,10 +159,14 @@ VersionWorkload workload_of(std::uint32_t version, std::int32_t daily_kilobytes,
 }
 
 /// Returns the process's CPU time, in seconds, for applying one turn's envelopes from index `first` on.
-double cpu_seconds_of_turn(HashedState& state, const std::vector<EnvelopePtr>& envelopes, std::size_t first) {
+double cpu_seconds_of_turn(HashedState& state, const VersionWorkload& workload, std::size_t first, TimedWork work) {
+  const std::vector<EnvelopePtr>& envelopes = workload.envelopes;
   const std::clock_t begin = std::clock();
   for (std::size_t at = first; at < std::min(first + kEnvelopesPerTurn, envelopes.size()); ++at) {
-    auto applied = ledger::apply_envelope(state, {kNow, Epoch{1}}, *envelopes[at]);
+    const EnvelopePtr envelope = work == TimedWork::kRules
+                                     ? envelopes[at]
+                                     : open_envelope(envelopes[at]->signed_bytes(), workload.chain_id).value();
+    auto applied = ledger::apply_envelope(state, {kNow, Epoch{1}}, *envelope);
     KIMBERLITE_ASSERT(applied, applied ? "" : applied.error().message);
     state.apply(std::move(applied->changes));
   }
@@ -156,7 +175,8 @@ double cpu_seconds_of_turn(HashedState& state, const std::vector<EnvelopePtr>& e
 
 /// Returns each workload's microseconds of CPU time per event in its fastest round. The workloads take short turns, so
 /// that a change in the machine's speed affects both.
-std::array<double, 2> microseconds_per_event(const std::array<VersionWorkload, 2>& workloads, std::size_t rounds) {
+std::array<double, 2> microseconds_per_event(const std::array<VersionWorkload, 2>& workloads, std::size_t rounds,
+                                             TimedWork work = TimedWork::kRules) {
   const std::size_t events = workloads[0].envelopes.size();
   std::array<double, 2> least{};
   least.fill(std::numeric_limits<double>::infinity());
@@ -166,7 +186,7 @@ std::array<double, 2> microseconds_per_event(const std::array<VersionWorkload, 2
     for (std::size_t side = 0; side < states.size(); ++side) states.at(side).apply(workloads.at(side).genesis);
     for (std::size_t first = 0; first < events; first += kEnvelopesPerTurn)
       for (std::size_t side = 0; side < states.size(); ++side)
-        seconds.at(side) += cpu_seconds_of_turn(states.at(side), workloads.at(side).envelopes, first);
+        seconds.at(side) += cpu_seconds_of_turn(states.at(side), workloads.at(side), first, work);
     for (std::size_t side = 0; side < states.size(); ++side)
       least.at(side) = std::min(least.at(side), seconds.at(side) * 1e6 / static_cast<double>(events));
   }
@@ -186,6 +206,16 @@ bool study_versions(const VersionsStudy& study, ReportText& text) {
         {workload_of(previous, quota, study.certificates), workload_of(newest, quota, study.certificates)},
         study.rounds);
     text.line("| %s | %.2f | %.2f | %.3f |", quota == 0 ? "off" : "on", before, after, after / before);
+  }
+  text.line("\n| work | plaintext, CPU us/event | confidential, CPU us/event | ratio (target: at most %.2f) |",
+            kConfidentialCostRatioTarget);
+  text.line("|---|---:|---:|---:|");
+  const std::array workloads{workload_of(newest, kAmpleQuotaKilobytes, study.certificates),
+                             workload_of(newest, kAmpleQuotaKilobytes, study.certificates, true)};
+  for (const TimedWork work : {TimedWork::kSignatureAndRules, TimedWork::kRules}) {
+    const auto [plain, confidential] = microseconds_per_event(workloads, study.rounds, work);
+    text.line("| %s | %.2f | %.2f | %.3f |", work == TimedWork::kRules ? "rules only" : "signature and rules", plain,
+              confidential, confidential / plain);
   }
   return true;
 }
