@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Runs the runbooks keys.md, lost-keys.md, recover.md and disaster-recovery.md on the four founders' machines. Sourced
-# by ministries, which defines $folder and the functions that act on a machine.
+# Runs the runbooks keys.md, viewing-keys.md, lost-keys.md, recover.md and disaster-recovery.md on the four founders'
+# machines. Sourced by ministries, which defines $folder and the functions that act on a machine.
 # shellcheck disable=SC2154
 
 # The runbooks change some participants' nodes more than once.
@@ -68,6 +68,42 @@ start_with_new_node_key() {
   sleep 1
   at "$1" <<<"kimberlite status >/dev/null 2>&1 || systemctl restart kimberlited"
   run_step "$1" recover.md "Replace a lost machine" 3
+}
+
+# install_viewing_keys CODE: the exit status of doctor also depends on the host's clock and disk, so ignore it.
+install_viewing_keys() {
+  run_step_privately "$1" viewing-keys.md "Install the keys on a node" 1
+  run_step "$1" viewing-keys.md "Install the keys on a node" 2 's/^ *kimberlited doctor.*/& || true/'
+}
+
+test_viewing_keys() {
+  local page=viewing-keys.md step
+  local without_home_keys="mkdir -p none; kimberlite show BW-0002601 --viewing-keys none"
+  heading "Botswana rotates, loses and erases viewing keys"
+  install_viewing_keys BW
+  register_trader IN 01
+  at BW <<<"kimberlite issue BW-0002601 --importer IN --basis production --origin BW --carats 8.00 --usd 1200.00 \
+    --parcels 1 --hs 710231:8.00:1200.00 --exporter-trader BW-TRADER-01 --importer-trader IN-TRADER-01"
+  run_step_privately BW $page "Rotate the key"
+  run_step BW $page "With an offline root key"
+  run_step BW keys.md "Sign with an offline root key" 2
+  install_viewing_keys BW
+  for step in 1 2; do run_step BW $page "Export values" "$step"; done
+  rm "$folder/BW/root/BW.registration"
+
+  # Erasure also stands for the loss of the key that opens the certificate.
+  wait_for_output BW "$without_home_keys" '^usd +1200\.00'
+  run_step_privately BW $page "Erase a year's values"
+  wait_ready BW
+  at BW <<<"kimberlite show BW-0002601" >"$folder/output"
+  ! grep --quiet --extended-regexp '^usd +1200\.00' "$folder/output" || die "the erased value is still shown"
+  run_step BW $page "If a key is lost" 1
+  run_step IN $page "If a key is lost" 2 's/--partner IN/--partner BW/'
+  send from-IN.values IN BW
+  run_step BW $page "If a key is lost" 3
+  install_viewing_keys BW
+  wait_for_output BW "$without_home_keys" '^usd +1200\.00'
+  for step in 1 2; do run_step BW $page "If a key is stolen" "$step"; done
 }
 
 test_office_and_root_keys() {
@@ -149,6 +185,7 @@ test_single_node_recovery() {
   crash_node AE
   rm -r "$folder"/AE/var/lib/kimberlite/* "$folder"/AE/etc/kimberlite/*
   start_with_new_node_key AE
+  install_viewing_keys AE
   run_step_privately AE recover.md "Restore the notes" 1
   # The exit status of doctor also depends on the host's clock and disk, so check only its output.
   run_step_privately AE recover.md "Restore the notes" 2 's/^kimberlited doctor.*/& || true/'
@@ -252,6 +289,7 @@ run_key_runbooks() {
   local closes
   at BW <<<"find /optional -name '*.deb' ! -name 'nginx*' -exec dpkg --install {} +" >"$folder/output" 2>&1 ||
     die "curl could not be installed" "$(cat "$folder/output")"
+  test_viewing_keys
   test_office_and_root_keys
   # The motion's deadline passes during the next tests.
   closes=$(date --utc --date "+30 seconds" +%FT%TZ)

@@ -8,7 +8,9 @@
 #include "cli/home/home.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/stored_key.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/network/founding.h"
+#include "cli/network/genesis_review.h"
 #include "cli/run.h"
 #include "proto/offer_check.h"
 #include "proto/rules_features.h"
@@ -122,6 +124,73 @@ TEST_F(ExchangedFiles, GatherAndCheckWarnOnceAboutOldRules) {
     EXPECT_EQ(load_genesis(genesis).value().genesis->rules(),
               line.empty() ? kDefaultRulesVersion : kNewestRulesVersion);
   }
+}
+
+std::string members_only(const std::string& scheme, std::uint32_t rules) {
+  return "rules = " + std::to_string(rules) + "\n" + absl::StrReplaceAll(scheme, {{"public", "members"}});
+}
+
+TEST_F(ExchangedFiles, OnlyAMembersLogUnderTheNewestRulesGetsViewingKeysByDefault) {
+  ASSERT_EQ(offer("AE", {"--address", "ae.example:7100"}) + offer("BW", {}), "");
+  const std::string key = load_viewing_key(path("viewing-keys/BW/BW-1.key")).value().public_key();
+  const std::string members = members_only(kScheme, 4);
+  for (const auto& [scheme, expected] : std::map<std::string, std::string>{
+           {members, key},
+           {members + "[parameters]\nconfidential_values = false\n", ""},
+           {members_only(kScheme, 3), ""},
+           {std::string("rules = 4\n") + kScheme, ""},
+           {std::string("rules = 4\n") + kScheme + "[parameters]\nconfidential_values = true\n", key}}) {
+    ASSERT_EQ(gather(scheme), "") << scheme;
+    const GenesisDocument document = load_genesis(path("genesis.json")).value();
+    EXPECT_EQ(document.genesis->participants(1).viewing_key(), expected) << scheme;
+    EXPECT_EQ(has_confidential_values(*document.genesis), !expected.empty()) << scheme;
+    EXPECT_EQ(failure_of({"network", "check", path("genesis.json"), "--offer", path("BW.offer"), "--template",
+                          path("scheme.toml")}),
+              "")
+        << scheme;
+  }
+}
+
+TEST_F(ExchangedFiles, CoordinatorCannotChangeOrDropAViewingKeyUnnoticed) {
+  ASSERT_EQ(offer("AE", {"--address", "ae.example:7100"}) + offer("BW", {}), "");
+  const std::string original = read_file(path("BW.offer")).value();
+  save("own.offer", original);
+  SignedNote note = parse_note(original).value();
+  ASSERT_EQ(note.signatures.front().name, "viewing-key");
+  EXPECT_THAT(note.text, testing::Not(HasSubstr("viewing_key"))) << "earlier releases refuse unknown fields";
+  note.signatures.front().signature.replace(0, kViewingKeyBytes, ViewingKey::generate().public_key());
+  save("BW.offer", format_note(note));
+  EXPECT_THAT(gather(members_only(kScheme, 4)), HasSubstr("the offer was altered"));
+
+  // Without the line, the offer is what an earlier release wrote.
+  note.signatures.erase(note.signatures.begin());
+  save("BW.offer", format_note(note));
+  ASSERT_EQ(gather(members_only(kScheme, 4)), "");
+  EXPECT_THAT(viewing_key_warnings(*load_genesis(path("genesis.json")).value().genesis),
+              testing::ElementsAre(HasSubstr("BW has no viewing key")));
+  EXPECT_THAT(failure_of({"network", "check", path("genesis.json"), "--offer", path("own.offer")}),
+              HasSubstr("in these fields: viewing_key"));
+}
+
+TEST_F(ExchangedFiles, ViewingKeySurvivesChangedCopiesAndIsNeverOverwritten) {
+  const ViewingKey key = ViewingKey::generate();
+  for (const auto& [name, copy] : test::changed_copies(std::string(key.file_text().view()))) {
+    const std::string file = save("a.key", copy);
+    EXPECT_EQ(load_viewing_key(file).value().public_key(), key.public_key()) << name;
+    EXPECT_TRUE(save_viewing_key(file, key)) << name;
+    EXPECT_FALSE(save_viewing_key(file, ViewingKey::generate())) << name;
+    EXPECT_FALSE(replace_file(file, "proof")) << name;
+    EXPECT_EQ(read_file(file).value(), copy) << name;
+  }
+}
+
+TEST_F(ExchangedFiles, ConfidentialOptionConflictsWithOldRulesAndAPlaintextTemplate) {
+  EXPECT_THAT(failure_of({"network", "create", "--confidential", "--rules", "3", "--out", path("net")}),
+              HasSubstr("confidential values need rules version 4"));
+  const std::string file =
+      save("plain.toml", std::string("participants = []\n") + kScheme + "[parameters]\nconfidential_values = false\n");
+  EXPECT_THAT(failure_of({"network", "create", "--confidential", "--template", file, "--out", path("net")}),
+              HasSubstr("the template sets confidential_values = false"));
 }
 
 TEST_F(ExchangedFiles, OfferRejectsInvalidValuesBeforeItCreatesKeys) {

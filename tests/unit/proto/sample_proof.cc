@@ -51,4 +51,11 @@ v1::StateProof make_proof(const SampleProof& sample) {
                sample_checkpoint_note(sample_log_checkpoint(sample.header, sample.origin), sample.signers));
 }
 
+v1::StateProof make_proof_in(const StateValues& state, const std::string& key) {
+  SampleProof sample;
+  sample.header.state_root = naive_map_root(state);
+  return prove(state, key, leaves_with(sample.header), kSampleRecordIndex,
+               sample_checkpoint_note(sample_log_checkpoint(sample.header, sample.origin), sample.signers));
+}
+
 }  // namespace kimberlite::test

@@ -35,5 +35,7 @@ struct SampleProof {
 
 /// Builds the proof. If the key is not in the state, it is a proof of absence.
 v1::StateProof make_proof(const SampleProof& sample = {});
+/// Builds the proof of `key` in another state of the sample network.
+v1::StateProof make_proof_in(const StateValues& state, const std::string& key);
 
 }  // namespace kimberlite::test
