@@ -133,6 +133,14 @@ std::string cell_of(const tables::QueryResult& result, std::size_t row, std::siz
          "</td>";
 }
 
+bool has_empty_dollars(const tables::QueryResult& result) {
+  for (std::size_t column = 0; column < result.columns.size(); ++column)
+    if (result.columns[column].ends_with("cents") &&
+        std::ranges::any_of(result.rows, [&](const auto& row) { return row[column].is_null; }))
+      return true;
+  return false;
+}
+
 /// Renders rows [`first`, `end`) as an HTML table, starting at the column with index `column`. If these are not all
 /// rows of the result, omits the columns that are NULL in every rendered row.
 std::string table_of(const tables::QueryResult& result, std::size_t column, std::size_t first, std::size_t end) {
@@ -202,7 +210,8 @@ std::string index_html(std::string_view network_name, const storage::Tip& tip) {
   return body + "</ul>\n" + std::string(kEndpoints);
 }
 
-std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result) {
+std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result,
+                       bool has_confidential_values) {
   std::string body =
       navigation(query, result) + "<p>" + escape_html(network_name) + ", as of " + escape_html(result.time);
   if (!result.stale_reason.empty()) body += ". This data may be out of date: " + escape_html(result.stale_reason);
@@ -216,6 +225,8 @@ std::string table_page(std::string_view network_name, const tables::Query& query
   }
   body += "</p>\n";
   if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>No rows match this query.</p>\n");
+  if (has_confidential_values && has_empty_dollars(result))
+    body += "<p>Values are confidential on this network. An empty amount in US dollars does not mean zero.</p>\n";
   const std::size_t section = column_named(result, kSection);
   if (section == result.columns.size())
     return html_page(title_of(query.table),

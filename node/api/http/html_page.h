@@ -19,7 +19,8 @@ std::string html_page(std::string_view title, std::string_view body);
 /// Returns an HTML fragment that describes the node and lists its endpoints, for browsers without JavaScript.
 std::string index_html(std::string_view network_name, const storage::Tip& tip);
 
-/// Renders a query result as a printable HTML page.
-std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result);
+/// Renders a query result as a printable HTML page. With `has_confidential_values`, the page explains empty dollars.
+std::string table_page(std::string_view network_name, const tables::Query& query, const tables::QueryResult& result,
+                       bool has_confidential_values);
 
 }  // namespace kimberlite::api

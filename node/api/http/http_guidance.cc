@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/api/http/http_values.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/certificate_ids.h"
@@ -186,14 +187,14 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   }
   const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
-  const auto check_access = [&](const access::Reader& reader) -> Result<void> {
-    if (!hex.empty()) TRY(access::may_dry_run(reader, hex));
-    TRY_ASSIGN(auto shown, access::redacted_record(reader, record, snapshot->get(record)));
+  const auto check_access = [&](const access::Reader& identity) -> Result<void> {
+    if (!hex.empty()) TRY(access::may_dry_run(identity, hex));
+    TRY_ASSIGN(auto shown, access::redacted_record(identity, record, snapshot->get(record)));
     value = std::move(shown);
     return {};
   };
-  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
-    return error_response(reader.error());
+  const auto reader = backend.authorize(request.caller, check_access);
+  if (!reader) return error_response(reader.error());
   if (!value)
     return error_response(
         {Reason::NOT_FOUND, "record",
@@ -209,6 +210,8 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
     for (const guidance::DueStep& step :
          guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate)))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
+  ValueOpener open;
+  if (certificate.has_declared_value() && access::may_open_values(*reader, certificate)) open = node_opener(backend);
   // Each call site of respond_blocking() has its own concurrency limit, so these read requests cannot block
   // submissions.
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
@@ -216,7 +219,7 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
         guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
     json::array actions;
     if (key)
-      for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key))
+      for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key, open))
         actions.push_back(json::object{{"event", action.event->name},
                                        {"values", std::move(action.values)},
                                        {"missing", json::array(action.missing.begin(), action.missing.end())},

@@ -11,6 +11,7 @@
 #include "node/api/http/http_ledger.h"
 #include "node/api/http/http_tables.h"
 #include "node/console/pages.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/gzip.h"
@@ -53,6 +54,12 @@ v1::NetworkRecord network_record(const storage::Snapshot& snapshot) {
 
 bool is_for_members(const storage::Snapshot& snapshot) {
   return network_record(snapshot).log_readers() != v1::LOG_READERS_PUBLIC;
+}
+
+/// Returns true if a response under /v1/ can depend on who reads. Decrypted values do, even if the log is public.
+bool has_private_responses(const storage::Snapshot& snapshot) {
+  const v1::NetworkRecord network = network_record(snapshot);
+  return network.log_readers() != v1::LOG_READERS_PUBLIC || ledger::has_confidential_values(network);
 }
 
 ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request, std::string_view path) {
@@ -139,7 +146,7 @@ ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request
   if (path.starts_with(kApiPrefix)) {
     auto special = handle_ledger_request(backend, request, path);
     ApiResponse response = special ? *std::move(special) : handle_table_query(backend, request);
-    if (response.cache_control == kCacheRevalidate && is_for_members(*backend.snapshot()))
+    if (response.cache_control == kCacheRevalidate && has_private_responses(*backend.snapshot()))
       response.cache_control = kCacheNoStore;
     return response;
   }

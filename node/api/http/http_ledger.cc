@@ -14,6 +14,7 @@
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_notes.h"
 #include "node/api/http/http_register.h"
+#include "node/api/http/http_values.h"
 #include "node/api/http/openapi.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/api/ledger_messages.h"
@@ -30,6 +31,7 @@
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 #include "proto/text/schema_json.h"
+#include "node/api/http/http_trade_draft.h"
 
 namespace kimberlite::api {
 namespace {
@@ -46,6 +48,14 @@ std::vector<int> all_fields(const google::protobuf::Message& message) {
   for (int index = 0; index < message.GetDescriptor()->field_count(); ++index)
     numbers.push_back(message.GetDescriptor()->field(index)->number());
   return numbers;
+}
+
+ApiResponse handle_status(const HttpBackend& backend, const ApiRequest& request) {
+  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
+    json::object object = message_to_json(status, all_fields(status));
+    add_value_access(backend, request.caller, object);
+    return json_response(object);
+  });
 }
 
 ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request, const std::string& key) {
@@ -220,13 +230,13 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
                                                  std::string_view path) {
   constexpr std::string_view kRecords = "/v1/record/";
   constexpr std::string_view kProofs = "/v1/proof/";
-  if (path == "/v1/status")
-    return respond_blocking(
-        backend.status, [](const auto& status) { return json_response(message_to_json(status, all_fields(status))); });
+  if (path == "/v1/status") return handle_status(backend, request);
+  if (path.starts_with(kOpeningPrefix)) return handle_opening(backend, request, path.substr(kOpeningPrefix.size()));
   if (is_dry_run_path(path) && request.is_post) return handle_dry_run(backend, request);
   if (path == kCompletePath && request.is_post) return handle_completion(backend, request);
   if (path == kRegisterPath && request.is_post) return handle_register(backend, request);
   if (path == kEnvelopesPath && request.is_post) return handle_envelopes(backend, request);
+  if (path == kTradeDraftPath) return handle_trade_draft(backend, request);
   if (path == kNotesPath) return handle_notes(backend, request);
   if (path == kActionsPath) return handle_actions(backend, request);
   if (path == "/v1/code") return handle_qr_code(request);

@@ -2,6 +2,7 @@
 // - GET /v1/status: the node's status.
 // - GET /v1/record/KEY: one state record, such as /v1/record/certificate/BW-0002601.
 // - GET /v1/proof/KEY: the record's proof, in the file format that `kimberlite verify` reads.
+// - GET /v1/opening/NUMBER: the decrypted values of a certificate, with their seeds (http_values.h).
 // - POST /v1/envelope: submits a serialised signed envelope and returns the outcome.
 // - GET /v1/envelope/ID: the outcome of an earlier submission.
 // - POST /v1/envelopes: submits {"envelopes": [BASE64, ...]} and returns the outcomes in the same order.

@@ -19,6 +19,7 @@
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/respond_blocking.h"
+#include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/csv.h"
@@ -90,7 +91,8 @@ ApiResponse format_result(const HttpBackend& backend, const Query& query, const 
   } else {
     page.content_type = "text/html; charset=utf-8";
     page.policy = kPagePolicy;
-    page.body = table_page(network_name(backend), query, result);
+    page.body =
+        table_page(network_name(backend), query, result, guidance::has_confidential_values(*backend.snapshot()));
   }
   return page;
 }

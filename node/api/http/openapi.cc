@@ -47,6 +47,10 @@ constexpr std::array kOperations{
               "", "", "RecordAnswer"},
     Operation{"get", "/v1/proof/{kind}/{id}", "Get the proof of a ledger record, as a StateProof protobuf message", "",
               "", kAnyBytes},
+    Operation{"get", "/v1/opening/{number}",
+              "Get the decrypted values of a certificate and their seeds, on a network with confidential values; only "
+              "for the node's own government, and for its traders whom the certificate names",
+              "", "", "Opening"},
     Operation{"post", "/v1/envelope", "Submit a SignedEnvelope protobuf message and wait for its outcome", "",
               kAnyBytes, "SubmitResponse"},
     Operation{"get", "/v1/envelope/{id}", "Get the outcome of a submitted envelope", "", "", "GetEnvelopeResponse"},
@@ -60,9 +64,15 @@ constexpr std::array kOperations{
     Operation{"post", kDryRunAliasPath, "Deprecated alias of /v1/dry-run", "key!", kAnyBytes, kAnyJson},
     Operation{"get", "/v1/actions", "List the next steps for a record, and the events that a key may sign on it",
               "record! key", "", kAnyJson},
-    Operation{"post", "/v1/complete",
-              "Fill in the default values of events, and the ids of recorded certificates, before they are signed", "",
-              "Typed", kAnyJson},
+    Operation{
+        "post", "/v1/complete",
+        "Fill in the default values of events, and the ids of recorded certificates, before they are signed. On a "
+        "network with confidential values, also encrypt their prices; send prices only to your own node",
+        "", "Typed", "Completed"},
+    Operation{"get", "/v1/trade-draft",
+              "Draft the events that publish a quarter's totals, on a network with confidential values; only for the "
+              "node's own government",
+              "period! disclose", "", kAnyJson},
     Operation{"post", "/v1/register", "Convert a register (an office's spreadsheet) to events", "", kAnyBytes,
               kAnyJson},
     Operation{"get", "/v1/office-notes", "List an office's private notes on a certificate or a key, or its drafts",
@@ -90,6 +100,18 @@ constexpr std::string_view kOwnSchemas = R"({
     "envelopes": {"type": "array", "items": {"type": "string", "format": "byte"}}}},
   "EnvelopesAnswer": {"type": "object", "properties": {
     "envelopes": {"type": "array", "items": {"$ref": "#/components/schemas/SubmitResponse"}}}},
+  "Opening": {"type": "object", "properties": {
+    "number": {"type": "string"},
+    "values": {"type": "array", "items": {"type": "object", "properties": {
+      "commitment": {"type": "string"}, "seed": {"type": "string"}, "usd": {"type": "string"},
+      "lines": {"type": "array", "items": {"type": "string"}}}}}}},
+  "Completed": {"type": "object", "properties": {
+    "prices_seen_by": {"type": "string"},
+    "events": {"type": "array", "items": {"type": "object", "properties": {
+      "event": {"type": "object"}, "filled": {"type": "array", "items": {"type": "string"}},
+      "doubts": {"type": "array", "items": {"type": "object"}},
+      "plaintext": {"type": "object"}, "seed": {"type": "string"}, "dropped": {"type": "string"},
+      "on_ledger": {"type": "boolean"}, "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}}}}},
   "Typed": {"type": "object", "properties": {
     "key": {"type": "string"}, "day": {"type": "string", "format": "date"}, "try": {"type": "boolean"},
     "events": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}}}
@@ -148,6 +170,9 @@ json::object schemas() {
   for (const Descriptor* type : {v1::GetStatusResponse::descriptor(), v1::SubmitResponse::descriptor(),
                                  v1::GetEnvelopeResponse::descriptor(), v1::RefusalDetail::descriptor()})
     add_schema(*type, all);
+  json::object& status = all.at("GetStatusResponse").at("properties").get_object();
+  status["confidential_values"] = json::object{{"type", "boolean"}};
+  status["value_access"] = json::object{{"type", "string"}, {"enum", json::array{"all", "own", "none"}}};
   json::array events;
   for (const EventKind& kind : event_kinds()) {
     add_schema(*kind.type, all);

@@ -51,6 +51,15 @@ bool is_forwarded(const HttpRequest& request) {
                              [&](std::string_view name) { return request.count({name.data(), name.size()}) > 0; });
 }
 
+// Returns true if a page of another origin sent the request, or if it uses HTTP/1.0. By default, nginx forwards
+// requests in that version and without a header that declares the proxy.
+bool may_be_relayed(const HttpRequest& request) {
+  const auto site = request["Sec-Fetch-Site"];
+  const std::string origin(request[http::field::origin]);
+  const bool is_own_origin = origin.empty() || origin.ends_with("://" + std::string(request[http::field::host]));
+  return request.version() < kHttp11 || !is_own_origin || !(site.empty() || site == "same-origin" || site == "none");
+}
+
 // Returns true if the parameters contain a zero weight such as ";q=0.0", which means that the coding is unacceptable.
 bool has_zero_quality(const http::param_list& parameters) {
   return std::ranges::any_of(parameters, [](const auto& parameter) {
@@ -101,7 +110,8 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
                     .caller = {.address = {},
                                .access_token = bearer_token(request),
                                .host = std::move(parsed_target->host),
-                               .forwarded = is_forwarded(request)},
+                               .forwarded = is_forwarded(request),
+                               .may_be_relayed = may_be_relayed(request)},
                     .forwarded_for = std::string(request["X-Forwarded-For"]),
                     .last_event_id = std::string(request["Last-Event-ID"]),
                     .is_post = posts};

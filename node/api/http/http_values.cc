@@ -1,0 +1,77 @@
+#include "node/api/http/http_values.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/certificate_ids.h"
+#include "node/guidance/encryption.h"
+#include "node/guidance/opening.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::api {
+namespace {
+
+namespace json = boost::json;
+
+/// Returns the certificates that `number` can mean at this node, and whose values the reader may open.
+std::vector<v1::CertificateRecord> certificates_to_open(const HttpBackend& backend, const StateReader& state,
+                                                        const access::Reader& reader, std::string_view number) {
+  std::vector<v1::CertificateRecord> certificates;
+  const std::string typed = parse_typed_id(number).number;
+  // Stop before any read, so that the response time does not show whether the certificate exists.
+  if (typed.empty() || (!access::may_open_values(reader) && !reader.is_local_trader)) return certificates;
+  const ledger::Transaction records(state);
+  for (const std::string& id : guidance::resolve_number(state, typed, backend.participant)) {
+    auto certificate = records.find<v1::CertificateRecord>(id);
+    if (certificate && access::may_open_values(reader, *certificate)) certificates.push_back(*std::move(certificate));
+  }
+  return certificates;
+}
+
+}  // namespace
+
+ValueOpener node_opener(const HttpBackend& backend) {
+  return [keyring = backend.keyring()](const v1::ConfidentialValue& value) { return keyring->open(value); };
+}
+
+ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
+  const auto snapshot = backend.snapshot();
+  if (!guidance::has_confidential_values(*snapshot))
+    return error_response({Reason::NOT_CONFIDENTIAL, "number",
+                           "the values on this network are plaintext, so there is nothing to decrypt. Read the "
+                           "certificate at /v1/record/certificate/NUMBER."});
+  std::vector<v1::CertificateRecord> found;
+  const auto check_access = [&](const access::Reader& reader) -> Result<void> {
+    found = certificates_to_open(backend, *snapshot, reader, number);
+    if (found.empty() && !access::may_open_values(reader)) return access::values_denied("number");
+    return {};
+  };
+  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
+    return error_response(reader.error());
+  if (found.empty())
+    return error_response({Reason::NOT_FOUND, "number",
+                           "the ledger has no certificate with this number. Give a number such as BW-0002601."});
+  if (found.size() > 1) {
+    std::vector<std::string> ids;
+    for (const v1::CertificateRecord& certificate : found) ids.push_back(certificate.number());
+    return error_response({Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(number, ids)});
+  }
+  const json::object opening = guidance::opening_to_json(found.front(), node_opener(backend));
+  return {200, "application/json", kCacheNoStore, false, json::serialize(opening) + "\n"};
+}
+
+void add_value_access(const HttpBackend& backend, const access::Caller& caller, json::object& status) {
+  if (!guidance::has_confidential_values(*backend.snapshot())) return;
+  // The status is public, so an invalid access token is no error here.
+  const access::Reader reader =
+      backend.authorize(caller, [](const access::Reader&) { return Result<void>(); }).value_or(access::Reader{});
+  status["confidential_values"] = true;
+  status["value_access"] = access::may_open_values(reader) ? "all" : reader.is_local_trader ? "own" : "none";
+}
+
+}  // namespace kimberlite::api
