@@ -29,7 +29,8 @@ add_executable(cluster_tests
   upgrade/newest_rules_test.cc reading/download_test.cc reading/reader_clock_test.cc
   reading/confidential_tables_test.cc submitting/recording_test.cc)
 target_link_libraries(cluster_tests PRIVATE
-  kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gtest_main)
+  kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gmock
+  GTest::gtest_main)
 target_compile_definitions(cluster_tests PRIVATE
   KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}" KIMBERLITED_NEXT_PATH="$<TARGET_FILE:kimberlited_next>"
   KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>" SHIFTED_CLOCK_PATH="$<TARGET_FILE:shifted_clock>")
@@ -49,6 +50,12 @@ add_test(NAME recorded_trade COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/recorded_trade
 add_test(NAME proven_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/proven_keys_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME viewing_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/viewing_keys_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME proven_totals COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/proven_totals_test" "${CMAKE_BINARY_DIR}")
+add_test(NAME confidential_commands
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/confidential/commands_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(confidential_commands PROPERTIES LABELS cluster TIMEOUT 300)
+add_test(NAME confidential_import
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/confidential_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(confidential_import PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 120)
 set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)

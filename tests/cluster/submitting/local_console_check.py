@@ -1,0 +1,218 @@
+"""Checks that Botswana's local console sends a typed price to no other government's node, also while its own is down.
+
+    local_console_check.py KIMBERLITE FOLDER PID
+
+FOLDER is that of confidential_test, and PID is Botswana's node, which this script stops. The consoles reach the other
+nodes through proxies that record every byte of their requests.
+"""
+
+import base64
+import contextlib
+import datetime
+import json
+import os
+import pathlib
+import re
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import threading
+import time
+import tomllib
+import urllib.error
+import urllib.request
+
+PRICE, CENTS = "20524.27", 2052427
+WAIT_SECONDS_MAX = 60
+kimberlite, folder, own_node_pid = sys.argv[1], pathlib.Path(sys.argv[2]), int(sys.argv[3])
+recorded = []  # the bytes that each connection sent to a foreign node
+direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+def pump(source, target, copy):
+    with contextlib.suppress(OSError):
+        while data := source.recv(65536):
+            copy += data
+            target.sendall(data)
+    with contextlib.suppress(OSError):
+        target.shutdown(socket.SHUT_WR)
+
+
+def recording_proxy(address):
+    """Returns the address of a new proxy for `address`."""
+    listener = socket.create_server(("127.0.0.1", 0))
+
+    def serve():
+        while True:
+            client, _ = listener.accept()
+            node = socket.create_connection(address.rsplit(":", 1))
+            recorded.append(bytearray())
+            for ends in ((client, node, recorded[-1]), (node, client, bytearray())):
+                ends[1].setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+                threading.Thread(target=pump, args=ends, daemon=True).start()
+
+    threading.Thread(target=serve, daemon=True).start()
+    return "127.0.0.1:%d" % listener.getsockname()[1]
+
+
+def varint(number):
+    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
+
+
+def message(*fields):
+    """Encodes a protobuf message from pairs of a field number and an integer or bytes."""
+    return b"".join(
+        varint(tag << 3) + varint(value)
+        if isinstance(value, int)
+        else varint(tag << 3 | 2) + varint(len(value)) + value
+        for tag, value in fields
+    )
+
+
+def was_sent(*secrets):
+    return any(secret in connection for connection in recorded for secret in secrets)
+
+
+def price_was_sent():
+    return was_sent(PRICE.encode(), b"%d" % CENTS, varint(CENTS), CENTS.to_bytes(8, "little"))
+
+
+def request(url, body=None, headers=None):
+    data = json.dumps(body).encode() if isinstance(body, dict) else body
+    try:
+        response = direct.open(urllib.request.Request(url, data, headers or {}), timeout=WAIT_SECONDS_MAX)
+    except urllib.error.HTTPError as error:
+        response = error
+    text = response.read().decode()
+    return response.status, json.loads(text) if text.startswith(("{", "[")) else text
+
+
+def expect(actual, wanted):
+    assert actual == wanted, f"{actual!r} instead of {wanted!r}"
+
+
+class Console:
+    """A running local console with a signed-in browser."""
+
+    def __init__(self, stack, home, holder, *options):
+        process = subprocess.Popen(
+            [kimberlite, "--home", home, "console", "--port", "0", *options], stdout=subprocess.PIPE, text=True
+        )
+        stack.callback(process.wait)
+        stack.callback(process.terminate)
+        greeting = "".join(process.stdout.readline() for _ in range(5))
+        self.url = re.search(r"http://[\d.:]+", greeting)[0]
+        code = re.search(r"code: (\S+)", greeting)[1]
+        self.session = {"X-Kimberlite-Desk": request(self.url + "/desk/enter", code.encode())[1]["secret"]}
+        keys = request(self.url + "/desk/keys", None, self.session)[1]
+        self.user = next(key for key in keys if key["holder"] == holder)
+        self.key = self.user["public_key"]
+
+    def sign(self, tag, payload):
+        return request(f"{self.url}/desk/sign/{self.key}", b"kimberlite/v1/" + tag + b"\n" + payload, self.session)
+
+    def signed(self, tag, payload):
+        signature = self.sign(tag, payload)[1]["signature"]
+        return message((1, payload), (2, bytes.fromhex(self.key)), (3, bytes.fromhex(signature)))
+
+    def header(self, status):
+        """Returns the first fields of an access token or an envelope."""
+        return message((1, bytes.fromhex(status["chain_id"])), (2, self.user["party"].encode()))
+
+    def call(self, target, body=None, with_session=True):
+        """Makes a request as the pages do, with an access token for the node that the console has selected."""
+        status = request(self.url + "/v1/status")[1]
+        token = self.header(status) + message((3, status["participant"].encode()), (4, int(time.time() + 60) * 1000))
+        headers = {"Authorization": "Bearer " + base64.b64encode(self.signed(b"read-pass", token)).decode()}
+        return request(self.url + target, body, headers | (self.session if with_session else {}))
+
+    def completion(self, *events):
+        day = datetime.datetime.now(datetime.timezone.utc).date().isoformat()
+        return {"key": self.key, "day": day, "events": events, "try": True}
+
+    def complete(self, *events):
+        status, response = self.call("/v1/complete", self.completion(*events))
+        assert status == 200, response
+        return response["events"]
+
+    def envelope(self, event):
+        status = request(self.url + "/v1/status")[1]
+        return self.header(status) + message((3, int(time.time() + 600) * 1000), (4, os.urandom(16)), (5, event))
+
+
+def make_home(party):
+    """Returns a copy of the party's home that reaches foreign nodes only through the proxies."""
+    home = shutil.copytree(folder / party, folder / ("console-" + party), symlinks=True)
+    settings = (home / "client.toml").read_text()
+    for name, node in nodes.items():
+        for address in (node["grpc"], node["http"]) if name != party else ():
+            settings = settings.replace(address, proxies[address])
+    (home / "client.toml").write_text(settings)
+    return home
+
+
+def issue(usd):
+    goods = {"carats": "10.00", "usd": usd}
+    traders = {"exporter_trader": "BW-TRADER-01", "importer_trader": "IN-TRADER-01"}
+    details = {"importer": "IN", "basis": "production", "origin": "BW", "parcels": 1, "hs": [{"hs": "710231"} | goods]}
+    return {"action": "cert.issue", "number": "BW-0000003"} | goods | traders | details
+
+
+nodes = tomllib.loads((folder / "net/client.toml").read_text())["nodes"]
+proxies = {address: recording_proxy(address) for node in nodes.values() for address in (node["grpc"], node["http"])}
+with contextlib.ExitStack() as consoles:
+    botswana = make_home("BW")
+    officer = Console(consoles, botswana, "BW-OFFICE")
+    with_keys = Console(consoles, botswana, "BW-OFFICE", "--viewing-keys", folder / "net/viewing-keys")
+    trader = Console(consoles, make_home("IN"), "IN-TRADER-01")
+    assert 'name="kimberlite-local-completion"' in request(officer.url + "/today")[1]
+    expect(officer.call("/v1/opening/BW-0000002")[1]["values"][0]["usd"], "777.31")
+    expect(officer.call("/v1/certificates?value_cents=77731")[1]["rows"][0]["number"], "BW-0000002")
+    expect(trader.call("/v1/opening/BW-0000001")[1]["values"][0]["usd"], "100.00")
+    acknowledgement = {"action": "receipt.acknowledge", "usd": PRICE, "seals_intact": True}
+    first, second = trader.complete(*(acknowledgement | {"number": n} for n in ("BW-0000001", "BW-0000002")))
+    expect((first["dropped"], first.get("refusal"), "usd" in first["event"]), ("usd", None, False))
+    assert "refusal" in second, second
+
+    os.kill(own_node_pid, signal.SIGTERM)
+    deadline = time.monotonic() + WAIT_SECONDS_MAX
+    while any(request(one.url + "/v1/status")[1].get("participant", "BW") == "BW" for one in (officer, with_keys)):
+        assert time.monotonic() < deadline, "the console did not fail over"
+        time.sleep(0.1)
+
+    accepted, repeated, mistyped = officer.complete(issue(PRICE), issue(PRICE), issue(PRICE) | {"unknown": 1})
+    expect((accepted["plaintext"]["usd"], accepted.get("refusal"), "usd" in accepted["event"]), (PRICE, None, False))
+    expect(repeated["refusal"]["reason"], "DUPLICATE_NUMBER")
+    expect(mistyped["refusal"]["field"], "unknown")
+    expect(officer.call("/v1/complete", officer.completion(issue(PRICE)), with_session=False)[0], 403)
+    expect(with_keys.call("/v1/opening/BW-0000002")[1]["values"][0]["usd"], "777.31")
+    expect(with_keys.call("/v1/opening/BW-0000002", with_session=False)[0], 502)
+    expect(officer.call("/v1/opening/BW-0000002")[0], 502)
+    for target, body in (
+        (f"/v1/certificates?value_cents={CENTS}", None),
+        (f"/v1/certificates?order=-value_cents&after={CENTS}", None),
+        (f"/v1/code?text=%23BW-0000003.ENVELOPE.{accepted['seed']}", None),
+        ("/v1/office-notes", {"text": PRICE}),
+        ("/v1//complete", officer.completion(issue(PRICE))),
+    ):
+        expect((target, officer.call(target, body)[0]), (target, 502))
+    issue_field = next(f for f in request(officer.url + "/v1/schema")[1]["events"] if f["name"] == "cert.issue")
+    plaintext = officer.envelope(message((issue_field["field"], message((1, b"BW-0000003"), (7, CENTS)))))
+    signed = message((1, plaintext))
+    for status, refusal in (
+        officer.sign(b"envelope-signature", plaintext),
+        officer.call("/v1/dry-run?key=" + officer.key, plaintext),
+        officer.call("/v1/envelope", signed),
+        officer.call("/v1/envelopes", {"envelopes": [base64.b64encode(signed).decode()]}),
+    ):
+        expect((status, refusal["reason"]), (400, "VALUE_NOT_ENCRYPTED"))
+    expect(officer.call("/v1/certificates?number=BW-0000002")[1]["rows"][0].get("value_cents"), None)
+    assert was_sent(b"viewing-key/IN"), "the proxies recorded no request for a viewing key"
+    assert not price_was_sent(), "a foreign node received the price"
+    assert not was_sent(accepted["seed"].encode(), bytes.fromhex(accepted["seed"])), "a foreign node received the seed"
+
+    # The control: the search finds the price if the same request goes to a foreign node.
+    request(f"http://{proxies[nodes['AE']['http']]}/v1/complete", officer.completion(issue(PRICE)))
+    assert price_was_sent(), "the search does not find a price that was sent"
