@@ -3,11 +3,13 @@
     summary.py part REPORT            summarize one import report, and list the lines with an unexpected result
     summary.py height NODE < STATUS   print the final height of NODE; fail if the node did not respond
     summary.py compare FOLDER         succeed if all nodes agree in FOLDER/status.json and FOLDER/checkpoint-*.txt
+    summary.py one-cent-off < DRAFT   print the draft's proof of exports, with one cent too few
     summary.py all FOLDER SCENARIO LAST VICTIM KILL_AFTER RESTART_AFTER
                                       summarize the whole run; the arguments are variables of `run`
 """
 
 import collections
+import decimal
 import glob
 import itertools
 import json
@@ -95,6 +97,12 @@ def compare(folder):
     return 0
 
 
+def print_wrong_proof():
+    proof = next(event for event in json.load(sys.stdin)["events"] if event.get("flow") == "export")
+    proof["usd"] = str(decimal.Decimal(proof["usd"]) - decimal.Decimal("0.01"))
+    print(json.dumps(proof, separators=(",", ":")))
+
+
 def scenario_lines(scenario, last):
     with open(scenario, encoding="utf-8") as file:
         return [json.loads(line) for line in itertools.islice(file, last)]
@@ -156,6 +164,9 @@ def main(arguments):
     command = arguments[1] if len(arguments) > 1 else ""
     if command == "part":
         print_part(load(arguments[2]))
+        return 0
+    if command == "one-cent-off":
+        print_wrong_proof()
         return 0
     if command == "height":
         return print_height(arguments[2])
