@@ -203,6 +203,7 @@ std::string_view input_hint(const FieldDescriptor& field) {
   if (has_origin_list(field)) return "; separate several origins with commas, as in BW,NA";
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && option.help().starts_with("the id "))
     return "; the printed number is enough unless it has several records";
+  if (field.name() == "blind" || field.name() == "findings_salt") return "; give it in hexadecimal";
   // A digest of private details needs a salt, which hashing a file does not add.
   if (option.form() == v1::FieldOption::DIGEST && field.name() != "private_digest")
     return "; give it in hexadecimal, or name a file to hash";

@@ -20,6 +20,10 @@ constexpr std::string_view kRecordExample =
     "record AO-0000123 --origin AO --carats 8.00 --usd 1200.00 --parcels 1 --hs 710231:8.00:1200.00 "
     "--issue-date 2007-03-01 --importer-trader IN-TRADER-01 --scan-digest scan.pdf";
 
+constexpr std::string_view kProveExample =
+    "stats prove export --as BW --period 2007Q1 --usd 20524.27 "
+    "--blind 5be25756fc94c10850f20fd8a93750c4c222be842288dac3abe50a3093236001";
+
 /// Hand-written examples: the command's path, and the example without the program name.
 constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"network create", "network create --nodes 4 --out ledger"},
@@ -80,6 +84,7 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"key register", "key register new.key --as BW --kind body --holder BW-AUTHORITY --exporting"},
     {"key replace", "key replace next-again.key --as BW"},
     {"key viewing", "key viewing viewing-keys/BW/BW-2.key --as BW"},
+    {"stats prove", kProveExample},
     {"stats publish", "stats publish 2007Q1 --as BW"},
     {"key rotate-viewing", "key rotate-viewing --as BW"},
     {"key review", "key review --as BW --revoke-since 2007-03-01"},

@@ -1,5 +1,6 @@
 #include "cli/event/event_fields.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -37,6 +38,14 @@ Result<void> resolve_key_files(const FieldDescriptor& list, json::value& entry, 
   return {};
 }
 
+/// Appends a price of 0 to a list entry that lacks only its last part, if that part is a price.
+std::string with_omitted_price(const FieldDescriptor& list, const std::string& entry) {
+  const auto* type = list.message_type();
+  const bool omits_price = type != nullptr && field_option(*type->field(type->field_count() - 1)).price() &&
+                           std::ranges::count(entry, ':') + 2 == type->field_count();
+  return omits_price ? entry + ":0" : entry;
+}
+
 }  // namespace
 
 Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments) {
@@ -48,7 +57,8 @@ Result<void> check_node_address(const EventVerb& verb, const EventArguments& arg
   return {};
 }
 
-Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources) {
+Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources,
+                                bool is_confidential) {
   json::object fields{{"action", verb.event->name}};
   const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
     if (text.empty()) return {};
@@ -70,7 +80,8 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
     } else {
       json::array list;
       for (const auto& entry : arguments.lists.at(option.flag)) {
-        auto value = entry_from_text(*option.field, entry);
+        const bool drops_prices = is_confidential && verb.event->encrypted_value_field == nullptr;
+        auto value = entry_from_text(*option.field, drops_prices ? with_omitted_price(*option.field, entry) : entry);
         if (!value) return fail(value.error().reason, option.flag, value.error().message);
         TRY(resolve_key_files(*option.field, *value, sources));
         list.push_back(std::move(*value));

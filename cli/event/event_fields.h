@@ -16,7 +16,9 @@ struct EventArguments;
 Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments);
 
 /// Converts the arguments to the event's JSON form, and adds the key files among them to `sources`. Fails if a file
-/// cannot be read, or if a list entry has the wrong form.
-Result<boost::json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources);
+/// cannot be read, or if a list entry has the wrong form. If `is_confidential` is set, a list entry may omit a price
+/// that the event cannot carry.
+Result<boost::json::object> fields_for(const EventVerb& verb, const EventArguments& arguments, ProofSources& sources,
+                                       bool is_confidential);
 
 }  // namespace kimberlite::cli

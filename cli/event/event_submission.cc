@@ -509,7 +509,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, config_, context_.timeout_ms()));
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
-  TRY_ASSIGN(auto fields, fields_for(verb, arguments, sources));
+  TRY_ASSIGN(auto fields, fields_for(verb, arguments, sources, has_confidential_values(genesis_)));
   TRY(complete_membership_fields({context_, config_, ledger_time_, status_.has_value()}, verb, arguments, fields));
   const bool proposes = !arguments.proposal.motion.empty();
   if (proposes) fields["motion"] = arguments.proposal.motion;

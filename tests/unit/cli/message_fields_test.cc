@@ -12,6 +12,7 @@
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "proto/event.h"
 #include "proto/text/record_json.h"
@@ -57,9 +58,21 @@ TEST(MessageFields, AFieldAddedToTheSchemaIsPrintedAndCompared) {
 
 TEST(MessageFields, EveryFieldOfEveryProposedEventIsListed) {
   for (const EventKind& kind : event_kinds()) {
+    const std::unique_ptr<google::protobuf::Message> event(
+        google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type)->New());
+    // The fields that plaintext networks lack are listed only if they are set.
+    for (int index = 0; index < kind.type->field_count(); ++index) {
+      const auto* field = kind.type->field(index);
+      if (!field_option(*field).confidential_only()) continue;
+      if (field->is_repeated())
+        event->GetReflection()->AddMessage(event.get(), field);
+      else if (field->message_type() != nullptr)
+        event->GetReflection()->MutableMessage(event.get(), field);
+      else
+        event->GetReflection()->SetString(event.get(), field, std::string(32, 'a'));
+    }
     v1::ProposalRecord proposal;
-    proposal.set_event(make_event(*google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type))
-                           .SerializeAsString());
+    proposal.set_event(make_event(*event).SerializeAsString());
     const boost::json::object fields = all_fields(proposal);
     EXPECT_EQ(fields.at("event").as_object().size(), static_cast<std::size_t>(kind.type->field_count()) + 1)
         << kind.name;
