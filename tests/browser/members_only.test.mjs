@@ -137,6 +137,9 @@ test('an observer reads everything but the dollars of a certificate', async () =
   assert.deepEqual(saying(seen, 'is for members'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
   assert.match(seen.paper, /Your key does not read this/);
+  assert.match(seen.certificate, /Observers cannot verify a certificate on this network/);
+  await browser.go(`http://${nodes.BW}/scheme`);
+  await browser.see('Observers cannot read the log of this network');
   for (const kind of ['table/certificates', 'certificate']) assert.doesNotMatch(seen[kind], /88,000|US dollars/, kind);
 });
 

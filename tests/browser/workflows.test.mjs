@@ -249,4 +249,8 @@ test('a report that is due leads to its form', async () => {
   await browser.until(
       'the period in the form',
       () => browser.run('return document.querySelector("[name=period]")?.value === "2007Q1"'));
+  for (const [name, value] of Object.entries({certificates: '2', weight_centicarats: '10', value_cents: '900'}))
+    for (const flow of ['exports', 'imports']) await browser.type(`[name="${flow}.${name}"]`, value);
+  await browser.press('Go on');
+  await browser.see('2 · 10.00 carats · US$ 900.00');
 });

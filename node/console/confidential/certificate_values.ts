@@ -3,8 +3,26 @@ import {Actions} from '../parts/actions';
 import {isConfidential} from '../parts/confidentiality';
 import {Child, h} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
-import {confidentialText} from '../parts/openings';
+import {isLocalConsole} from '../parts/local_console';
+import {fetchSeeds, revealRecord} from '../parts/openings';
+import {prove} from '../parts/proofs';
+import {confidentialText} from '../parts/vouching';
+import {hundredths} from '../proof/wire';
 import {amount, translate} from '../words/words';
+
+/// Returns the row with the dollars that the local console can decrypt. The row lacks them if the local console has
+/// relayed the query to another government's node. After a failed request, the values stay confidential.
+export async function withLocalValues(ledger: Ledger, certificate: Row): Promise<Row> {
+  const {number, exporter, importer, value_cents: declared} = certificate;
+  const isParty = [exporter, importer].includes(ledger.key?.party);
+  if (!isLocalConsole() || !isConfidential(ledger) || !isParty || declared !== undefined) return certificate;
+  const [{record = {}}, seeds] =
+      await Promise.all([prove(ledger, `certificate/${number}`), fetchSeeds(ledger, String(number))])
+          .catch(() => [{record: undefined}, new Map()] as const);
+  const {usd, received_usd: received} = revealRecord(record, ledger.status.chain_id, seeds);
+  const cents = (column: string, dollars: unknown) => dollars ? {[column]: Number(hundredths(String(dollars)))} : {};
+  return {...certificate, ...cents('value_cents', usd), ...cents('received_value_cents', received)};
+}
 
 export class CertificateValues {
   /// `values` are rows of the table `certificates_values`. `known` maps participant codes to names.
@@ -21,7 +39,7 @@ export class CertificateValues {
     const value = this.values.find((row) => row['role'] === role);
     if (!value || this.certificate[role === 'declared' ? 'value_cents' : 'received_value_cents'] !== undefined)
       return '';
-    if (this.isInvalid(role)) return translate('value_invalid');
+    if (this.isInvalid(role)) return translate('value_invalid_short');
     const name = (side: string) => this.known.get(String(this.certificate[side])) ?? String(this.certificate[side]);
     const boxes = {exporter_box: Boolean(value['exporter_serial']), importer_box: Boolean(value['importer_serial'])};
     return confidentialText(boxes, name('exporter'), name('importer'));

@@ -35,7 +35,7 @@ function flowTable(flows: Flow[]): HTMLElement {
   return h(
       'table', {class: 'wide flows'},
       h('tr', {}, h('td'), h('th', {scope: 'col'}, translateName('period')),
-        h('th', {scope: 'col', class: 'number'}, translate('usd')), h('th', {scope: 'col'}, translateName('status'))),
+        h('th', {scope: 'col', class: 'number'}, translate('usd')), h('th', {scope: 'col'}, translate('trade_status'))),
       flows.map(row));
 }
 

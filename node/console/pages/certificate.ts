@@ -1,6 +1,6 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
 import {custodySections, loadCustody} from '../charts/custody';
-import {CertificateValues} from '../confidential/certificate_values';
+import {CertificateValues, withLocalValues} from '../confidential/certificate_values';
 import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
 import {idsOf} from '../parts/border_check';
 import {badge} from '../parts/certificate_link';
@@ -196,9 +196,10 @@ function paperLink({number, printed_number: printed, received}: Row): HTMLElemen
 }
 
 /// Renders the page's heading and the summary of the certificate.
-function summary(certificate: Row, known: Map<string, string>): Child {
+function summary(certificate: Row, values: CertificateValues, known: Map<string, string>): Child {
   const who = (code: Row[string]) => known.get(String(code)) ?? String(code);
   const {number, printed_number: printed, vouched_by: voucher = 'exporter', received} = certificate;
+  const hidden = values.hiddenText('declared');
   return [
     h('h1', {}, number, ' ', badge(certificate['state'])),
     h('p', {class: 'lead'}, translate(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
@@ -206,7 +207,8 @@ function summary(certificate: Row, known: Map<string, string>): Child {
         exporter: who(certificate['exporter']),
         importer: who(certificate['importer']),
         usd: amount(certificate['value_cents'])
-      })),
+      }),
+      hidden && ` ${translate('value_hidden', {why: hidden})}`),
     h('p', {}, printed ? `${translate('printed_as', {number: printed})} ` : '',
       translate('valid', {issued: day(certificate['issue_date']), expiry: day(certificate['expiry_date'])})),
     vouchingNotes(voucher, received && (certificate['receipt_vouched_by'] ?? 'importer'))
@@ -253,7 +255,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const [custody, [checked]] = await Promise.all(
         [loadCustody(ledger, number), certificate['presented_twice'] ? ledger.query('check', {number}) : []]);
     const known = namesByCode(participants);
-    const values = new CertificateValues(certificate, valueRows, known);
+    const revealed = await withLocalValues(ledger, certificate);
+    const values = new CertificateValues(revealed, valueRows, known);
     const actions = withRecording(
         withCorrection(values.withDeclaredValue(possible), certificate), certificate,
         namesByCode(participants.filter(isUnconnected)));
@@ -268,13 +271,13 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     // Keep the page as it is if the user opened a form while the data was loading.
     if (openForm() && openForm() !== formBefore) return;
     replace(
-        page, summary(certificate, known), recordWarnings(certificate, checked), values.advice(ledger),
+        page, summary(revealed, values, known), recordWarnings(certificate, checked), values.advice(ledger),
         dispute(certificate), importerReport(certificate, earlier), nextSteps(possible, known), buttons,
         h('p', {class: 'buttons'}, paperLink(certificate), ' ',
           lacksProofs ? null :
                         h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
                           translate('proof'))),
-        place, trust, figures(certificate, values), particulars(certificate, kinds, seals, known),
+        place, trust, figures(revealed, values), particulars(certificate, kinds, seals, known),
         history(steps, signers, known), custodySections(custody, known), notesSection(ledger, number));
     openConfirmation(page, certificate);
     if (lacksProofs) return replace(trust, h('p', {class: 'doubt'}, translate('observer_no_proof')));

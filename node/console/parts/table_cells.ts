@@ -36,10 +36,17 @@ export const isStatusColumn = (column: string) => /^((mined|produced|exported|im
 /// Returns the explanations for the table `name`.
 export function missingDollars(name: string, columns: string[]): Missing {
   return (row, column) => {
+    // The table `reported` has one row per quantity, and not one column.
+    if (name === 'reported' && String(row['what']).endsWith('_usd') && row[column] === undefined)
+      return column === 'ledger' ? translate('confidential_short') :
+          column === 'reported'  ? translate('total_held_back') :
+                                   '';
     const prefix = /^(\w+?_)??(?:value_)?cents$/.exec(column);
     if (!prefix || row[column] !== undefined || optionalColumn.test(column)) return '';
     const what = prefix[1]?.replace(/^value_$/, '') ?? '';
-    const weight = [`${what}centicarats`, `${what}weight_centicarats`].find((one) => columns.includes(one));
+    const weight = [
+      `${what}centicarats`, `${what}weight_centicarats`, ...what === 'price_' ? ['centicarats'] : []
+    ].find((one) => columns.includes(one));
     if (weight && !row[weight]) return '';
     if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
     const status = asStatus(row[`${what}status`] ?? 'held_back');

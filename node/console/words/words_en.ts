@@ -447,6 +447,8 @@ export const english = {
   confidential_sum: 'no sum in US dollars, because some values are confidential',
   value_declared:
       'Declared value: {usd} US dollars. The value is confidential, so your acknowledgement does not repeat it.',
+  value_hidden: 'Value – {why}.',
+  value_invalid_short: 'cannot be decrypted',
   value_invalid: 'The value cannot be decrypted',
   value_invalid_received:
       'The value in the receipt was encrypted wrongly. The importer should withdraw the receipt and confirm it again.',
@@ -473,6 +475,7 @@ export const english = {
       'Held back: the figure is not published yet, because it could reveal the price of a single certificate.',
   trade_drafted:
       'Your node fills in the figures from the ledger, and proves the totals in US dollars where it can. You see them before you sign.',
+  trade_status: 'status after you sign',
   trade_type: 'Type the figures instead',
   trade_typed: 'Typed figures are marked as reported, not as proven. Leave the US dollars empty to hold them back.',
   trade_own_node: 'Only your own government’s node can fill in this report. Open this page there, or type the figures.',
@@ -512,6 +515,18 @@ export const english = {
 
   trust_record:
       '✓ This record is on the ledger: signed by the participants’ nodes ({who}; {needed} needed), as of {time}.',
+  list_unclear: '{text} may be one number or several. Write one without commas, and put semicolons between several.',
+  list_cut:
+      '{text} is what a spreadsheet shows of a long number. Write all its digits; in the spreadsheet, format the column as text.',
+  number_meant: 'Did you mean {number}?',
+  name_chair: 'Chair',
+  name_participant: 'participant',
+  name_meeting: 'meeting',
+  go_on: 'Go on',
+  desk_code: 'Code that the desk shows where it was started',
+  desk_code_used: 'This code was used already, is too old or mistyped. The desk shows a new one where it was started.',
+  desk_root_keys: 'A root key: start the desk with --root-keys',
+  desk_closed: 'This desk was closed or started anew. Open the address that it prints.',
   papers_print: 'Print the papers ({count})',
   state: 'state',
   received: 'received',

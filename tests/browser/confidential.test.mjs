@@ -1,0 +1,275 @@
+// Tests the console on a network with confidential values: encrypting and checking a price, who can read it, the
+// warning on another government's node, totals and review texts. The network replays time, so that a quarter can close.
+import assert from 'node:assert/strict';
+import {createHash} from 'node:crypto';
+import {existsSync, readFileSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {after, before, test} from 'node:test';
+
+import {Browser} from './browser.mjs';
+import {FaultProxy} from './fault_proxy.mjs';
+import {LocalConsole} from './local_console.mjs';
+import {startNetwork} from './own_network.mjs';
+
+const number = 'BW-0000001';
+const hidden = 'Confidential: known to Botswana and India';
+let browser, network, office, proxy;
+/// The bodies of the requests that have passed through the proxy to Botswana's node.
+const requests = [];
+
+const morePartners = `
+[[observers]]
+code = "PAC"
+name = "Partnership Africa Canada"
+kind = "civil_society"
+
+[[participants]]
+code = "AO"
+name = "Angola"
+role = "producer"
+connected = false
+`;
+
+before(async () => {
+  const start = 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true';
+  network = startNetwork(
+      (template) => template.replace('clock = "wall"', start).replace('"public"', '"members"') + morePartners);
+  office = await import('./office.mjs');
+  [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.BW)]);
+  proxy.intercept = (_, body) => void requests.push(body.toString('latin1'));
+  await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: network.home});
+});
+after(async () => {
+  await browser?.close();
+  await proxy?.stop();
+  network?.bash('stop_network "$1"');
+});
+
+let node;
+/// Signs in at the node of the participant `at`. Botswana's node is behind the proxy.
+function signIn(at, code, key = `body-${code}-AUTHORITY`) {
+  node = at === 'BW' ? new URL(proxy.address).host : network.nodes[at];
+  return browser.signIn(node, office.keyFile(code, key));
+}
+const open = (path) => browser.go(`http://${node}/${path}`);
+async function fill(fields) {
+  for (const [name, value] of Object.entries(fields)) await browser.type(`main [name="${name}"]`, value);
+}
+/// Waits until the page has `text`, and returns all of its text.
+async function see(text) {
+  await browser.see(text);
+  return browser.run('return document.querySelector("main").innerText');
+}
+async function preview() {
+  await browser.press('Go on');
+  return see('This is what you sign');
+}
+async function sign() {
+  await browser.click('.preview > .buttons button');
+  await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
+}
+async function download(name) {
+  const file = join(network.home, name);
+  await browser.until(`${name} is saved`, () => existsSync(file));
+  return file;
+}
+/// Waits until the tables of the current node have everything that is final at the node of `signer`.
+async function catchUp(signer) {
+  const {final_height: height} = await (await fetch(`http://${network.nodes[signer]}/v1/status`)).json();
+  await browser.until('the tables', async () => (await fetch(`http://${node}/v1/tables?wait_for=${height}`)).ok);
+}
+
+test('the page refuses an encrypted value that differs from the typed one', async () => {
+  await signIn('BW', 'BW');
+  await open('new');
+  await fill({importer: 'IN', origin: 'BW', weight_centicarats: '330.77', value_cents: '20524.27', parcels: '1'});
+  await fill({exporter_trader: 'BW-TRADER-01', importer_trader: 'IN-TRADER-01'});
+  await browser.choose('basis', 'production');
+  await browser.choose('hs_lines[0].code', '710231');
+  assert.doesNotMatch(await see('Go on'), /encrypted value|This node sees/i);
+  await preview();
+  // This node encrypts a lower price correctly, and claims to have filled it in.
+  const request = requests.findLast((body) => body.includes('20524.27')).replaceAll('20524.27', '10524.27');
+  const lower = await (await fetch(`http://${network.nodes.BW}/v1/complete`, {method: 'POST', body: request})).json();
+  lower.events[0].filled.push('usd', 'hs');
+  const otherKey = (body) => body.toString().replace('"importer_serial":1', '"importer_serial":2');
+  await browser.press('Change something');
+  for (const [change, refusal] of [
+           [() => JSON.stringify(lower), 'does not contain the amounts that you typed'],
+           [otherKey, 'not encrypted to the current viewing keys'],
+  ]) {
+    proxy.change = (path, body) => path === '/v1/complete' ? change(body) : undefined;
+    await browser.press('Go on');
+    assert.doesNotMatch(await see(refusal), /This is what you sign/);
+  }
+  proxy.change = () => undefined;
+});
+
+test('an office reviews the price in plaintext, and signs it encrypted', async () => {
+  assert.match(await preview(), /20,524\.27[^]*The value is encrypted/);
+  await sign();
+  assert.match(await see('Checked in this browser'), /Value: 20,524\.27 US dollars/);
+  const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/${number}`)).json();
+  assert.equal(Number(record.usd ?? 0), 0);
+  assert.equal(record.declared_value.number, number);
+  office.send('BW', {action: 'cert.ship', number, seals: ['S-1']});
+});
+
+test('the importing trader reads the price, and acknowledges the goods without it', async () => {
+  await signIn('IN', 'IN', 'trader-IN-TRADER-01');
+  await catchUp('BW');
+  await open(`certificate/${number}`);
+  await browser.click('[data-event="receipt.acknowledge"]');
+  await see('Declared value: 20,524.27 US dollars');
+  assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
+  await browser.choose('seals_intact', 'yes');
+  await preview();
+  await sign();
+});
+
+test('another government’s node gets no price before the user accepts the warning', async () => {
+  await signIn('BW', 'IN');
+  await catchUp('IN');
+  await open(`certificate/${number}`);
+  assert.doesNotMatch(await see('only on its own node'), /20,524/);
+  await browser.click('[data-event="receipt.confirm"]');
+  assert.match(await see('This node sees the prices that you type'), /another government \(Botswana\)/);
+  assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
+  await browser.press('Use this node');
+  await browser.find('[name=value_cents]');
+  await browser.press('Go on');
+  await see('cannot be decrypted here');
+
+  const file = join(network.home, 'imports.csv');
+  writeFileSync(
+      file,
+      'Certificate number,Exporter,Date of issue,Date of receipt,Origin,HS code,Carats,Value (US$),Parcels\n' +
+          'AO-0000123,AO,2007-03-01,2007-03-05,AO,710231,300.00,27123.45,1\n');
+  await open('import');
+  await browser.type('#register', file);
+  await browser.find('.drop .foreign-node');
+  assert.ok(!requests.some((body) => body.includes('27123.45')));
+});
+
+test('an importer confirms in a batch, and records and confirms from a register', async () => {
+  await signIn('IN', 'IN');
+  await open('several/receipt.confirm');
+  await browser.type(`input[name="${number}"]`, '330.77');
+  await browser.press('Go on');
+  await see('together 330.77 carats, 20,524.27 US dollars');
+  await browser.press('Sign all');
+  await browser.see('Signed and on the ledger');
+  await open('import');
+  await browser.type('#register', join(network.home, 'imports.csv'));
+  await see('27,123.45');
+  await browser.press('Sign');
+  await browser.see('Signed and on the ledger');
+  await open('certificate/AO-0000123-IN');
+  assert.match(await see('AO-0000123-IN'), /US dollars\s+27,123\.45\s+27,123\.45/);
+});
+
+test('a third government and an observer see who knows the price, and never a zero', async () => {
+  await signIn('BW', 'WDC', 'observer');
+  await catchUp('IN');
+  await open(`certificate/${number}`);
+  assert.match(await see('Checked in this browser'), new RegExp(hidden));
+  await signIn('BW', 'AE');
+  await open(`certificate/${number}`);
+  assert.doesNotMatch(await see(hidden), /20,524|\b0\.00/);
+  await open('certificate/AO-0000123-IN');
+  await browser.see('Confidential: known to India');
+  const invalid = (body) => body.toString().replace('"role":"declared"', '"role":"declared","invalid_for":"IN"');
+  proxy.change = (path, body) => path.startsWith('/v1/certificates_values') ? invalid(body) : undefined;
+  await open(`certificate/${number}`);
+  assert.match(await see('The value cannot be decrypted'), /Hold the goods and ask for a correction/);
+  proxy.change = () => undefined;
+  await open('table/parcels');
+  assert.doesNotMatch(await see('no sum in US dollars'), /20,524|27,123|\b0\.00/);
+  await browser.press('Save as CSV');
+  assert.match(readFileSync(await download('parcels.csv'), 'utf8'), /330\.77,Confidential/);
+});
+
+test('the local console encrypts a price itself, so the page needs no warning', async () => {
+  const localConsole = await LocalConsole.start(browser);
+  try {
+    await localConsole.enter(browser);
+    const key = await browser.run(
+        `return [...document.querySelector('#desk-key').options].find((one) => one.text.includes('EC-AUTHORITY')).value`);
+    await browser.choose('desk-key', key);
+    await browser.go(`${localConsole.origin}/import/AO-0000124`);
+    await fill({weight_centicarats: '10', value_cents: '950.50', parcels: '1'});
+    await browser.choose('hs_lines[0].code', '710231');
+    await browser.choose('issue_day', '2007-03-01');
+    assert.match(await preview(), /950\.50[^]*The value is encrypted/);
+    await sign();
+    await see('Value: 950.50 US dollars');
+  } finally {
+    await localConsole.end();
+  }
+});
+
+test('findings and a dissent stay in the browser until the report is published', async () => {
+  const id = 'RV-GH-2007';
+  const digest = 'ab'.repeat(32);
+  const act = async (code, event) => {
+    await signIn('BW', code, 'root');
+    await open(`record/review/${id}`);
+    await browser.click(`[data-event="${event}"]`);
+  };
+  office.send('GH', {action: 'review.invite', id, round: 1, from_date: '2007-03-05', to_date: '2007-03-05'});
+  office.send('EC', {action: 'review.team', id, leader: 'BW', governments: ['IN'], observers: ['WDC', 'PAC']});
+  await act('BW', 'review.report');
+  await fill({digest, 'findings[0].section': 'IV', 'findings[0].text': 'Mines keep no records'});
+  await browser.choose('findings[0].grade', 'partly');
+  assert.match(await preview(), /Mines keep no records/);
+  await sign();
+  const findings = await download(`${id}.findings.json`);
+
+  await act('IN', 'review.sign');
+  await browser.type('#findings', findings);
+  assert.match(await see('These findings match'), /Findings are confidential until publication/);
+  await fill({digest, dissent: 'The grade is too mild'});
+  await preview();
+  await sign();
+  assert.ok(!requests.some((body) => /Mines keep|too mild/.test(body)));
+  const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/review/${id}`)).json();
+  const dissent = readFileSync(await download(`${id}.dissent.json`));
+  assert.equal(record.signatures[0].dissent_digest, createHash('sha256').update(dissent).digest('hex'));
+
+  for (const observer of ['WDC', 'PAC'])
+    office.send(observer, {action: 'review.sign', id, digest, findings_digest: record.findings_digest});
+  office.kimberlite('clock', 'advance', '2007-08-01T08:00:00Z');
+  await act('BW', 'review.publish');
+  await browser.type('#published-findings', findings);
+  await see('Mines keep no records');
+  await preview();
+  await sign();
+  await browser.until('the review is published', async () => !(await browser.text()).includes('until publication'));
+  await browser.see('Mines keep no records');
+});
+
+test('a thin total is held back, and is proven if the officer overrules that', async () => {
+  await open('events/stats.trade/2007Q1');
+  await see('Your node fills in the figures');
+  await browser.press('Go on');
+  assert.doesNotMatch(await see('Held back: the figure is not published'), /20,524/);
+  await browser.press('Publish what is held back');
+  await browser.click('.preview details input');
+  await see('may work out the price');
+  await browser.press('Include the totals');
+  await see('20,524.27');
+  await sign();
+
+  await signIn('BW', 'IN', 'root');
+  await open('events/stats.trade/2007Q1');
+  await browser.press('Type the figures instead');
+  await fill({'exports.certificates': '1', 'exports.weight_centicarats': '10', 'exports.value_cents': '900'});
+  await fill({'imports.certificates': '2', 'imports.weight_centicarats': '630.77'});
+  await see('Typed figures are marked');
+  await preview();
+  await sign();
+  await open('table/totals?quarter=2007Q1');
+  const totals = await see('Proven: every node has checked that this is the sum of the signed values');
+  for (const row of [/BW\s+export.*20,524\.27\s+proven/, /IN\s+export.*900\.00\s+reported/, /IN\s+import.*held back/])
+    assert.match(totals, row);
+});
