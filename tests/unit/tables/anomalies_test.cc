@@ -296,28 +296,39 @@ class AnomaliesTest : public testing::Test {
     return all;
   }
 
+  void expect_counters_match_a_recomputation() {
+    const auto kept =
+        rows("SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE name LIKE '%~_counted' ESCAPE '~'");
+    EXPECT_GT(kept.size(), 5U);
+    for (std::string name : kept) {
+      name.pop_back();
+      // Triggers leave rows of zeros behind, so compare only the rows with a nonzero count.
+      std::string filled;
+      for (std::string column : rows("SELECT name FROM pragma_table_info('" + name +
+                                     "') WHERE pk = 0 AND type = 'INTEGER' AND '" + name + "' <> 'odd_waits'")) {
+        column.pop_back();
+        filled += (filled.empty() ? " WHERE " : " OR ") + column + " <> 0";
+      }
+      const auto expected = rows("SELECT * FROM " + name + "_counted" + filled);
+      EXPECT_EQ(rows("SELECT * FROM " + name + filled), expected) << name;
+      EXPECT_EQ(expected.empty(), name == "odd_resales_due") << name;
+    }
+  }
+
+  /// Creates the reference definitions as temporary views, which hide the indicators of the same names.
+  void load_reference_definitions() {
+    std::stringstream definitions;
+    definitions << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/unit/tables/reference_anomalies.sql").rdbuf();
+    run(definitions.str());
+  }
+
  private:
   test::TemporaryFolder folder_;
   std::unique_ptr<Database> database_;
 };
 
 TEST_F(AnomaliesTest, CountersMatchARecomputation) {
-  const auto kept =
-      rows("SELECT replace(name, '_counted', '') FROM sqlite_schema WHERE name LIKE '%~_counted' ESCAPE '~'");
-  EXPECT_GT(kept.size(), 5U);
-  for (std::string name : kept) {
-    name.pop_back();
-    // Triggers leave rows of zeros behind, so compare only the rows with a nonzero count.
-    std::string filled;
-    for (std::string column : rows("SELECT name FROM pragma_table_info('" + name +
-                                   "') WHERE pk = 0 AND type = 'INTEGER' AND '" + name + "' <> 'odd_waits'")) {
-      column.pop_back();
-      filled += (filled.empty() ? " WHERE " : " OR ") + column + " <> 0";
-    }
-    const auto expected = rows("SELECT * FROM " + name + "_counted" + filled);
-    EXPECT_EQ(rows("SELECT * FROM " + name + filled), expected) << name;
-    EXPECT_EQ(expected.empty(), name == "odd_resales_due") << name;
-  }
+  expect_counters_match_a_recomputation();
 }
 
 TEST_F(AnomaliesTest, TypedColumnsHoldTheFiguresOfTheDetailText) {
@@ -363,9 +374,7 @@ TEST_F(AnomaliesTest, ObserversGetAllFiguresExceptDollars) {
 }
 
 TEST_F(AnomaliesTest, IndicatorsMatchTheReferenceDefinitions) {
-  std::stringstream definitions;
-  definitions << std::ifstream(KIMBERLITE_SOURCE_DIR "/tests/unit/tables/reference_anomalies.sql").rdbuf();
-  run(definitions.str());
+  load_reference_definitions();
   const auto names = rows("SELECT name FROM sqlite_temp_schema WHERE type = 'view'");
   EXPECT_EQ(names.size(), 20U);
   for (std::string name : names) {
@@ -374,6 +383,41 @@ TEST_F(AnomaliesTest, IndicatorsMatchTheReferenceDefinitions) {
     EXPECT_EQ(rows("SELECT indicator, subject, period, quantity, value, detail FROM main." + name), expected) << name;
     EXPECT_FALSE(expected.empty()) << name << ": the ledger has no anomaly of this kind";
   }
+}
+
+// The oracle is the reference definition on a ledger that never had the certificates with unknown values.
+TEST_F(AnomaliesTest, PriceIndicatorsUseExactlyTheKnownValues) {
+  const auto before = rows("SELECT * FROM anomalies");
+  const std::string unpriced = "SELECT * FROM anomalies WHERE indicator NOT IN ('A02', 'A07', 'A15', 'A28')";
+  const auto unpriced_before = rows(unpriced);
+  run("CREATE TEMP TABLE hidden AS SELECT * FROM certificates WHERE key LIKE '%7';"
+      "CREATE INDEX temp.hidden_by_key ON hidden (key);"
+      "UPDATE certificates_hs SET value_cents = NULL WHERE key IN (SELECT key FROM hidden);"
+      "UPDATE certificates SET value_cents = NULL, received_value_cents = iif(received IS NULL, 0, NULL) "
+      "WHERE key IN (SELECT key FROM hidden); UPDATE tables SET height = height");
+  expect_counters_match_a_recomputation();
+  EXPECT_EQ(rows(unpriced), unpriced_before);
+  run("CREATE TEMP TABLE found AS SELECT * FROM anomalies");
+  EXPECT_EQ(rows("SELECT DISTINCT indicator FROM found WHERE detail LIKE '%; confidential values left out: %'"),
+            (std::vector<std::string>{"A02,", "A07,", "A15,", "A28,"}));
+  EXPECT_EQ(rows("SELECT detail FROM found WHERE indicator = 'A15' AND detail NOT LIKE '%out: ' || "
+                 "(SELECT count(*) FROM hidden WHERE exporter = subject AND substr(issued, 1, 4) = period)"),
+            std::vector<std::string>{});
+
+  run("UPDATE certificates SET value_cents = h.value_cents, received_value_cents = h.received_value_cents "
+      "FROM hidden h WHERE h.key = certificates.key; UPDATE tables SET height = height");
+  expect_counters_match_a_recomputation();
+  EXPECT_EQ(rows("SELECT * FROM anomalies"), before);
+
+  run("DELETE FROM certificates WHERE key IN (SELECT key FROM hidden)");
+  load_reference_definitions();
+  for (const std::string name : {"a02", "a07", "a15", "a28"})
+    EXPECT_EQ(
+        rows("SELECT indicator, subject, period, quantity, value, substr(detail, 1, instr(detail || ';', ';') - 1) "
+             "FROM found WHERE lower(indicator) = '" +
+             name + "'"),
+        rows("SELECT * FROM temp." + name))
+        << name;
 }
 
 }  // namespace

@@ -16,7 +16,9 @@
 #include "proto/rules_features.h"
 #include "proto/strict.h"
 #include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/tables/confidential_trade.h"
 #include "tests/unit/tables/ledger_with_tables.h"
+#include "tests/unit/tables/scenario_step.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -34,32 +36,6 @@ v1::Genesis genesis(std::uint32_t rules = 2) {
   return genesis;
 }
 
-/// One step of a scenario: a signed event, or a number of days that pass.
-struct ScenarioStep {
-  Signer signer;
-  std::function<AnyEvent(World&)> make_event_for;
-  int days{};
-
-  ScenarioStep(Signer actor, const char* json)
-      : signer(std::move(actor)), make_event_for([json](World&) { return AnyEvent(json); }) {}
-  ScenarioStep(Signer actor, const v1::Event& event)
-      : signer(std::move(actor)), make_event_for([event](World&) { return AnyEvent(event); }) {}
-  ScenarioStep(Signer actor, std::function<AnyEvent(World&)> of_world)
-      : signer(std::move(actor)), make_event_for(std::move(of_world)) {}
-  explicit ScenarioStep(int days_that_pass) : days(days_that_pass) {}
-
-  /// Performs the step. Returns the event's name, or an empty string if time passed.
-  std::string play(LedgerWithTables& played) const {
-    if (!make_event_for) {
-      played.advance_days(days);
-      return "";
-    }
-    const AnyEvent event = make_event_for(played.world);
-    accept(played.world, signer, event);
-    return std::string(event_name(event.event));
-  }
-};
-
 /// Returns a function that builds the event from `json`, and sets each field in `days` to a date that many days ahead.
 std::function<AnyEvent(World&)> dated(const char* json, std::map<std::string, int> days) {
   return [json, days = std::move(days)](World& world) {
@@ -75,18 +51,13 @@ struct DutyScenario {
   std::string begins;              ///< The event that starts the duty. Empty if the passing of time starts it.
   std::vector<ScenarioStep> acts;  ///< The steps. The last one must end the duty, and no earlier one may.
   std::uint32_t rules = 2;
+  bool is_confidential{};  ///< If true, values are confidential, and every participant but LR has a viewing key.
 };
 
 /// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
 ScenarioStep issued(const std::string& number) {
   return {office_key(number.substr(0, 2)),
           [number](World& world) { return AnyEvent(production(world, number, "EC")); }};
-}
-
-/// Returns the steps of `before` followed by `acts`.
-std::vector<ScenarioStep> after(std::vector<ScenarioStep> before, const std::vector<ScenarioStep>& acts) {
-  before.insert(before.end(), acts.begin(), acts.end());
-  return before;
 }
 
 /// Returns the steps in which BW issues a certificate and ships it to EC.
@@ -338,6 +309,39 @@ void play_newest_rules(DutyScenarios& all) {
   add("contest to answer", {"EC", id, "cert.contest", {recorded, {office_key("AO"), ledger::contest(id)}, answered}});
 }
 
+void play_confidential_values(DutyScenarios& all) {
+  const auto add = [&](const char* duty, DutyScenario scenario) {
+    scenario.is_confidential = true;
+    all[duty] = std::move(scenario);
+  };
+  add("viewing key to register", {"LR", "LR", "", {ScenarioStep(130), {root("LR"), register_viewing_key("LR")}}});
+  add("viewing key to renew",
+      {"BW", "BW", "", {ScenarioStep(364), ScenarioStep(1), {root("BW"), register_viewing_key("BW", 2)}}});
+  const auto proven = [](const std::string& party) {
+    return ScenarioStep(root(party), [party](World& world) {
+      return trade_draft_of(world, party, "2007Q1").at(party == "BW" ? 0 : 1);  // Exports come first.
+    });
+  };
+  // The first quarter closes after 120 days.
+  const std::vector<std::string> partners{"AE", "AE", "AE", "IN", "IN", "IN"};
+  std::vector<ScenarioStep> exports;
+  std::vector<ScenarioStep> imports;
+  for (const std::string& partner : partners) {
+    const std::string number = certificate_number("BW", exports.size() + 1);
+    exports =
+        after(exports, {{office_key("BW"), [=](World& world) { return AnyEvent(production(world, number, partner)); }},
+                        {office_key("BW"), ship(number)}});
+    const std::string printed = certificate_number(partner == "AE" ? "AO" : "NA", imports.size() + 1);
+    imports =
+        after(imports,
+              {{office_key("EC"), [=](World& world) { return AnyEvent(ledger::record_printed(world, printed, "EC")); }},
+               {office_key("EC"), ledger::confirm_alone(printed + "-EC", "EC")}});
+  }
+  add("exports to prove", {"BW", "BW-export-2007Q1", "", after(exports, {ScenarioStep(120), proven("BW")})});
+  add("imports to prove",
+      {"EC", "EC-import-2007Q1", "", after({ScenarioStep(10)}, after(imports, {ScenarioStep(110), proven("EC")}))});
+}
+
 const DutyScenarios& duty_scenarios() {
   static const DutyScenarios kPlays = [] {
     DutyScenarios all;
@@ -345,6 +349,7 @@ const DutyScenarios& duty_scenarios() {
     play_reports_and_reviews(all);
     play_decisions(all);
     play_newest_rules(all);
+    play_confidential_values(all);
     return all;
   }();
   return kPlays;
@@ -376,7 +381,7 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
       continue;
     }
     const DutyScenario& play = found->second;
-    LedgerWithTables played(genesis(play.rules));
+    LedgerWithTables played(play.is_confidential ? confidential_genesis() : genesis(play.rules));
     std::string until = "none";
     std::string last;
     for (const ScenarioStep& act : play.acts) {

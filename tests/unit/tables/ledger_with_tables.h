@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node/ledger/genesis_state.h"
@@ -21,10 +22,12 @@ namespace kimberlite::tables {
 /// The tables use the time of `world`. Records that a test writes directly into the state do not reach the tables.
 class LedgerWithTables {
  public:
-  explicit LedgerWithTables(const v1::Genesis& genesis)
+  /// The tables have the confidential values that `keyring` opens.
+  explicit LedgerWithTables(const v1::Genesis& genesis, std::shared_ptr<const Keyring> keyring = nullptr)
       : world(genesis),
         tables_(LedgerTables::open(file(), Digest()).value()),
         reader_(Database::open(file(), Database::Mode::kRead).value()) {
+    tables_.use_keyring(std::move(keyring));
     EXPECT_TRUE(tables_.add_genesis(ledger::genesis_state(test::document_of(genesis)), world.now()));
     world.applied = [this](const EnvelopePtr& envelope, const StateChanges& changes) {
       add({envelope}, std::make_shared<const StateChanges>(changes));
