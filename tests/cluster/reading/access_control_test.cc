@@ -75,7 +75,7 @@ const std::map<std::string, Audience>& named_tables() {
         "imports matters mining_trace shares "
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
         "sums sums_counted "
-        "supplements supports today trace trade "
+        "certificates_values supplements supports today totals trace trade "
         "vintages "
         "yearbook");
     add(Audience::kMembers,
