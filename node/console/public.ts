@@ -1,12 +1,11 @@
 // Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
 // parts/offline_cache.ts).
 import {canSign} from './keys/keys';
-import {hasSignInMarker} from './keys/sign_in_marker';
+import {hasSignInMarker, servedByLocalConsole} from './keys/sign_in_marker';
 import {h} from './parts/dom';
 import {showFront} from './parts/front_page';
 import {addHeader, beginPage} from './parts/header';
 import {openLedger} from './parts/ledger';
-import {isLocalConsole} from './parts/local_console';
 import {updateOfflineCache} from './parts/offline_cache';
 import {redraw, startRouter} from './parts/router';
 import {translate} from './words/words';
@@ -29,7 +28,7 @@ function begin(): void {
 // For a signed-in user or on the local console, load the full console script instead, because this small bundle cannot
 // handle keys.
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]')?.content;
-if (offices && (hasSignInMarker() || isLocalConsole()))
+if (offices && (hasSignInMarker() || servedByLocalConsole))
   document.head.append(h('script', {src: offices, error: begin}));
 else
   begin();

@@ -12,9 +12,9 @@ globalThis.navigator ??= {
   languages: ['en']
 };
 const load = (module) => import(`${process.env.MODULES}/${module}.mjs`);
-const {certificateId, certificateNumber, plainGoods, typedList} = await load('codes');
+const {certificateId, certificateNumber} = await load('codes');
 const {countryOf} = await load('countries');
-const {plainAmount, plainCount} = await load('values');
+const {plainAmount, plainCount, plainGoods, typedList} = await load('values');
 
 const roll = new Map([['BW', 'Botswana'], ['EC', 'European Community'], ['HR', 'Croatia'], ['KI', 'Kimberland']]);
 

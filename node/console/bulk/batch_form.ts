@@ -1,6 +1,5 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
-import {typedList} from '../formats/codes';
-import {plainAmount} from '../formats/values';
+import {plainAmount, typedList} from '../formats/values';
 import {certificateLink, papersLink} from '../parts/certificate_link';
 import {isConfidential} from '../parts/confidentiality';
 import {append, Child, h, replace} from '../parts/dom';

@@ -1,6 +1,5 @@
-// Normalises certificate numbers, codes and lists from keyboards and scanners. It must match proto/base/formats.cc and
+// Normalises certificate numbers and other text from keyboards and scanners. It must match proto/base/formats.cc and
 // proto/text/typed_value.cc; both are tested against tests/data/vectors/texts.json.
-import {translate} from '../words/words';
 
 const signs: Record<string, string> = {
   '\u2018': '\'',
@@ -71,39 +70,3 @@ export const isCertificateId = (text: string) => /^[A-Z]{2}-\d+$/.test(printedNu
 
 /// Returns the number within the id of a recorded certificate. Returns any other text unchanged.
 export const printedNumberOf = (id: string) => id.replace(/^([A-Z]{2}-\d{7,8})-[A-Z]{2}[2-9]?$/, '$1');
-
-/// Normalises an HS code: "7102.31", "7102 31 00" and the national code "7102.31.00.10" become "710231". Restores the
-/// zero that spreadsheets drop from 7102.10.
-export function plainGoods(text: string): string {
-  const code = plainSigns(text);
-  const digits = code.replace(/[ .,]/g, '');
-  if (!/^\d+$/.test(digits)) return code;
-  if (/^\d{4}[.,]\d$/.test(code)) return `${digits}0`;
-  return /^(\d{6}0+|7102\d{3,8})$/.test(digits) ? digits.slice(0, 6) : digits;
-}
-
-/// Normalises a typed code. `form` is the format that the schema gives the field, such as "hs_code" or
-/// "certificate_number". For countries, use countryOf().
-export function plainCode(form: string|undefined, text: string): string {
-  const code = capitals(plainSigns(text));
-  if (form === undefined || form === 'set' || form === 'host_port') return text;
-  if (form === 'hs_code') return plainGoods(text);
-  // A re-export's source is a certificate or a lot (an opening stock of diamonds). A lot can have any name, even
-  // "BW0000004", so text that is a valid lot name is not treated as a certificate number.
-  if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateId(text).number ?? code;
-  if (form !== 'certificate_number') return code;
-  const {number, meant} = certificateId(text);
-  if (meant && !number) throw new Error(translate('number_meant', {number: meant}));
-  return number ?? code;
-}
-
-/// Splits a list such as "BW 10234; BW 10235" at semicolons, commas and line breaks. Throws for a number that a
-/// spreadsheet has truncated, and for "101,102", which could be a single number.
-export function typedList(text: string): string[] {
-  if (/^[1-9]\d{0,2}(,\d{3})+$|^[1-9]\d{0,2}(,\d\d)+,\d{3}$/.test(plainSigns(text)))
-    throw new Error(translate('list_unclear', {text}));
-  const entries = plainSigns(text.replace(/[\n\r\t]/g, ';')).split(/[;,]/).map((entry) => entry.trim());
-  const cut = entries.find((entry) => /^([\d.,]+E\+\d+|#+)$/.test(entry));
-  if (cut) throw new Error(translate('list_cut', {text: cut}));
-  return entries.filter(Boolean);
-}

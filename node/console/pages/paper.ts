@@ -1,6 +1,7 @@
 // Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
 import {forEachConcurrently} from '../parts/batches';
+import {isConfidential} from '../parts/confidentiality';
 import {Child, h, link, replace} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
@@ -38,10 +39,11 @@ function footOf({ledger, officer}: Sheet, stamp?: Child): Child {
   ];
 }
 
-/// `hidden` is printed if the value is confidential.
-const weightAndValue = (weight: Row[string], value: Row[string], hidden?: Child): Child[] =>
+const weightAndValue = (weight: Row[string], value: Row[string]): Child[] =>
     [h('td', {class: 'number'}, figure(weight), ' ', translateBilingual('carats')),
-     h('td', {class: 'number'}, dollars(value, 'US$ ', hidden))];
+     h('td', {class: 'number'}, dollars(value, 'US$ '))];
+
+const confidentialNote = ({confidential}: Sheet) => confidential ? h('p', {}, confidential) : null;
 
 function certificateSheet(sheet: Sheet): HTMLElement {
   const {certificate, kinds, who} = sheet;
@@ -59,8 +61,8 @@ function certificateSheet(sheet: Sheet): HTMLElement {
         field('paper_authority', String(certificate['issuing_body'])), field('parcels', count(certificate['parcels']))),
       h('table', {class: 'wide'}, kinds.map(goods),
         h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_total')),
-          weightAndValue(certificate['weight_centicarats'], certificate['value_cents'], sheet.confidential))),
-      h('p', {}, translateBilingual('paper_text')), footOf(sheet));
+          weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
+      confidentialNote(sheet), h('p', {}, translateBilingual('paper_text')), footOf(sheet));
 }
 
 /// Renders the import confirmation, which the importing authority returns and which banks accept as a receipt. It lists
@@ -72,9 +74,10 @@ function receiptSheet(sheet: Sheet): HTMLElement {
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'receipt_title'),
       h('table', {class: 'wide'},
         h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_received')),
-          weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'], sheet.confidential)),
+          weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'])),
         h('tr', {}, h('td', {}, translateBilingual('receipt_declared')),
           weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
+      confidentialNote(sheet),
       h('dl', {}, field('receipt_day', dayOnly(certificate['receipt_date'] ?? certificate['received'])),
         field('paper_confirmed_by', who(certificate['importer']), ` · ${certificate['receiving_body'] ?? ''}`),
         field('parcels', `${count(certificate['received_parcels'])} / ${count(certificate['parcels'])}`),
@@ -140,7 +143,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
   if (!certificate) return none(h('p', {}, translate('nothing')));
   // A certificate cannot be printed without its plaintext value, which this user may not read.
-  if (!ledger.status.confidential_values && certificate['value_cents'] === undefined)
+  if (!isConfidential(ledger) && certificate['value_cents'] === undefined)
     return none(h('p', {class: 'doubt'}, translate('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
   const unprintable = whyUnprintable(certificate, receipt);

@@ -2,8 +2,7 @@
 import {printedNumberOf} from '../formats/codes';
 import {translate} from '../words/words';
 
-import {certificateLink} from './certificate_link';
-import {h} from './dom';
+import {h, link} from './dom';
 import {Ledger, Row} from './ledger';
 
 /// Returns the ids of all certificates that have the number of a /v1/check row.
@@ -23,7 +22,7 @@ export function recordList(checked: Row): HTMLElement|null {
   if (ids.length < 2) return null;
   return h(
       'div', {id: 'records'}, h('p', {}, translate('records_several')),
-      h('ul', {}, ids.map((id) => h('li', {}, certificateLink(id)))));
+      h('ul', {}, ids.map((id) => h('li', {}, link(`/certificate/${id}`, id)))));
 }
 
 /// For an importing office, renders the link to the form that records the checked certificate. Returns null if the

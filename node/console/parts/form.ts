@@ -1,7 +1,6 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
-import {plainCode, typedList} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
-import {plainAmount, plainCount} from '../formats/values';
+import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
 import {carriesValue, isUnset, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
 import {amount, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';

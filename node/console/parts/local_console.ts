@@ -1,5 +1,6 @@
 // Client for the local console (`kimberlite console`), which serves these pages on the user's machine and signs with
 // the keys in its home folder.
+import {servedByLocalConsole} from '../keys/sign_in_marker';
 import {fromHex} from '../proof/wire';
 import {translate} from '../words/words';
 
@@ -16,7 +17,6 @@ export interface LocalConsoleKey {
 // that later takes over the port.
 const secretStorageKey = 'kimberlite-desk';
 const chosenKeyStorageKey = 'kimberlite-desk-key';
-const servedByLocalConsole = document.querySelector('meta[name="kimberlite-desk"]') !== null;
 
 /// Returns true if the local console served this page.
 export function isLocalConsole(): boolean {

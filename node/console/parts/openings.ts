@@ -2,11 +2,11 @@
 // commitment, so it never trusts the node's own figures.
 import {amountOf} from '../proof/decode';
 import {OpenedValue, openValue, revealPrices} from '../proof/value';
-import {Fields, hundredths, Json} from '../proof/wire';
-import {language, translate} from '../words/words';
+import {Fields, fromHex, hundredths, Json, Schema} from '../proof/wire';
 
 import {Ledger, Refusal, Row} from './ledger';
 import {localConsoleHeaders} from './local_console';
+import {decodeQrPayload, toBase64Url} from './qr_payload';
 
 /// Seeds by commitment, both in hexadecimal.
 export type Seeds = Map<string, string>;
@@ -56,10 +56,11 @@ export function withDollarsOf(record: Fields, {certificate, kinds}: CertificateR
   };
 }
 
-/// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's
-/// two participants. It omits a side that has no box. Without a value, it names both.
-export function confidentialText(value: Json|undefined, exporter: string, importer: string): string {
-  const hasBox = (side: string) => !value || (value as Fields)[`${side}_box`];
-  const names = [hasBox('exporter') ? exporter : '', hasBox('importer') ? importer : ''];
-  return translate('confidential_known', {parties: new Intl.ListFormat(language).format(names.filter(Boolean))});
+/// Returns the seed, in base64url, that opens the envelope's confidential value to a total of `cents`. Returns
+/// undefined if `seeds` has none.
+export function seedFor(schema: Schema, encodedEnvelope: string, seeds: Seeds, cents: bigint): string|undefined {
+  const {event, chainId} = decodeQrPayload(schema, encodedEnvelope);
+  const value = event['encrypted_value'] as Fields | undefined;
+  if (openWith(seeds, chainId, value)?.cents !== cents) return undefined;
+  return toBase64Url(fromHex(seeds.get(String(value?.['commitment'])) ?? ''));
 }

@@ -1,16 +1,16 @@
 // Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
 import {openValue, revealPrices} from '../proof/value';
 import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
-import {amount, day, moment, participantName, TextKey, translate, translateName} from '../words/words';
+import {amount, day, moment, participantName, TextKey, translate} from '../words/words';
 
 import {nowMs} from './clock';
 import {Child, h} from './dom';
 import {eventTable} from './event_table';
 import {Ledger, Refusal, Row} from './ledger';
 import {OfflineCache} from './offline_cache';
-import {confidentialText} from './openings';
 import {BadSignature, decodeQrPayload, fromBase64Url, QrPayload, ScannedCode} from './qr_payload';
 import {showVerdict, Verdict, verdictByName} from './verdict';
+import {confidentialText} from './vouching';
 
 /// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
 export interface QrCheckResult {
@@ -44,23 +44,20 @@ function signedValues(
   const opened = value ? openSignedValue(payload, seed) : event;
   const isOpen = typeof opened !== 'string';
   const shown: Fields = {...correction ?? (isOpen ? opened : event), encrypted_value: null};
-  const table = eventTable(schema, payload.kind, shown, known);
   let note: Child = null;
   if (value && !shown['usd']) {
     // The signer is the exporter of a certificate, and the importer of a receipt.
     const [exporter, importer] =
         event['importer'] ? [participant, event['importer']] : [String(event['number']).slice(0, 2), participant];
-    table.append(
-        h('tr', {}, h('th', {scope: 'row'}, translateName('usd')),
-          h('td', {}, confidentialText(value, nameOf(exporter), nameOf(importer)))));
-    const text = isOpen ? translate('code_value_before', {usd: amount(Number(hundredths(String(opened['usd']))))}) :
-                          translate(opened);
-    note = opened === 'code_value_wrong' ? h('p', {class: 'verdict red', role: 'alert'}, text) :
-                                           h('p', {class: 'doubt'}, text);
+    const why = isOpen ? translate('code_value_before', {usd: amount(Number(hundredths(String(opened['usd']))))}) :
+                         translate(opened);
+    note =
+        h('p', opened === 'code_value_wrong' ? {class: 'verdict red', role: 'alert'} : {class: 'doubt'}, why, h('br'),
+          confidentialText(value, nameOf(exporter), nameOf(importer)));
   }
   return h(
       'section', {}, note, h('h2', {}, translate('seal_title')),
-      h('p', {}, translate('seal_text', {who: nameOf(participant)})), table);
+      h('p', {}, translate('seal_text', {who: nameOf(participant)})), eventTable(schema, payload.kind, shown, known));
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.

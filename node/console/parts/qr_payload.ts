@@ -8,10 +8,9 @@ import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
 import {read, Shape} from '../proof/reader';
 import {join, tagged} from '../proof/sha2';
-import {EventKind, Fields, fromHex, Schema, toHex} from '../proof/wire';
+import {EventKind, Fields, Schema, toHex} from '../proof/wire';
 
 import {Ledger, Refusal} from './ledger';
-import {openWith, Seeds} from './openings';
 
 const bundleEntries = 256;
 const most64 = 2n ** 64n - 1n;
@@ -121,13 +120,4 @@ export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayl
     publicKey: toHex(key),
     envelopeId: toHex(tagged('kimberlite/v1/envelope', signed))
   };
-}
-
-/// Returns the seed, in base64url, that opens the envelope's confidential value to a total of `cents`. Returns
-/// undefined if `seeds` has none.
-export function seedFor(schema: Schema, encodedEnvelope: string, seeds: Seeds, cents: bigint): string|undefined {
-  const {event, chainId} = decodeQrPayload(schema, encodedEnvelope);
-  const value = event['encrypted_value'] as Fields | undefined;
-  if (openWith(seeds, chainId, value)?.cents !== cents) return undefined;
-  return toBase64Url(fromHex(seeds.get(String(value?.['commitment'])) ?? ''));
 }

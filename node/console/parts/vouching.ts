@@ -1,5 +1,7 @@
-// States who vouches for a certificate and for its receipt. The public page uses this module too.
-import {TextKey, translate} from '../words/words';
+// States who vouches for a certificate and for its receipt, and who knows its confidential value. The public page uses
+// this module too.
+import {Fields, Json} from '../proof/wire';
+import {language, TextKey, translate} from '../words/words';
 
 import {h} from './dom';
 import {Row} from './ledger';
@@ -22,4 +24,12 @@ export function vouchingNotes(...vouchers: Row[string][]): HTMLElement {
                                            .join(' ');
   const paragraph = (style: string, text: string) => text ? h('p', {class: style}, text) : null;
   return h('div', {id: 'vouching'}, paragraph('doubt', texts(true)), paragraph('help', texts(false)));
+}
+
+/// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's
+/// two participants. It omits a side that has no box. Without a value, it names both.
+export function confidentialText(value: Json|undefined, exporter: string, importer: string): string {
+  const hasBox = (side: string) => !value || (value as Fields)[`${side}_box`];
+  const names = [hasBox('exporter') ? exporter : '', hasBox('importer') ? importer : ''];
+  return translate('confidential_known', {parties: new Intl.ListFormat(language).format(names.filter(Boolean))});
 }

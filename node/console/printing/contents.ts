@@ -1,10 +1,12 @@
 // Loads the dollars and the QR code of a printed certificate or receipt, which depend on whether values are
 // confidential.
+import {isConfidential} from '../parts/confidentiality';
 import {Ledger, Row} from '../parts/ledger';
 import {isLocalConsole} from '../parts/local_console';
-import {confidentialText, fetchSeeds, revealRecord, Seeds, withDollarsOf} from '../parts/openings';
+import {fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../parts/openings';
 import {territoryName} from '../parts/origins';
-import {ownEnvelope, QrEventName, seedFor, toBase64Url} from '../parts/qr_payload';
+import {ownEnvelope, QrEventName, toBase64Url} from '../parts/qr_payload';
+import {confidentialText} from '../parts/vouching';
 import {TextKey} from '../words/words';
 
 import {qrBytesMax} from './qr_encoder';
@@ -62,16 +64,17 @@ async function confidentialContents(rows: Rows, action: QrEventName): Promise<Co
   const printedCents = certificate[action === 'cert.issue' ? 'value_cents' : 'received_value_cents'];
   const [qrFragment, notice] = await confidentialCode(rows, action, seeds, printedCents);
   const nameOf = (side: string) => territoryName(String(certificate[side]), names);
+  const knownTo = () => confidentialText(record['declared_value'], nameOf('exporter'), nameOf('importer'));
   return {
     certificate,
     kinds,
     qrFragment,
-    confidential: bilingual(() => confidentialText(record['declared_value'], nameOf('exporter'), nameOf('importer'))),
+    confidential: printedCents === undefined ? bilingual(knownTo) : undefined,
     notices: [...printedCents === undefined ? ['paper_value_missing' as const] : [], ...notice ? [notice] : []]
   };
 }
 
 /// Returns what to print for the document that the event named `action` created.
 export function loadContents(rows: Rows, action: QrEventName): Promise<Contents> {
-  return (rows.ledger.status.confidential_values ? confidentialContents : plaintextContents)(rows, action);
+  return (isConfidential(rows.ledger) ? confidentialContents : plaintextContents)(rows, action);
 }

@@ -1,4 +1,5 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
+import {isConfidential} from '../parts/confidentiality';
 import {Child, h, svg} from '../parts/dom';
 import {Ledger, Row} from '../parts/ledger';
 import {originsIn, originsText, territoryName} from '../parts/origins';
@@ -14,7 +15,7 @@ export interface Sheet {
   qrFragment: string;          ///< the fragment (after "#") of the URL in the QR code
   officer: string;             ///< the name printed below the signature line; may be empty
   names: Map<string, string>;  ///< the participants' English names, by code
-  confidential?: Child;        ///< printed in place of the total value if the user cannot open it
+  confidential?: Child;        ///< states who knows the value; set only if the user cannot open it
   who: (code: Row[string]) => Child;
 }
 
@@ -75,6 +76,6 @@ export function qrCodeImage({ledger, certificate, qrFragment}: Sheet): Element|u
   const number = String(certificate['number']);
   const [text, label] = [qrAddress(ledger, qrFragment), qrAddress(ledger, number)];
   // Such a code can contain a seed, which no node may receive, and can be too long for /v1/code.
-  if (ledger.status.confidential_values && qrFragment !== number) return drawQrCode(text, label);
+  if (isConfidential(ledger) && qrFragment !== number) return drawQrCode(text, label);
   return h('img', {src: `/v1/code?text=${encodeURIComponent(text)}`, alt: label, class: 'code'});
 }

@@ -79,19 +79,11 @@ export const publicEnglish = {
   key_wanted: 'Open your key to work here.',
   outcome_unknown:
       'No final response came, so the ledger may or may not have this. Press the button again: what you signed is sent again, and counts only once.',
-  go_on: 'Go on',
   yes: 'yes',
   no: 'no',
-  list_unclear: '{text} may be one number or several. Write one without commas, and put semicolons between several.',
-  list_cut:
-      '{text} is what a spreadsheet shows of a long number. Write all its digits; in the spreadsheet, format the column as text.',
-  number_meant: 'Did you mean {number}?',
 
   table_long: 'These are more than {count} rows. Choose a shorter time.',
 
-  name_chair: 'Chair',
-  name_participant: 'participant',
-  name_meeting: 'meeting',
 
   name_710210: '7102.10 unsorted',
   name_710221: '7102.21 industrial',
@@ -115,10 +107,6 @@ export const publicEnglish = {
   name_hs: 'kind of goods (HS)',
   name_sources: 'made from',
   name_reexport: 're-export',
-  desk_code: 'Code that the desk shows where it was started',
-  desk_code_used: 'This code was used already, is too old or mistyped. The desk shows a new one where it was started.',
-  desk_root_keys: 'A root key: start the desk with --root-keys',
-  desk_closed: 'This desk was closed or started anew. Open the address that it prints.',
 
   name_ec: 'European Community',
   clock_apart: 'This computer’s clock differs from the node’s by {time}. These pages go by the node’s.',
