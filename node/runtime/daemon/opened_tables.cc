@@ -99,6 +99,9 @@ void OpenedTables::watch() {
   while (!changed_.wait_for(lock, kKeyFolderCheckInterval, [this] { return stopping_; })) {
     lock.unlock();
     reload();
+    // Readers use the ordinary tables while the copy is missing, so they never report that it was deleted. The writer
+    // ignores this report if the file is there.
+    report_read_error({Reason::STORE_IO, folder_.string(), "the file may be missing"});
     lock.lock();
   }
 }

@@ -72,7 +72,12 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
     EXPECT_NE(anonymous.output.find("use the key of a participant"), std::string::npos) << anonymous.output;
   }
   std::filesystem::rename(network.folder() / "lent", network.folder() / "keys");
-  EXPECT_NE(as("WDC", {"audit"}).exit_code, 0) << "log entries reveal values";
+  for (const std::vector<std::string>& command :
+       {std::vector<std::string>{"audit"}, {"mirror", "--out", (network.folder() / "copy").string()}}) {
+    const auto refused = as("WDC", command);
+    EXPECT_NE(refused.exit_code, 0) << "log entries reveal values";
+    EXPECT_NE(refused.output.find("Only a network with confidential values"), std::string::npos) << refused.output;
+  }
   const auto observed = as("WDC", {"show", "BW-0000001"});
   EXPECT_EQ(observed.exit_code, 0) << observed.output;
   EXPECT_NE(observed.output.find("10000.00"), std::string::npos) << observed.output;
