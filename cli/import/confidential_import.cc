@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <future>
 #include <iterator>
 #include <thread>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/ledger/state_key.h"
+#include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
 #include "proto/event.h"
 
@@ -40,6 +42,10 @@ std::string commitment_in(const v1::Event& event) {
 Result<Result<Encrypted>> refusal_of(const v1::Event& event, Error error) {
   error.field = "events[0]." + event_kind_named(event_name(event))->path + "." + error.field;
   return Result<Result<Encrypted>>(std::in_place, std::unexpected(std::move(error)));
+}
+
+std::string cache_key_of(const v1::ConfidentialValue& value) {
+  return value.commitment() + value.amounts() + value.number();
 }
 
 template <typename Record>
@@ -82,13 +88,52 @@ ConfidentialImport::ConfidentialImport(ConfidentialOptions options, const Digest
 }
 
 std::optional<OpenedValue> ConfidentialImport::open(const v1::ConfidentialValue& value) {
-  const std::string name = value.commitment() + value.amounts() + value.number();
-  if (const auto known = opened_.find(name); known != opened_.end()) return known->second;
+  if (const auto known = opened_.find(cache_key_of(value)); known != opened_.end()) return known->second;
   std::optional<OpenedValue> opened = seeds_.open(value);
-  if (!opened) opened = options_.open(completion_.reading_party(), value);
-  if (opened_.size() >= kImportCacheEntriesMax) opened_.clear();
-  if (opened) opened_.emplace(name, *opened);
+  if (!opened) opened = options_.openers.front()(completion_.reading_party(), value);
+  remember(value, opened);
   return opened;
+}
+
+void ConfidentialImport::remember(const v1::ConfidentialValue& value, const std::optional<OpenedValue>& opened) {
+  if (opened_.size() >= kImportCacheEntriesMax) opened_.clear();
+  if (opened) opened_.emplace(cache_key_of(value), *opened);
+}
+
+void ConfidentialImport::open_ahead(const ImportFile& file, std::size_t first, const std::string& default_actor) {
+  struct Task {
+    std::string party;
+    v1::ConfidentialValue value;
+    std::optional<OpenedValue> opened = {};
+  };
+  const auto is_receipt = [&](std::size_t index) {
+    return file.lines[index].event && file.lines[index].event->has_receipt_confirm();
+  };
+  if (first < opened_until_ || !is_receipt(first)) return;
+  opened_until_ = std::min(file.lines.size(), first + kLinesOpenedAhead);
+  std::vector<Task> tasks;
+  for (std::size_t index = first; index < opened_until_; ++index) {
+    if (!is_receipt(index)) continue;
+    const registers::ImportLine& line = file.lines[index];
+    const std::string& party = line.actor.empty() ? default_actor : line.actor;
+    const std::string& number = line.event->receipt_confirm().number();
+    if (!is_certificate_id(number)) continue;
+    const auto stored = completion_.stored_record(party, ledger::key_of<v1::CertificateRecord>(number));
+    if (!stored) return;
+    v1::CertificateRecord certificate;
+    if (*stored && certificate.ParseFromString(**stored) && certificate.importer() == party &&
+        !seeds_.has_seed_for(certificate.declared_value()))
+      tasks.push_back({party, certificate.declared_value()});
+  }
+  const auto open_share = [&](std::size_t share) {
+    for (std::size_t at = share; at < tasks.size(); at += options_.openers.size())
+      tasks[at].opened = options_.openers[share](tasks[at].party, tasks[at].value);
+  };
+  std::vector<std::future<void>> running;
+  for (std::size_t share = 0; share < std::min(tasks.size(), options_.openers.size()); ++share)
+    running.push_back(std::async(std::launch::async, open_share, share));
+  for (std::future<void>& finished : running) finished.get();
+  for (const Task& task : tasks) remember(task.value, task.opened);
 }
 
 Result<std::optional<std::string>> ConfidentialImport::read_record(const std::string& party, const std::string& key,

@@ -26,9 +26,15 @@ namespace kimberlite::cli {
 /// The most opened values, and the most proven records, that an import keeps in memory.
 inline constexpr std::size_t kImportCacheEntriesMax = 20'000;
 
+/// How many lines open_ahead() covers at a time, and the number of openers that it should have for them.
+inline constexpr std::size_t kLinesOpenedAhead = 256;
+inline constexpr std::size_t kImportOpeners = 4;
+
+/// Opens a value that the import did not make, with the viewing keys or the node of `party`.
+using PartyOpener = std::function<std::optional<OpenedValue>(const std::string& party, const v1::ConfidentialValue&)>;
+
 struct ConfidentialOptions {
-  /// Opens a value that the import did not make, with the viewing keys or the node of `party`.
-  std::function<std::optional<OpenedValue>(const std::string& party, const v1::ConfidentialValue&)> open;
+  std::vector<PartyOpener> openers;  ///< At least one. They run concurrently, but each on one thread at a time.
   /// Reads a record from a verified proof. It is empty in a dry run, which sends nothing.
   RemoteState::Fetch prove;
   std::filesystem::path home;  ///< receives new viewing keys, and the unpublished texts of reviews
@@ -55,6 +61,11 @@ class ConfidentialImport {
   /// is PROOF_INVALID if a node denies that values are confidential.
   Result<Result<guidance::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
 
+  /// Opens the declared values for the receipts in the lines from index `first` on, if that line is a receipt that no
+  /// earlier call covered. Each value can take a request to a node, so several are opened concurrently. Errors are left
+  /// to the lines. `default_actor` is the party for lines without one.
+  void open_ahead(const ImportFile& file, std::size_t first, const std::string& default_actor);
+
   /// Returns true if the event states a price that cannot be compared with its certificate, because the value on the
   /// ledger does not open here.
   bool is_price_unknown(const std::string& party, const v1::Event& event);
@@ -71,6 +82,7 @@ class ConfidentialImport {
 
  private:
   std::optional<OpenedValue> open(const v1::ConfidentialValue& value);
+  void remember(const v1::ConfidentialValue& value, const std::optional<OpenedValue>& opened);
   /// Returns a record, after it has verified those that decide who can read a price or a text.
   Result<std::optional<std::string>> read_record(const std::string& party, const std::string& key,
                                                  bool proves_certificates);
@@ -88,6 +100,7 @@ class ConfidentialImport {
   std::set<std::string> admitted_;   ///< participants that finished lines admit, and that may lack a viewing key
   std::set<std::string> published_;  ///< reviews that finished lines publish
   bool may_have_follow_ups_ = false;
+  std::size_t opened_until_ = 0;  ///< the index of the first line that open_ahead() has not covered
 };
 
 }  // namespace kimberlite::cli

@@ -188,6 +188,8 @@ Result<void> Importer::start_ready_lines(ImportFile& file) {
     TRY(submit_follow_ups());
     registers::ImportLine& line = file.lines[*next];
     if (moves_clock(line) && !in_flight_.empty()) return {};  // In-flight lines must finish before the clock moves.
+    if (confidential_ && journal_.find(line.number, ImportStep::kEvent) == nullptr)
+      confidential_->open_ahead(file, *next, options_.default_actor);
     order_.begin(*next);
     TRY(start_line(*next, line));
   }
