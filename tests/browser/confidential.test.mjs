@@ -147,7 +147,7 @@ test('another government’s node gets no price before the user accepts the warn
           'AO-0000123,AO,2007-03-01,2007-03-05,AO,710231,300.00,27123.45,1\n');
   await open('import');
   await browser.type('#register', file);
-  await browser.find('.drop .foreign-node');
+  await browser.find('.drop form.verdict');
   assert.ok(!requests.some((body) => body.includes('27123.45')));
 });
 

@@ -31,9 +31,9 @@ function flowTable(flows: Flow[]): HTMLElement {
       h('tr', {}, h('th', {scope: 'row'}, translateName(`${flow}s`)),
         h('td', {}, [...new Set([first, period])].flatMap((one) => one ? periodName(one) : []).join(' … ')),
         h('td', {class: 'number'}, usd && status !== 'held_back' ? amount(Number(hundredths(usd))) : '–'),
-        h('td', {}, statusBadge(status), reason ? h('p', {class: 'help'}, h('bdi', {}, reason)) : null));
+        h('td', {}, statusBadge(status), reason ? h('div', {class: 'help'}, h('bdi', {}, reason)) : null));
   return h(
-      'table', {class: 'wide flows'},
+      'table', {class: 'wide'},
       h('tr', {}, h('td'), h('th', {scope: 'col'}, translateName('period')),
         h('th', {scope: 'col', class: 'number'}, translate('usd')), h('th', {scope: 'col'}, translate('trade_status'))),
       flows.map(row));

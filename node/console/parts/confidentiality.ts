@@ -46,9 +46,8 @@ export async function afterPriceWarning(ledger: Ledger, place: HTMLElement, star
   // The warning is a form, because a live page does not redraw while a form is open.
   replace(
       place,
-      h('form', {class: 'verdict amber foreign-node', submit: accept},
-        h('strong', {role: 'alert'}, translate('foreign_node_title')),
+      h('form', {class: 'verdict amber', submit: accept}, h('strong', {role: 'alert'}, translate('foreign_node_title')),
         h('p', {}, translate('foreign_node_text', {who})),
         h('p', {}, translate('foreign_node_advice'), ' ', h('code', {dir: 'ltr'}, 'kimberlite console')),
-        h('p', {}, h('button', {type: 'submit', class: 'quiet'}, translate('foreign_node_accept')))));
+        h('p', {}, h('br'), h('button', {type: 'submit', class: 'quiet'}, translate('foreign_node_accept')))));
 }

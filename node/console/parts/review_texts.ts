@@ -91,7 +91,7 @@ function findingsChooser(schema: Schema, id: string, opened: (file: Fields, dige
   };
   const input: HTMLInputElement = h('input', {type: 'file', id, accept: '.json', change});
   const label = h('label', {'for': id, class: 'button quiet'}, translate('review_file_open'));
-  return h('div', {class: 'findings'}, h('p', {}, input, label), result);
+  return h('fieldset', {}, h('p', {}, input, label), result);
 }
 
 function findingsTable(schema: Schema, {findings = []}: Fields): Child {

@@ -13,8 +13,16 @@ export function asStatus(value: unknown): Status|undefined {
   return statuses.find((status) => status === value);
 }
 
+/// The classes of the badges' colours. They are shared, because the public page embeds the whole style sheet.
+const colours: Record<Status, string> = {
+  proven: 'confirmed',
+  reported: '',
+  held_back: 'ask',
+  partial: 'ask'
+};
+
 export function statusBadge(status: Status): HTMLElement {
-  return h('span', {class: `badge ${status}`}, translate(`total_${status}`));
+  return h('span', {class: `badge ${colours[status]}`}, translate(`total_${status}`));
 }
 
 /// Renders one line of explanation for each status that occurs in `used`.
