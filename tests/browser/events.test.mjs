@@ -29,8 +29,10 @@ test('every event that a person signs has a page', async () => {
       offered.add(name);
   }
   const prefixes = records.map(({prefix}) => prefix);
-  for (const {name, since, on, signed_by: signer} of events) {
-    if (byPrograms.includes(signer) || since > rules) continue;
+  for (const {name, since, on, signed_by: signer, confidential_only: confidentialOnly} of events) {
+    // This network has plaintext values, so it refuses such events.
+    if (confidentialOnly) assert.ok(!offered.has(name), `${name} must not be offered`);
+    if (byPrograms.includes(signer) || since > rules || confidentialOnly) continue;
     const ofRecord = on !== undefined && prefixes.some((prefix) => on.startsWith(prefix));
     assert.ok(ofRecord || offered.has(name), `${name} can be signed on no page`);
   }
