@@ -315,6 +315,10 @@ Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const Viewi
 
   // Values may be encrypted to the key from the moment of its registration, so it must be on disk before.
   const std::filesystem::path file = home_viewing_key_file(context.options.home, party, serial);
+  if (!resumed && serial > kFirstViewingKeySerial && std::filesystem::exists(file, status))
+    context.err << "warning: " << file.string()
+                << " already exists, so its key is registered instead of a new one. If others may know that key, "
+                   "rotate again with --force.\n";
   TRY_ASSIGN(const auto key, find_or_create_viewing_key(file));
   TRY_ASSIGN(auto node_file, copy_to_node(context, node, names_node, file, key));
   if (!resumed) TRY(write_new_file(marker, ""));
