@@ -161,6 +161,10 @@ class ConfidentialValues : public testing::Test {
   }
   /// Waits until the tables of Botswana and India, with and without decrypted values, have the last event.
   static void wait_for_tables() {
+    // A node that has just started serves the tables without values until it has built the others.
+    for (const char* node : {"BW", "IN"})
+      if (!wait_until(kWaitTimeoutMs, [&] { return has_secret(send(node, office(node), "/v1/certificates").body); }))
+        throw std::runtime_error(std::string("the tables have no decrypted values at ") + node);
     for (const char* node : {"BW", "IN"})
       for (const Client& client : {office(node), observer()})
         if (!wait_until(kWaitTimeoutMs,
