@@ -8,6 +8,7 @@
 #include <string>
 
 #include "node/tables/schema_tables.h"
+#include "node/tables/value_tables.h"
 #include "proto/schema.h"
 
 namespace kimberlite::tables {
@@ -16,6 +17,9 @@ namespace {
 TEST(SchemaObjectsTest, EveryDerivedTableHasARecomputingView) {
   // The epoch links fill recovery_signatures each time the tables are opened.
   std::set<std::string> filled{"events", "recovery_signatures", "tables"};
+  // A change to one of these rebuilds the whole file from the log.
+  filled.emplace(kConfidentialityTable);
+  for (const std::string_view table : kValueTables) filled.emplace(table);
   for (const RecordKind& kind : record_kinds())
     for (const MessageTable& table : record_tables(kind)) filled.insert(table.name);
   for (const EventKind& kind : event_kinds())
