@@ -14,6 +14,7 @@
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_notes.h"
 #include "node/api/http/http_register.h"
+#include "node/api/http/http_trade_draft.h"
 #include "node/api/http/http_values.h"
 #include "node/api/http/openapi.h"
 #include "node/api/http/respond_blocking.h"
@@ -31,7 +32,6 @@
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 #include "proto/text/schema_json.h"
-#include "node/api/http/http_trade_draft.h"
 
 namespace kimberlite::api {
 namespace {
