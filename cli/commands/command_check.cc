@@ -147,14 +147,16 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const Result<LedgerReport> report = ask_ledger(context, *config, *code);
-  const std::optional<bool> on_ledger = report ? report->has_envelope : std::nullopt;
+  const bool is_answered = report && report->has_envelope.has_value();
+  const bool on_ledger = is_answered && *report->has_envelope;
+  const bool is_missing = is_answered && !on_ledger;
   const std::string office = founding_office(*code, *genesis);
-  if (on_ledger == false && office.empty())
+  if (is_missing && office.empty())
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the ledger has not accepted the signed event, and the genesis document does not list its "
                            "key. Do not trust the printed certificate."},
                           ExitCode::kVerificationFailed);
-  if (!on_ledger && office.empty())
+  if (!is_answered && office.empty())
     return context.report({Reason::UNAVAILABLE, "CODE",
                            "the genesis document does not list the key that signed this code, and no node confirmed "
                            "the code. Check it again when a node responds."});
@@ -167,17 +169,17 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
                           {"envelope_id", code->envelope->id().hex()},
                           {"participant", code->envelope->envelope().participant()},
                           {"action", event_name(code->event())},
-                          {"on_ledger", on_ledger ? json::value(*on_ledger) : json::value()},
+                          {"on_ledger", is_answered ? json::value(on_ledger) : json::value()},
                           {"corrected", was_corrected},
                           {"event", std::move(fields)}};
-    if (on_ledger == true) response["paper"] = to_json(report->assessment);
+    if (on_ledger) response["paper"] = to_json(report->assessment);
     context.out << response << '\n';
   } else {
-    if (on_ledger == true)
+    if (on_ledger)
       print_verdict(context.out, report->assessment);
     else
       context.out << "The office " << printable(office) << " signed this code. "
-                  << (on_ledger
+                  << (is_answered
                           ? "THE LEDGER HAS NOT ACCEPTED IT, so ask the office before you clear the goods.\n"
                           : "No node confirmed it, so its key may have been revoked, or the certificate voided or "
                             "used since.\n");
@@ -193,7 +195,7 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the code's seed does not open the signed value. Do not trust the printed dollars."},
                           ExitCode::kVerificationFailed);
-  return on_ledger == false ? ExitCode::kNotFound : ExitCode::kOk;
+  return is_missing ? ExitCode::kNotFound : ExitCode::kOk;
 }
 
 }  // namespace
