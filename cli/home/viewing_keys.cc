@@ -112,8 +112,8 @@ Result<void> save_viewing_key(const std::filesystem::path& file, const ViewingKe
 
 Result<ViewingKey> find_or_create_viewing_key(const std::filesystem::path& file) {
   std::error_code status;
-  TRY_ASSIGN(const ViewingKey key, std::filesystem::exists(file, status) ? load_viewing_key(file)
-                                                                         : Result<ViewingKey>(ViewingKey::generate()));
+  TRY_ASSIGN(ViewingKey key, std::filesystem::exists(file, status) ? load_viewing_key(file)
+                                                                   : Result<ViewingKey>(ViewingKey::generate()));
   TRY(save_viewing_key(file, key));
   return key;
 }
