@@ -279,7 +279,7 @@ TEST_F(ValueTablesTest, OtherReadersSeeWhatANodeWithoutKeysShows) {
       {"an observer", {.scope = kEverything, .participant = "WDC", .is_observer = true}},
       {"a trader of the importer", {.scope = kOwnParcels, .participant = "IN", .trader = default_trader("IN")}},
       {"an applicant", {.scope = kOwnApplication, .participant = "KE"}},
-      {"a stranger", {}}};
+      {"an anonymous client", {}}};
   for (const auto& [name, reader] : readers) {
     SCOPED_TRACE(name);
     // This leaves a connection to the decrypted values in the pool.
