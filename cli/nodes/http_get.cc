@@ -97,6 +97,8 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
   request.set(http::field::host, authority_);
   request.set(http::field::user_agent, "kimberlite/" + std::string(release_version()));
   request.set(http::field::accept_encoding, on_chunk ? "identity" : "gzip, identity");
+  // Half of the timeout remains for the query itself.
+  if (waits_for_tables_) request.set(std::string(tables::kWaitHeader), std::to_string(timeout_ms_ / 2));
   if (node_ && !node_->empty()) {
     TRY_ASSIGN(const auto authorization, access_key_->authorization(*node_, node_clock_ahead_ms_));
     request.set(http::field::authorization, authorization);

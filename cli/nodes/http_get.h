@@ -30,6 +30,9 @@ class HttpGet {
   HttpGet(const HttpGet&) = delete;
   HttpGet& operator=(const HttpGet&) = delete;
 
+  /// Lets later table queries wait until the tables include the node's newest final block, so that their results show
+  /// an event that the user has just submitted.
+  void wait_for_tables() { waits_for_tables_ = true; }
   /// Returns the body of a 200 response. If the response is a node's JSON error, fails with that error. Otherwise fails
   /// with NOT_FOUND for 404 and 410, BAD_REQUEST for other 4xx, and UNAVAILABLE for everything else, including an
   /// invalid `host_port`. These errors have the URL as their `field`, and may quote the start of the response.
@@ -55,6 +58,7 @@ class HttpGet {
   std::int64_t node_clock_ahead_ms_{};
   std::unique_ptr<NodeConnection> connection_;
   std::string stale_reason_;
+  bool waits_for_tables_{};
 };
 
 }  // namespace kimberlite::cli

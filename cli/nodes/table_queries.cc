@@ -76,6 +76,7 @@ Result<Response> request_from_nodes(const Context& context, const tables::Query&
       continue;
     }
     HttpGet http(node.http, context.timeout_ms(), node.access_key, node.tls);
+    http.wait_for_tables();
     Result<Response> result = request(http);
     if (result && is_stale && is_stale(*result)) {
       if (!stale) stale = *std::move(result);

@@ -42,6 +42,7 @@ struct ApiRequest {
   access::Caller caller = {};
   std::string forwarded_for = {};  ///< the X-Forwarded-For header
   std::string last_event_id = {};  ///< the Last-Event-ID header of a resumed event stream, or empty
+  std::int64_t table_wait_ms = 0;  ///< the header tables::kWaitHeader, limited to kHttpWaitMs
   bool is_post = false;
   std::string body = {};  ///< the body of a POST
 };

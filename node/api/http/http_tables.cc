@@ -40,7 +40,7 @@ using tables::QueryResult;
 constexpr std::string_view kPagePolicy =
     "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/// How often a query with the parameter `wait_for` checks whether the tables have reached the requested block height.
+/// How often a waiting query checks whether the tables have reached its block height.
 constexpr std::chrono::milliseconds kHeightPollInterval{20};
 
 bool is_csv(const Query& query) {
@@ -167,25 +167,39 @@ std::optional<std::uint64_t> table_height(const HttpBackend& backend, const acce
   return result ? std::optional(result->height) : std::nullopt;
 }
 
-/// Blocks until the tables include block `height`. Fails with UNAVAILABLE after kHttpWaitMs.
-Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height) {
+/// Returns the newest block that all tables for `reader` include, or nullopt if they cannot be read.
+std::optional<std::uint64_t> readable_height(const HttpBackend& backend, const access::Reader& reader) {
+  const auto height = table_height(backend, {});
   const bool sees_values =
       (access::may_open_values(reader) || reader.is_local_trader) && !backend.opened_tables().empty();
-  const access::Reader own_program{.scope = access::AccessScope::kEverything, .is_local = true};
-  const auto latest = steady_clock::now() + std::chrono::milliseconds(kHttpWaitMs);
+  if (!sees_values) return height;
+  return std::min(height, table_height(backend, {.scope = access::AccessScope::kEverything, .is_local = true}));
+}
+
+/// Blocks until the tables include block `height`. Fails with UNAVAILABLE after `wait_ms`.
+Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height,
+                                   std::int64_t wait_ms) {
+  const auto latest = steady_clock::now() + std::chrono::milliseconds(wait_ms);
   std::uint64_t found = 0;
   for (;; std::this_thread::sleep_for(kHeightPollInterval)) {
     const bool is_late = steady_clock::now() > latest;
     // A rebuild of the decrypted values is worth a short wait, but must not make the query fail.
     if (!is_late && awaits_decrypted_values(backend, reader)) continue;
-    found = table_height(backend, {}).value_or(found);
-    if (sees_values) found = std::min(found, table_height(backend, own_program).value_or(0));
+    found = readable_height(backend, reader).value_or(found);
     if (found >= height) return {};
     if (is_late)
       return fail(Reason::UNAVAILABLE, "wait_for",
                   "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
                       std::to_string(height));
   }
+}
+
+/// Returns the newest final block if the tables are about to include it. Returns 0 if they already do, or if they are
+/// missing or so far behind that the response will carry a warning.
+std::uint64_t block_being_written(const HttpBackend& backend, const access::Reader& reader) {
+  const std::uint64_t newest = backend.snapshot()->tip().height.value;
+  const bool lags = readable_height(backend, reader).value_or(newest) < newest;
+  return lags && backend.readiness().tables_stale_reason.empty() ? newest : 0;
 }
 
 ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
@@ -223,6 +237,26 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
   return page;
 }
 
+/// Runs the query after the wait that the client requested. The parameter `wait_for` is a condition, so the query fails
+/// if it is not met. The header kWaitHeader is only a preference.
+ApiResponse run_after_waiting(const HttpBackend& backend, const access::Reader& reader, const Query& query,
+                              std::int64_t preferred_wait_ms) {
+  const bool must_wait = query.wait_for != 0;
+  const std::uint64_t height =
+      must_wait || preferred_wait_ms == 0 ? query.wait_for : block_being_written(backend, reader);
+  if (height == 0) return run_table_query(backend, reader, query);
+  bool has_waited = false;
+  const auto wait = [&]() -> Result<bool> {
+    has_waited = true;
+    const auto reached = wait_for_table_height(backend, reader, height, must_wait ? kHttpWaitMs : preferred_wait_ms);
+    return reached || !must_wait ? Result<bool>(true) : std::unexpected(reached.error());
+  };
+  ApiResponse response = respond_blocking(wait, [&](bool) { return run_table_query(backend, reader, query); });
+  if (has_waited || must_wait) return response;
+  // Too many other requests are waiting.
+  return run_table_query(backend, reader, query);
+}
+
 }  // namespace
 
 ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request) {
@@ -244,12 +278,7 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
                            "your address has exceeded the rate limit for certificate checks. Wait a few seconds, or "
                            "sign in with a key."});
   if (query->table == tables::kCheck) return handle_check(backend, *query);
-  if (query->wait_for == 0) return run_table_query(backend, *reader, *query);
-  const auto wait_for_tables = [&]() -> Result<bool> {
-    const Result<void> reached = wait_for_table_height(backend, *reader, query->wait_for);
-    return reached ? Result<bool>(true) : std::unexpected(reached.error());
-  };
-  return respond_blocking(wait_for_tables, [&](bool) { return run_table_query(backend, *reader, *query); });
+  return run_after_waiting(backend, *reader, *query, request.table_wait_ms);
 }
 
 }  // namespace kimberlite::api

@@ -107,6 +107,17 @@ TEST_F(Tables, ServeQueriesOverHttp) {
   EXPECT_EQ(http.get("/v1/trace?number=BW-0000009").error().reason, Reason::NOT_FOUND);
 }
 
+TEST_F(Tables, CommandsShowAnEventAsSoonAsItIsFinal) {
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"query", "tables"}).exit_code == 0; }));
+  // The writer pauses after each write, so most of these blocks reach the tables after the query has arrived.
+  for (std::uint64_t serial = 1; serial <= 8; ++serial) {
+    commit(network_, "BW", serial);
+    const std::string number = "BW-000000" + std::to_string(serial);
+    const auto shown = network_.run_cli({"query", "certificates", serial % 2 == 0 ? "--csv" : "--json"});
+    EXPECT_NE(shown.output.find(number), std::string::npos) << shown.output;
+  }
+}
+
 TEST_F(Tables, RecordRefusalsPerNode) {
   commit(network_, "BW", 1);
   const auto again = test::must(network_.client("BW").submit(network_.issue("BW", "IN", 1), kWaitTimeoutMs));

@@ -312,6 +312,26 @@ TEST_F(HttpHandlerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
   EXPECT_THAT(waits.get(), HasSubstr("\"height\":13"));
 }
 
+TEST_F(HttpHandlerTest, TheWaitHeaderWaitsForTheNewestFinalBlockButNeverFails) {
+  const std::uint64_t newest = backend_.snapshot()->tip().height.value;
+  ASSERT_GT(newest, 1U);
+  const auto at = [](std::uint64_t height) { return HasSubstr("\"height\":" + std::to_string(height) + ","); };
+  const auto get_waiting = [this](std::int64_t wait_ms) {
+    return handle_request(backend_, {.target = "/v1/tables", .table_wait_ms = wait_ms}).body;
+  };
+  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  ASSERT_TRUE(
+      tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
+                  "INSERT INTO tables VALUES (1, '2007-01-31T00:00:00Z')"));
+  EXPECT_THAT(get_waiting(0), at(1));
+  EXPECT_THAT(get_waiting(30), at(1)) << "the tables did not catch up in time";
+
+  auto waits = std::async(std::launch::async, get_waiting, kHttpWaitMs);
+  EXPECT_EQ(waits.wait_for(std::chrono::milliseconds(100)), std::future_status::timeout);
+  ASSERT_TRUE(tables->run("UPDATE tables SET height = " + std::to_string(newest)));
+  EXPECT_THAT(waits.get(), at(newest));
+}
+
 TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
   auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(

@@ -282,6 +282,14 @@ TEST_F(HttpServerTest, MissingDoubledAndWrongHostsAreBadRequests) {
   }
 }
 
+TEST_F(HttpServerTest, TheWaitHeaderMustBeAWholeNumber) {
+  for (const auto& [value, status] : {std::pair("2000", 200U), {"999999", 200U}, {"2s", 400U}, {"-1", 400U}}) {
+    HttpClient client(server_->port());
+    client.send(std::string("GET /livez HTTP/1.1\r\nHost: n\r\nKimberlite-Wait-Ms: ").append(value).append("\r\n\r\n"));
+    EXPECT_EQ(client.read()->status, status) << value;
+  }
+}
+
 /// RFC 9112, 3.2.2: the absolute form, which clients send to proxies.
 TEST_F(HttpServerTest, AcceptsAbsoluteTargets) {
   HttpClient client(server_->port());

@@ -1,5 +1,7 @@
 #include "node/api/http/internal/http_request.h"
 
+#include <absl/strings/numbers.h>
+
 #include <algorithm>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/rfc7230.hpp>
@@ -10,6 +12,7 @@
 
 #include "node/api/caller.h"
 #include "node/api/http/http_ledger.h"
+#include "node/tables/query_result.h"
 #include "proto/access_token.h"
 #include "proto/base/http_url.h"
 
@@ -104,6 +107,11 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
     return refuse(405,
                   "this method is not allowed for this path; use GET or HEAD to read, or POST /v1/envelope to submit a "
                   "signed envelope");
+  const std::string wait_header(tables::kWaitHeader);
+  const std::string wait_text(request[wait_header]);
+  std::uint32_t wait_ms = 0;
+  if (!wait_text.empty() && !absl::SimpleAtoi(wait_text, &wait_ms))
+    return refuse(400, "the header " + wait_header + " must be a whole number of milliseconds, such as 2000");
   return ApiRequest{.target = std::move(parsed_target->path),
                     .user_agent = std::string(request[http::field::user_agent]),
                     .accepts_gzip = accepts_gzip(request),
@@ -114,6 +122,7 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
                                .may_be_relayed = may_be_relayed(request)},
                     .forwarded_for = std::string(request["X-Forwarded-For"]),
                     .last_event_id = std::string(request["Last-Event-ID"]),
+                    .table_wait_ms = std::min<std::int64_t>(wait_ms, kHttpWaitMs),
                     .is_post = posts};
 }
 
