@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "cli/home/files.h"
+#include "cli/home/review_file.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "node/ledger/reviews/review_record.h"
@@ -26,7 +27,6 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::size_t kReviewFileBytesMax = 1024UL * 1024;
 constexpr std::string_view kFindingsFlag = "--findings";
 
 /// A file with unpublished text.
@@ -47,16 +47,17 @@ std::optional<SaltedText> read_same_text(const std::filesystem::path& file, cons
   return SaltedText{*std::move(bytes), std::string(salt->view())};
 }
 
-/// Saves `content` with a new salt, or finds the file in which an earlier command saved it. `kind` is "findings",
-/// "dissent" or "comment". `chosen` is the file that the user named, or empty.
+/// Saves `content` with a new salt, or finds the file in which an earlier command saved it. `chosen` is the file that
+/// the user named, or empty.
 Result<SaltedText> save_salted_text(const json::object& content, std::string_view kind, const std::string& chosen,
                                     const ReviewTextOptions& options, std::ostream& notices) {
   const std::string stem = absl::StrCat(text_at(content, "review"), ".", std::string(kind));
   const auto report = [&](const std::filesystem::path& file) {
-    notices << "The " << kind << (kind == "findings" ? " are in " : " is in ")
+    notices << "The " << kind << (kind == kFindingsKind ? " are in " : " is in ")
             << printable(std::filesystem::absolute(file).string())
             << ". The ledger gets only a digest, so keep this file and send it privately to "
-            << (kind == "findings" ? "the team, the reviewed participant and the Chair" : "the team's leader") << ".\n";
+            << (kind == kFindingsKind ? "the team, the reviewed participant and the Chair" : "the team's leader")
+            << ".\n";
   };
   for (int version = 1; version <= (chosen.empty() ? kReviewFilesMax : 1); ++version) {
     const std::filesystem::path file =
@@ -68,9 +69,7 @@ Result<SaltedText> save_salted_text(const json::object& content, std::string_vie
     }
     if (std::error_code status; std::filesystem::exists(file, status)) continue;
     SaltedText text{.bytes = {}, .salt = new_value_seed()};
-    json::object salted{{"review", content.at("review")}, {"salt", to_hex(text.salt)}};
-    salted.insert(content.begin(), content.end());
-    text.bytes = json::serialize(salted) + "\n";
+    text.bytes = review_file_bytes(content, text.salt);
     if (options.is_dry_run) return text;
     TRY(write_new_file(file, text.bytes, kSecretMode));
     report(file);
@@ -92,15 +91,10 @@ Result<v1::ReviewPublish> read_findings_file(const std::string& file, const std:
   const auto text = read_text_file(file, kReviewFileBytesMax);
   if (!text) return invalid("cannot be read: " + text.error().message);
   const auto saved = parse_object(*text, file);
-  v1::ReviewPublish findings;
-  if (!saved || !saved->contains("findings") ||
-      !message_from_json({{"id", id}, {"findings", saved->at("findings")}, {"findings_salt", text_at(*saved, "salt")}},
-                         findings) ||
-      !Digest::from_bytes(findings.findings_salt()))
-    return invalid("is not a findings file");
-  if (const std::string review = text_at(*saved, "review"); review != id)
-    return invalid("belongs to the review " + printable(review));
-  return findings;
+  auto findings = saved ? findings_in_file(*saved) : std::nullopt;
+  if (!findings) return invalid("is not a findings file");
+  if (findings->id() != id) return invalid("belongs to the review " + printable(findings->id()));
+  return *std::move(findings);
 }
 
 /// Checks the lengths and forms of an event's text now. The ledger first sees the text when it is published.
@@ -156,8 +150,8 @@ Result<v1::Event> protect_report(v1::ReviewReport report, const ReviewTextOption
   publication.set_id(report.id());
   *publication.mutable_findings() = report.findings();
   TRY(check_unpublished_text(publication));
-  const json::object content{{"review", report.id()}, {"findings", message_to_json(report).at("findings")}};
-  TRY_ASSIGN(const SaltedText saved, save_salted_text(content, "findings", options.findings_file, options, notices));
+  TRY_ASSIGN(const SaltedText saved,
+             save_salted_text(review_file_content(report), kFindingsKind, options.findings_file, options, notices));
   report.set_findings_digest(ledger::digest_of_findings(report.findings(), saved.salt));
   report.clear_findings();
   return make_event(report);
@@ -180,8 +174,8 @@ Result<v1::Event> protect_signature(v1::ReviewSign signature, const ReviewTextOp
   if (signature.dissent().empty() || is_published(review)) return make_event(signature);
   if (!signature.dissent_digest().empty())
     return fail(Reason::BAD_REQUEST, "dissent_digest", "the digest follows from the dissent. Give only one of them.");
-  TRY_ASSIGN(const SaltedText saved, save_salted_text({{"review", signature.id()}, {"dissent", signature.dissent()}},
-                                                      "dissent", "", options, notices));
+  const json::object content = review_file_content(signature.id(), kDissentKind, signature.dissent());
+  TRY_ASSIGN(const SaltedText saved, save_salted_text(content, kDissentKind, "", options, notices));
   signature.set_dissent_digest(std::string(sha256(saved.bytes).view()));
   signature.clear_dissent();
   return make_event(signature);
@@ -192,9 +186,9 @@ Result<v1::Event> protect_comment(v1::ReviewComment comment, const ReviewTextOpt
   TRY(check_unpublished_text(comment));
   TRY_ASSIGN(const auto review, proven_review(comment.id(), options));
   if (is_published(review)) return make_event(comment);
-  json::object content{{"review", comment.id()}, {"comment", comment.text()}};
+  json::object content = review_file_content(comment.id(), kCommentKind, comment.text());
   if (!comment.digest().empty()) content["document"] = to_hex(comment.digest());
-  TRY_ASSIGN(const SaltedText saved, save_salted_text(content, "comment", "", options, notices));
+  TRY_ASSIGN(const SaltedText saved, save_salted_text(content, kCommentKind, "", options, notices));
   comment.set_digest(std::string(sha256(saved.bytes).view()));
   comment.clear_text();
   return make_event(comment);

@@ -1,10 +1,6 @@
 // Keeps the text of an unpublished review off a network with confidential values, whose whole log observers read. The
-// text goes into a file with a random salt, and the event gets its digest. The files are JSON:
-//
-//   {"review": ID, "salt": HEX, "findings": [{"section", "grade", "text"}, ...]}   see ledger::digest_of_findings()
-//   {"review": ID, "salt": HEX, "dissent" or "comment": TEXT}                      its digest is the file's SHA-256
-//
-// A comment's file also has "document" if the user gave the digest of a full comment. Not thread-safe.
+// text goes into a file with a random salt, and the event gets its digest. cli/home/review_file.h has the format.
+// Not thread-safe.
 #pragma once
 
 #include <filesystem>

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/home/files.h"
+#include "cli/home/review_file.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
@@ -18,19 +19,8 @@
 namespace kimberlite::cli {
 namespace {
 
-// Each kind of text is the JSON key in its file, and part of the file's name.
-constexpr std::string_view kFindingsKind = "findings";
-constexpr std::string_view kDissentKind = "dissent";
-constexpr std::string_view kCommentKind = "comment";
-constexpr std::size_t kReviewTextBytesMax = 1024UL * 1024;
-
 std::string review_file_name(std::string_view kind, std::string_view digest) {
   return to_hex(digest).append(".").append(kind).append(".json");
-}
-
-std::string review_file_bytes(std::string_view kind, const std::string& review, const std::string& salt,
-                              const boost::json::value& text) {
-  return boost::json::serialize(boost::json::object{{"review", review}, {"salt", to_hex(salt)}, {kind, text}}) + "\n";
 }
 
 bool is_review_published(const StateReader& state, const std::string& id) {
@@ -73,8 +63,7 @@ Result<v1::Event> ReviewTexts::hide_findings(v1::ReviewReport report) {
                 "the row has both findings and their digest. Give only one of them.");
   const std::string salt = new_value_seed();
   report.set_findings_digest(ledger::digest_of_findings(report.findings(), salt));
-  TRY(save(kFindingsKind, report.findings_digest(),
-           review_file_bytes(kFindingsKind, report.id(), salt, message_to_json(report).at("findings"))));
+  TRY(save(kFindingsKind, report.findings_digest(), review_file_bytes(review_file_content(report), salt)));
   report.clear_findings();
   return make_event(report);
 }
@@ -155,7 +144,7 @@ std::vector<PartyEvent> ReviewTexts::disclosures(const v1::ReviewRecord& review)
 
 Result<std::string> ReviewTexts::save_text(std::string_view kind, const std::string& review, const std::string& text,
                                            std::string digest) {
-  const std::string bytes = review_file_bytes(kind, review, new_value_seed(), boost::json::value(text));
+  const std::string bytes = review_file_bytes(review_file_content(review, kind, text), new_value_seed());
   if (digest.empty()) digest = sha256(bytes).view();
   const std::string earlier = load_text(kind, digest);
   if (earlier.empty()) TRY(save(kind, digest, bytes));
@@ -179,7 +168,7 @@ std::string ReviewTexts::load(std::string_view kind, std::string_view digest) co
   if (digest.size() != Digest::kSize) return {};
   const std::string name = review_file_name(kind, digest);
   const auto unsaved = unsaved_.find(name);
-  return unsaved != unsaved_.end() ? unsaved->second : read_file(folder_ / name, kReviewTextBytesMax).value_or("");
+  return unsaved != unsaved_.end() ? unsaved->second : read_file(folder_ / name, kReviewFileBytesMax).value_or("");
 }
 
 std::string ReviewTexts::load_text(std::string_view kind, std::string_view digest) const {
@@ -189,12 +178,8 @@ std::string ReviewTexts::load_text(std::string_view kind, std::string_view diges
 
 std::optional<v1::ReviewPublish> ReviewTexts::load_findings(std::string_view digest) const {
   const auto file = parse_object(load(kFindingsKind, digest), "file");
-  const auto* findings = file ? file->if_contains(kFindingsKind) : nullptr;
-  v1::ReviewPublish saved;
-  if (findings == nullptr ||
-      !message_from_json({{"findings", *findings}, {"findings_salt", text_at(*file, "salt")}}, saved) ||
-      ledger::digest_of_findings(saved.findings(), saved.findings_salt()) != digest)
-    return std::nullopt;
+  auto saved = file ? findings_in_file(*file) : std::nullopt;
+  if (!saved || ledger::digest_of_findings(saved->findings(), saved->findings_salt()) != digest) return std::nullopt;
   return saved;
 }
 
