@@ -38,7 +38,10 @@ Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientC
   TRY(check_party(context, arguments.party));
   TRY_ASSIGN(const auto status,
              call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
-  TRY_ASSIGN(const auto trade, query_tables(context, tables::quarter_trade_query(arguments.party, arguments.period)));
+  tables::Query trade_query = tables::quarter_trade_query(arguments.party, arguments.period);
+  // Tables that lag behind would understate the carats in the report.
+  trade_query.wait_for = status.final_height();
+  TRY_ASSIGN(const auto trade, query_tables(context, trade_query));
   TRY_ASSIGN(ValueReader values, ValueReader::create(context.options, config, &genesis));
   values.read_as_signer(arguments.party);
   const auto for_each_certificate = [&](const auto& visit) {

@@ -176,24 +176,6 @@ std::optional<std::uint64_t> readable_height(const HttpBackend& backend, const a
   return std::min(height, table_height(backend, {.scope = access::AccessScope::kEverything, .is_local = true}));
 }
 
-/// Blocks until the tables include block `height`. Fails with UNAVAILABLE after `wait_ms`.
-Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height,
-                                   std::int64_t wait_ms) {
-  const auto latest = steady_clock::now() + std::chrono::milliseconds(wait_ms);
-  std::uint64_t found = 0;
-  for (;; std::this_thread::sleep_for(kHeightPollInterval)) {
-    const bool is_late = steady_clock::now() > latest;
-    // A rebuild of the decrypted values is worth a short wait, but must not make the query fail.
-    if (!is_late && awaits_decrypted_values(backend, reader)) continue;
-    found = readable_height(backend, reader).value_or(found);
-    if (found >= height) return {};
-    if (is_late)
-      return fail(Reason::UNAVAILABLE, "wait_for",
-                  "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
-                      std::to_string(height));
-  }
-}
-
 /// Returns the newest final block if the tables are about to include it. Returns 0 if they already do, or if they are
 /// missing or so far behind that the response will carry a warning.
 std::uint64_t block_being_written(const HttpBackend& backend, const access::Reader& reader) {
@@ -258,6 +240,23 @@ ApiResponse run_after_waiting(const HttpBackend& backend, const access::Reader& 
 }
 
 }  // namespace
+
+Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height,
+                                   std::int64_t wait_ms) {
+  const auto latest = steady_clock::now() + std::chrono::milliseconds(wait_ms);
+  std::uint64_t found = 0;
+  for (;; std::this_thread::sleep_for(kHeightPollInterval)) {
+    const bool is_late = steady_clock::now() > latest;
+    // A rebuild of the decrypted values is worth a short wait, but must not make the query fail.
+    if (!is_late && awaits_decrypted_values(backend, reader)) continue;
+    found = readable_height(backend, reader).value_or(found);
+    if (found >= height) return {};
+    if (is_late)
+      return fail(Reason::UNAVAILABLE, "wait_for",
+                  "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
+                      std::to_string(height));
+  }
+}
 
 ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request) {
   static CheckRateLimiter rate_limiter;

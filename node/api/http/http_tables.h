@@ -17,4 +17,8 @@ inline constexpr std::int64_t kTableDownloadTimeoutMs = 600'000;
 
 ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request);
 
+/// Blocks until the tables that `reader` gets include block `height`. Fails with UNAVAILABLE after `wait_ms`.
+Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height,
+                                   std::int64_t wait_ms);
+
 }  // namespace kimberlite::api

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "node/api/http/http_tables.h"
 #include "node/api/http/http_values.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/trade_draft.h"
@@ -36,6 +37,8 @@ Result<guidance::TradeDraft> draft_at_node(const HttpBackend& backend, const std
   guidance::TradeDraftRequest draft{*snapshot, ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms),
                                     backend.participant, ""};
   TRY(parse_draft_parameters(target, draft));
+  // Tables that lag behind would understate the carats in a report that the office then signs.
+  TRY(wait_for_table_height(backend, {}, snapshot->tip().height.value, kHttpWaitMs));
   {
     TRY_ASSIGN(const auto database,
                backend.table_connections->borrow(backend.tables(), {}, {.scope = access::AccessScope::kEverything}));

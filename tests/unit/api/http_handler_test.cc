@@ -332,6 +332,16 @@ TEST_F(HttpHandlerTest, TheWaitHeaderWaitsForTheNewestFinalBlockButNeverFails) {
   EXPECT_THAT(waits.get(), at(newest));
 }
 
+TEST_F(HttpHandlerTest, ATradeDraftNeverReadsTablesThatLagBehind) {
+  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  ASSERT_TRUE(
+      tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
+                  "INSERT INTO tables VALUES (1, '2007-01-31T00:00:00Z')"));
+  const ApiResponse response = get("/v1/trade-draft?period=2007Q1");
+  EXPECT_EQ(response.status, 503U);
+  EXPECT_THAT(response.body, HasSubstr("the query tables are at block 1 "));
+}
+
 TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
   auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
   ASSERT_TRUE(
