@@ -2,12 +2,15 @@
 
 #include <absl/strings/str_join.h>
 
+#include <cstdint>
 #include <string>
 #include <utility>
 
 #include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/reports.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/certificate_ids.h"
+#include "node/guidance/encryption.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
 #include "node/ledger/certificate/duplicates.h"
@@ -17,6 +20,7 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/recording/events.h"
+#include "node/ledger/values/totals.h"
 #include "proto/event.h"
 #include "proto/forms.h"
 
@@ -98,6 +102,23 @@ void warn_before_amendment(ledger::Context& context, const v1::CertificateAmendR
   warn_of_hold(context, context.transaction.find<v1::CertificateRecord>(event.number()).value(), warnings);
 }
 
+/// Only a drafted report holds back a total that could reveal a price, and its dollars always equal a proven total.
+void warn_before_report(const StateReader& state, const v1::StatsTrade& report, const std::string& party,
+                        std::vector<EventWarning>& warnings) {
+  const auto is_unproven = [&](v1::TradeFlow flow, std::int64_t cents) {
+    if (cents == 0) return false;
+    const auto proven =
+        ledger::Transaction(state).find<v1::ProvenTotalRecord>(ledger::total_id(party, flow, report.period()));
+    return !proven || proven->value_cents() != cents;
+  };
+  if (has_confidential_values(state) && (is_unproven(v1::TRADE_FLOW_EXPORT, report.exports().value_cents()) ||
+                                         is_unproven(v1::TRADE_FLOW_IMPORT, report.imports().value_cents())))
+    warnings.push_back({"unproven",
+                        {},
+                        "All members and observers will permanently see these US dollars, which can reveal a single "
+                        "price if there are few certificates. `kimberlite stats publish` holds back such totals."});
+}
+
 v1::KeyRecord importing_office(const std::string& party, const std::string& office) {
   v1::KeyRecord key;
   key.set_party(party);
@@ -115,6 +136,8 @@ void add_trade_warnings(const StateReader& state, const v1::Event& event, const 
   for (const auto& [number, ids] : resolved.ambiguous)
     warnings.push_back(
         {"ambiguous", {{"number", number}, {"ids", absl::StrJoin(ids, ", ")}}, ambiguous_number_message(number, ids)});
+
+  if (v1::StatsTrade report; event.other().UnpackTo(&report)) warn_before_report(state, report, signer.party, warnings);
 
   v1::CertificateRecordPrinted record;
   v1::CertificateAmendRecord amendment;

@@ -1,5 +1,5 @@
-// The warnings of warnings.h that depend on the signer: bans, unknown origins and recorded certificates. Thread-safe if
-// the state reader is.
+// The warnings of warnings.h that depend on the signer: bans, unknown origins, recorded certificates and unproven
+// totals. Thread-safe if the state reader is.
 #pragma once
 
 #include <vector>

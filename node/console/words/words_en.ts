@@ -394,6 +394,8 @@ export const english = {
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_unopened:
       'The declared value cannot be decrypted, so this receipt states a new value. Check it against the printed certificate.',
+  doubt_unproven:
+      'All members and observers will permanently see these US dollars, which can reveal a single price if there are few certificates.',
   doubt_held: 'The goods will be held. Cause: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
   draft_save: 'Let a colleague sign',
