@@ -1,8 +1,10 @@
 // Tests the rules for encrypted values and viewing keys, and how clients encrypt and reveal prices.
 #include <gtest/gtest.h>
 
+#include <cstdint>
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
@@ -189,6 +191,21 @@ TEST(EncryptedValues, OnlyTheImporterOpensARecordedCertificate) {
   for (const v1::CertificateRecord record = world.state().certificate("AO-0000001-EC");
        const auto* value : values_of(record))
     EXPECT_EQ(value->exporter_box(), "");
+}
+
+TEST(EncryptedValues, AfterAMergerNewValuesGoToTheSuccessor) {
+  World world = confidential_world();
+  export_for(world, kNumber, "IN", 500);
+  const v1::Event merger = event_from({{"action", "participant.merge"}, {"code", "IN"}, {"into", "AE"}});
+  for (const char* party : {"IN", "AE", "EC"}) accept(world, root(party), merger);
+  accept(world, office_key("AE"), confirm_for(kNumber, "AE", 450));
+  const auto declared_and_received = [&](const std::string& party) {
+    const v1::CertificateRecord seen = seen_by(world, party, kNumber);
+    return std::pair<std::int64_t, std::int64_t>(seen.value_cents(), seen.received_value_cents());
+  };
+  EXPECT_EQ(declared_and_received("BW"), std::pair(500L, 450L));
+  EXPECT_EQ(declared_and_received("IN"), std::pair(500L, 0L));
+  EXPECT_EQ(declared_and_received("AE"), std::pair(0L, 450L)) << "it needs the earlier keys of IN";
 }
 
 TEST(ViewingKeys, ThePreviousKeyCountsForSevenDays) {
