@@ -56,17 +56,18 @@ target_link_libraries(kimberlite_runtime
          spdlog::spdlog tomlplusplus::tomlplusplus prometheus-cpp::core
   PRIVATE kimberlite_warnings)
 
-# Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers and a
-# style sheet.
+# Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers and two
+# style sheets.
 find_program(ESBUILD esbuild REQUIRED)
-file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/*.css console/*.cmake)
+file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/words/en/*.ts console/styles/*.css
+     console/*.cmake)
 # Each file in console/pages is a page, and the file name is the page's URL path.
 file(GLOB pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console/pages" CONFIGURE_DEPENDS console/pages/*.ts)
 string(REPLACE ";" "," pages "${pages}")
 file(GLOB languages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console" CONFIGURE_DEPENDS
      console/words/??.json console/words/schema/*.json console/words/reasons/*.json)
 set(console_folder "${CMAKE_BINARY_DIR}/console")
-set(console_files "/console.css=${console_folder}/page.css")
+set(console_files "/base.css=${console_folder}/base.css,/console.css=${console_folder}/console.css")
 foreach(script IN ITEMS console public worker keeper)
   string(APPEND console_files ",/${script}.js=${console_folder}/${script}.js")
 endforeach()
@@ -77,7 +78,7 @@ endforeach()
 add_custom_command(
   OUTPUT "${console_folder}/console.cc"
   COMMAND "${ESBUILD}" --bundle --minify --target=es2021 --log-level=warning "--outdir=${console_folder}"
-          console.ts public.ts worker.ts keeper.ts page.css
+          "--entry-names=[name]" console.ts public.ts worker.ts keeper.ts styles/base.css styles/console.css
   COMMAND "${CMAKE_COMMAND}" "-DOUT=${console_folder}/console.cc"
           "-DFILES=${console_files}" "-DPAGES=${pages}" -P embed.cmake
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/console"

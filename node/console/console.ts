@@ -1,5 +1,6 @@
 // Entry point of the full web console: routes each URL to its page, and redraws live pages when the ledger changes. The
 // public page has a smaller entry point, public.ts.
+import {Ledger, openLedger, Refusal} from './api/ledger';
 import {showCertificate} from './pages/certificate';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
@@ -15,23 +16,25 @@ import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
 import {showTable} from './pages/table';
 import {dutyCounts, showToday} from './pages/today';
-import {append, h, replace} from './parts/dom';
 import {showFront} from './parts/front_page';
-import {addHeader, beginPage, showDutyCount} from './parts/header';
-import {Ledger, openLedger, Refusal} from './parts/ledger';
+import {addHeader, beginPage} from './parts/header';
 import {followLog, pause} from './parts/log_stream';
-import {followLinks, navigationSignal, redraw, startRouter} from './parts/router';
+import {navigationOf, showPendingCount} from './parts/navigation';
 import {cleanUpSavedInput} from './parts/saved_input';
 import {searchBox} from './parts/search';
 import {signInControls} from './parts/sign_in';
+import {append, h, replace} from './ui/dom';
+import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
+import {clearNotice} from './ui/step';
 import {loadRemedies, TextKey, translate, useEnglish} from './words/words';
 import {english} from './words/words_en';
 
 type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void>;
 
 /// The pages, by the first segment of the URL path. A `live` page is redrawn when the ledger changes. A page without a
-/// `title` uses the rest of its path, such as a certificate number, as its heading.
-const pages: Record<string, {show: Page, title?: TextKey, live?: boolean, needsKey?: boolean}> = {
+/// `title` uses the rest of its path, such as a certificate number, as its heading. `under` names the link in the
+/// navigation that leads to the page.
+const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_today', live: true},
   new: {show: showNew, title: 'nav_new', needsKey: true},
@@ -41,7 +44,7 @@ const pages: Record<string, {show: Page, title?: TextKey, live?: boolean, needsK
   scheme: {show: showScheme, title: 'nav_scheme', live: true},
   figures: {show: showFigures, title: 'nav_figures'},
   node: {show: showNode, title: 'nav_node'},
-  certificate: {show: showCertificate, live: true},
+  certificate: {show: showCertificate, under: 'certificates', live: true},
   participant: {show: showParticipant},
   paper: {show: showPaper},
   several: {show: showSeveral, needsKey: true},
@@ -62,7 +65,7 @@ function pageOf(path: string): {here: string, subject: string} {
 async function showDuties(ledger: Ledger): Promise<void> {
   if (!ledger.key) return;
   const {sums} = await dutyCounts(ledger);
-  showDutyCount(sums.reduce((all, row) => all + Number(row['rows']), 0));
+  showPendingCount(sums.reduce((all, row) => all + Number(row['rows']), 0));
 }
 
 async function start(): Promise<void> {
@@ -77,7 +80,8 @@ async function start(): Promise<void> {
     ledger.setKey(key);
     // if this fails, errors show only the node's own message, without advice on a fix
     if (key) void loadRemedies().catch(() => undefined);
-    addHeader(ledger, page, here, place, searchBox(ledger));
+    const search = key && key.kind !== 'trader' ? searchBox(ledger) : null;
+    addHeader(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account: place, search});
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
     if (chosen?.needsKey && !ledger.key)
       return replace(page, title, h('p', {}, translate('key_wanted')), h('p', {}, translate('key_help')));
@@ -87,21 +91,22 @@ async function start(): Promise<void> {
     };
     await draw();
     if (!chosen?.live) return;
-    // Skip the redraw while a form, preview or spreadsheet is open, so that the user's input is not lost.
-    const again = async () => page.querySelector('form,.preview,.drop .work:not(:empty)') ? undefined : draw();
+    // Skip the redraw while a step, form, menu or spreadsheet is open, so that the user's input is not lost.
+    const again = async () =>
+        page.querySelector('.step,form:not([role=search]),.menu[open],.drop .work:not(:empty)') ? undefined : draw();
     // Traders and anonymous users of a members-only network never expect to read the log, so they get no notice.
     const ended = (wasFollowing: boolean) => {
       if (wasFollowing)
-        page.prepend(h('p', {class: 'doubt', role: 'status'}, translate('news_ended')));
+        page.prepend(h('p', {class: 'warning', role: 'status'}, translate('news_ended')));
       else if (ledger.key?.kind === 'observer')
-        append(page, h('p', {class: 'help'}, translate('observer_no_log')));
+        append(page, h('p', {class: 'soft'}, translate('observer_no_log')));
     };
     await followLog(ledger, subject, signal, again, ended);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     const forbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
     const problem =
-        h('p', {class: forbidden ? 'doubt' : 'fault', role: 'alert'}, forbidden ? why : translate('failed', {why}));
+        h('p', {class: forbidden ? 'warning' : 'error', role: 'alert'}, forbidden ? why : translate('failed', {why}));
     if (page.querySelector('h1'))
       append(page, problem);
     else
@@ -117,7 +122,7 @@ async function start(): Promise<void> {
 function showUnhandled(event: PromiseRejectionEvent): void {
   if (!(event.reason instanceof Refusal)) return;
   event.preventDefault();
-  const problem = h('p', {id: 'request-failed', class: 'fault', role: 'alert'}, event.reason.message);
+  const problem = h('p', {id: 'request-failed', class: 'error', role: 'alert'}, event.reason.message);
   document.getElementById(problem.id)?.remove();
   document.querySelector('main')?.prepend(problem);
   problem.scrollIntoView({block: 'nearest'});
@@ -125,5 +130,6 @@ function showUnhandled(event: PromiseRejectionEvent): void {
 
 addEventListener('unhandledrejection', showUnhandled);
 useEnglish(english);
-followLinks(({pathname}) => pageOf(pathname).here in pages);
+addEventListener('popstate', clearNotice);
+followLinks(({pathname}) => pageOf(pathname).here in pages, clearNotice);
 startRouter(start);

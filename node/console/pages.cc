@@ -9,12 +9,13 @@
 namespace kimberlite::console {
 namespace {
 
-constexpr std::string_view kStyle = "/console.css";
+/// The style sheet that every page inlines.
+constexpr std::string_view kStyle = "/base.css";
 /// Worker scripts. Their URLs must stay the same across releases.
 constexpr std::string_view kWorkers[] = {"/worker.js", "/keeper.js"};
 
 constexpr std::string_view kIcon =
-    "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 16 16\"><path fill=\"#0b5c7a\" d=\"M4 2h8l4 4-8 "
+    "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 16 16\"><path fill=\"#0b5c8a\" d=\"M4 2h8l4 4-8 "
     "9-8-9z\"/></svg>\n";
 
 const File* file_at(std::string_view path) {
@@ -37,19 +38,20 @@ std::string_view type_of(std::string_view path) {
 /// sheet.
 const std::string& policy() {
   static const std::string kPolicy =
-      "default-src 'none'; script-src 'self'; style-src 'sha256-" + to_base64(sha256(file_at(kStyle)->content).view()) +
+      "default-src 'none'; script-src 'self'; style-src 'self' 'sha256-" +
+      to_base64(sha256(file_at(kStyle)->content).view()) +
       "'; connect-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
   return kPolicy;
 }
 
-/// Returns the HTML up to the opening <noscript> tag. The style sheet is inlined, so that a page loads in two requests.
-std::string head_of(std::string_view script, std::string_view more = {}) {
+/// Returns the HTML up to the opening <noscript> tag. The base styles are inlined, so that the public page loads in two
+/// requests.
+std::string head_of(std::string_view script, std::string_view more) {
   return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
          "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>Kimberlite</title>\n"
          "<script src=\"" +
-         versioned(script) + "\" defer></script>\n" + std::string(more) +
-         "<link rel=\"icon\" href=\"/console.svg\">\n<style>" + std::string(file_at(kStyle)->content) +
-         "</style>\n</head>\n<body>\n<noscript>";
+         versioned(script) + "\" defer></script>\n<link rel=\"icon\" href=\"/console.svg\">\n<style>" +
+         std::string(file_at(kStyle)->content) + "</style>\n" + std::string(more) + "\n</head>\n<body>\n<noscript>";
 }
 
 }  // namespace
@@ -65,10 +67,12 @@ std::optional<Page> page_at(std::string_view path, const std::string& noscript_h
   if (path == "/console.svg") return Page{"image/svg+xml", false, std::string(kIcon)};
   const std::string_view first = path.substr(1, path.find('/', 1) - 1);
   if (path != "/" && std::ranges::find(kPages, first) == kPages.end()) return std::nullopt;
-  // The public page loads the full console script, named in this meta tag, if the user is signed in.
+  // The public page loads the full console script and its styles, named in this meta tag, if the user is signed in.
   static const std::string kPublic =
-      head_of("/public.js", "<meta name=\"offices\" content=\"" + versioned("/console.js") + "\">");
-  static const std::string kConsole = head_of("/console.js");
+      head_of("/public.js", "<meta name=\"offices\" content=\"" + versioned("/console.js") + "\" data-styles=\"" +
+                                versioned("/console.css") + "\">");
+  static const std::string kConsole =
+      head_of("/console.js", "<link rel=\"stylesheet\" href=\"" + versioned("/console.css") + "\">");
   return Page{"text/html; charset=utf-8", true,
               (path == "/" ? kPublic : kConsole) + noscript_html + "</noscript>\n</body>\n</html>\n", policy()};
 }

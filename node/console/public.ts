@@ -1,21 +1,20 @@
 // Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
 // parts/offline_cache.ts).
-import {canSign} from './keys/keys';
+import {openLedger} from './api/ledger';
 import {hasSignInMarker, servedByLocalConsole} from './keys/sign_in_marker';
-import {h} from './parts/dom';
 import {showFront} from './parts/front_page';
-import {addHeader, beginPage} from './parts/header';
-import {openLedger} from './parts/ledger';
+import {addHeader, beginPage, publicNavigation} from './parts/header';
 import {updateOfflineCache} from './parts/offline_cache';
-import {redraw, startRouter} from './parts/router';
+import {h} from './ui/dom';
+import {redraw, startRouter} from './ui/router';
 import {translate} from './words/words';
 
 async function start(): Promise<void> {
   const page = await beginPage();
   const opening = openLedger();
-  const key = canSign() ? h('a', {href: '/today', class: 'button quiet'}, translate('key_open')) :
-                          h('small', {}, translate('key_insecure'));
-  await showFront(opening, page, (ledger) => addHeader(ledger, page, '', h('div', {class: 'key'}, key)));
+  const account = h('a', {href: '/signin'}, translate('sign_in'));
+  await showFront(
+      opening, page, (ledger) => addHeader(ledger, page, {navigation: publicNavigation, here: '', account}));
   // Ignore errors of the offline cache: some browsers, for example in private windows, store nothing.
   await opening.then(updateOfflineCache).catch(() => undefined);
 }
@@ -27,8 +26,10 @@ function begin(): void {
 
 // For a signed-in user or on the local console, load the full console script instead, because this small bundle cannot
 // handle keys.
-const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]')?.content;
+const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]');
 if (offices && (hasSignInMarker() || servedByLocalConsole))
-  document.head.append(h('script', {src: offices, error: begin}));
+  document.head.append(
+      h('link', {rel: 'stylesheet', href: offices.dataset['styles']}),
+      h('script', {src: offices.content, error: begin}));
 else
   begin();

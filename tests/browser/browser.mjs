@@ -5,7 +5,8 @@ import {writeFileSync} from 'node:fs';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
 /// Timeout for every wait. Only failing tests reach it, so it is generous enough for a loaded machine.
-const timeoutMs = 60_000;
+/// Lower it while you develop a test.
+const timeoutMs = Number(process.env.BROWSER_TIMEOUT_MS ?? 60_000);
 
 /// Resolves to the port on which chromedriver listens.
 function portOf(driver) {
@@ -179,8 +180,12 @@ export class Browser {
       throw new Error(`${error.message}\n${await this.text()}`);
     });
   }
+  /// Saves a PNG file of the whole page, including the part below the window.
   async screenshot(file) {
-    writeFileSync(file, Buffer.from(await this.call('GET', `${this.session}/screenshot`), 'base64'));
+    const [width, height] = await this.run('return [innerWidth, Math.max(600, document.body.scrollHeight)]');
+    const clip = {x: 0, y: 0, width, height, scale: 1};
+    const {data} = await this.command('Page.captureScreenshot', {clip, captureBeyondViewport: true});
+    writeFileSync(file, Buffer.from(data, 'base64'));
   }
   /// Prints the page to a PDF, in A4 by default. With `shrinkToFit: false`, the page's CSS sets the paper size.
   async print(options = {page: {width: 21, height: 29.7}}) {

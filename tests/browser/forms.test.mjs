@@ -15,7 +15,7 @@ before(async () => {
 after(async () => browser?.close());
 
 const faultOf = (name) =>
-    browser.run('return document.querySelector(`.event .fault[data-field="${arguments[0]}"]`)?.textContent', name);
+    browser.run('return document.querySelector(`.event .error[data-field="${arguments[0]}"]`)?.textContent', name);
 
 /// Types `typed` into a field, submits the form, and expects `fault` beside that field.
 async function refused(name, typed, fault) {

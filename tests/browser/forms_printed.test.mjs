@@ -175,7 +175,7 @@ test('a wrong file and a wrong number are refused with their cause, and change n
   await browser.see('number: from the left: far does not fit. Write a number from 0 to 175');
   await put('name of the officer: width', 1);
   await browser.see('name of the officer: width: 1 does not fit. Write a number from 5 to 180');
-  const {top, bottom} = await browser.run('return document.querySelector(".fault").getBoundingClientRect().toJSON()');
+  const {top, bottom} = await browser.run('return document.querySelector(".error").getBoundingClientRect().toJSON()');
   assert.ok(top >= 0 && bottom <= 1300, 'the error is visible from the last row');
   await openSetting();
   assert.deepEqual(await place('number'), before);

@@ -8,7 +8,7 @@ import {tmpdir} from 'node:os';
 import {test} from 'node:test';
 
 const {english} = await import(process.env.WORDS);
-const {publicEnglish} = await import(process.env.WORDS.replace('words_en', 'words_en_public'));
+const {publicEnglish} = await import(process.env.WORDS.replace('words_en', 'public'));
 const folder = new URL('../../node/console/words/', import.meta.url);
 /// Returns the schema's texts that the console displays, and that therefore need a translation.
 async function schemaTexts() {
@@ -153,7 +153,7 @@ test('the public bundle includes every text that it uses', () => {
   execFileSync('esbuild', ['--bundle', '--log-level=error', ...files]);
   const {inputs} = JSON.parse(readFileSync(list));
   const sources = Object.keys(inputs)
-                      .filter((file) => file.endsWith('.ts') && !file.includes('words_en'))
+                      .filter((file) => file.endsWith('.ts') && !file.includes('words/en/'))
                       .map((file) => readFileSync(file, 'utf8'));
   assert.ok(sources.length > 10);
   const asked = new Set(sources.flatMap((source) => source.match(/'\w+'/g) ?? []).map((text) => text.slice(1, -1)));

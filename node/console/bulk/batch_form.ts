@@ -1,11 +1,11 @@
 // The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
+import {Ledger, Row as Parcel} from '../api/ledger';
 import {plainAmount, typedList} from '../formats/values';
 import {certificateLink, papersLink} from '../parts/certificate_link';
 import {isConfidential} from '../parts/confidentiality';
-import {append, Child, h, replace} from '../parts/dom';
 import {fieldInput} from '../parts/form';
-import {Ledger, Row as Parcel} from '../parts/ledger';
 import {Field, Fields, hundredths, Json} from '../proof/wire';
+import {append, Child, h, replace} from '../ui/dom';
 import {actionLabel, amount, count, TextKey, translate, translateName} from '../words/words';
 
 import {dryRunRows, openRows, Row} from './register_rows';
@@ -57,11 +57,11 @@ function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
 function warnedRows(rows: Row[]): HTMLElement|null {
   const numbers = rows.filter(({warnings}) => warnings.length > 0).map(({event}) => event['number']);
   if (numbers.length === 0) return null;
-  return h('p', {class: 'doubt'}, translate('several_warned'), ' ', h('bdi', {}, numbers.join(', ')));
+  return h('p', {class: 'warning'}, translate('several_warned'), ' ', h('bdi', {}, numbers.join(', ')));
 }
 
 export class BatchForm {
-  private readonly problem = h('p', {class: 'fault', role: 'alert'});
+  private readonly problem = h('p', {class: 'error', role: 'alert'});
   private readonly preview = h('section', {'aria-live': 'polite'});
   private readonly shared: [string, ReturnType<typeof fieldInput>][];
 
@@ -83,7 +83,7 @@ export class BatchForm {
           h('td', {}, certificateLink(parcel['number']),
             h('small', {}, [who(parcel[other]), parcel[`${side}_trader`]].filter(Boolean).join(' · '))),
           isReceipt ? h('td', {}, String(parcel['seals'] ?? '')) : null,
-          h('td', {class: 'number'}, amount(parcel['weight_centicarats'])), h('td', {}, input, note));
+          h('td', {class: 'n'}, amount(parcel['weight_centicarats'])), h('td', {}, input, note));
     return h(
         'form', {
           novalidate: true,
@@ -124,7 +124,7 @@ export class BatchForm {
           ...shared
         });
       } catch (error) {
-        append(note, h('p', {class: 'fault'}, error instanceof Error ? error.message : String(error)));
+        append(note, h('p', {class: 'error'}, error instanceof Error ? error.message : String(error)));
       }
     }
     return events;
@@ -146,8 +146,8 @@ export class BatchForm {
           translate('several_sign', {count: count(open.length)}));
     replace(
         this.preview, heading, h('p', {class: 'lead'}, `${actionLabel(this.name, '')}: ${count(open.length)}`),
-        this.sumOf(open), warnedRows(open), h('p', {class: 'help'}, translate('preview_text')),
-        h('p', {class: 'buttons'}, sign));
+        this.sumOf(open), warnedRows(open), h('p', {class: 'soft'}, translate('preview_text')),
+        h('p', {class: 'row'}, sign));
     heading.focus();
   }
 
@@ -156,8 +156,8 @@ export class BatchForm {
     const found = new Map(rows.map((row) => [row.event['number'], row]));
     for (const {parcel, usd, note} of this.lines) {
       const row = found.get(String(parcel['number']));
-      const notes: Child = row?.fault ? h('p', {class: 'fault'}, row.fault) :
-                                        row?.warnings.map((warning) => h('p', {class: 'doubt'}, warning));
+      const notes: Child = row?.fault ? h('p', {class: 'error'}, row.fault) :
+                                        row?.warnings.map((warning) => h('p', {class: 'warning'}, warning));
       const isAnother = this.kind.field === 'carats' && row !== undefined && !row.fault &&
           Number(hundredths(String(row.event['carats']))) !== parcel['weight_centicarats'];
       const isUnknown = this.kind.field === 'carats' && row !== undefined && isConfidential(this.ledger) &&

@@ -1,10 +1,10 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
+import {Ledger} from '../api/ledger';
 import {afterPriceWarning} from '../parts/confidentiality';
-import {append, h, replace} from '../parts/dom';
-import {Ledger} from '../parts/ledger';
 import {saveFile} from '../parts/save_file';
 import {EventKind} from '../proof/wire';
+import {append, h, replace} from '../ui/dom';
 import {actionLabel, amount, count, TextKey, translate, translateMessage} from '../words/words';
 
 import {answered, storedLayouts, storeLayout} from './register_corrections';
@@ -16,7 +16,7 @@ import {signRows} from './register_signing';
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
 
 function faultOf(error: unknown): HTMLElement {
-  return h('p', {class: 'fault', role: 'alert'}, error instanceof Error ? error.message : String(error));
+  return h('p', {class: 'error', role: 'alert'}, error instanceof Error ? error.message : String(error));
 }
 
 /// Shows a progress bar, and returns a function that updates it. The parameter `of` is the total; if it is omitted, the
@@ -146,13 +146,13 @@ class RegisterImport {
     };
     replace(
         this.rows, table?.event && !isReport ? totalsOf(table) : null,
-        notices.map((notice) => h('p', {class: 'help'}, notice)), table ? [notImported(table), leftOut(table)] : null,
+        notices.map((notice) => h('p', {class: 'soft'}, notice)), table ? [notImported(table), leftOut(table)] : null,
         known > 0 ? h('p', {}, translate('register_known', {count: count(known)})) : null, this.faults(rows),
         rowTable(rows));
     if (open.length === 0) return;
     append(this.rows, [
       h('h3', {}, translate('preview')), isReport ? null : sumOf(this.ledger, open),
-      h('p', {class: 'help'}, translate('preview_text')), progress,
+      h('p', {class: 'soft'}, translate('preview_text')), progress,
       workButton({}, translate(isReport ? 'register_sign_reports' : 'register_sign', {count: open.length}), sign)
     ]);
   }
@@ -175,8 +175,7 @@ class RegisterImport {
     if (problems.length === 0) return null;
     const saveProblems = async () => save(await this.register.problems(this.request, problems));
     return h(
-        'p', {class: 'buttons'},
-        h('span', {class: 'fault'}, translate('register_faults', {count: count(problems.length)})),
+        'p', {class: 'row'}, h('span', {class: 'error'}, translate('register_faults', {count: count(problems.length)})),
         workButton({class: 'quiet'}, translate('register_correct'), saveProblems));
   }
 }
@@ -196,7 +195,7 @@ function notImported({joined, columns, texts}: TableReading): HTMLElement[] {
   const groups = joined.map(({line, further}) => [line, ...further].join('+'));
   const ignored = columns.filter(({field}) => field === '').map(({name}) => name);
   const line = (key: TextKey, items: string[]) =>
-      items.length > 0 ? [h('p', {class: 'help'}, translate(key), ' ', h('bdi', {}, items.join(' · ')))] : [];
+      items.length > 0 ? [h('p', {class: 'soft'}, translate(key), ' ', h('bdi', {}, items.join(' · ')))] : [];
   return [
     ...line('register_joined', groups), ...line('register_ignored_columns', ignored),
     ...line('register_ignored_texts', texts.map(({text}) => text))
@@ -219,7 +218,7 @@ function leftOut({left_out: all}: TableReading): HTMLElement|null {
 /// a page about imports sets `offersTemplate` to false.
 export function registerUpload(ledger: Ledger, offersTemplate = true): HTMLElement {
   const place = h('div', {class: 'work', 'aria-live': 'polite'});
-  const notice = h('p', {class: 'doubt', role: 'status', hidden: true});
+  const notice = h('p', {class: 'warning', role: 'status', hidden: true});
   const open = async(files: FileList|null|undefined): Promise<void> => {
     const file = files?.[0];
     if (!file) return;
@@ -255,7 +254,7 @@ export function registerUpload(ledger: Ledger, offersTemplate = true): HTMLEleme
   const isRoot = ledger.key?.kind === 'root';
   append(section, [
     h('h2', {}, translate('register_title')), h('p', {}, translate(isRoot ? 'register_text_statistics' : 'register_text')),
-    h('p', {class: 'buttons'}, input, h('label', {for: 'register', class: 'button quiet'}, translate('register_open')),
+    h('p', {class: 'row'}, input, h('label', {for: 'register', class: 'btn'}, translate('register_open')),
       isRoot || !offersTemplate ? null : workButton({class: 'quiet'}, translate('register_empty'), async () => save(await emptyRegister(ledger)))),
     notice, place
   ]);

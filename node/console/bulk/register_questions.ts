@@ -1,6 +1,6 @@
 // The controls with which the user answers the register parser's questions and corrects its column mapping.
-import {h} from '../parts/dom';
 import {Field, Fields} from '../proof/wire';
+import {h} from '../ui/dom';
 import {translate, translateMessage, translateName} from '../words/words';
 
 import {Answer, Question, TableReading} from './register_reading';

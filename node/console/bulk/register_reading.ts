@@ -1,5 +1,5 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
-import {Ledger, RefusalJson} from '../parts/ledger';
+import {Ledger, RefusalJson} from '../api/ledger';
 import {localConsoleHeaders} from '../parts/local_console';
 import {Fields} from '../proof/wire';
 

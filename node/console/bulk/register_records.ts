@@ -1,10 +1,10 @@
 // Handles the rows of a register of imports whose certificates exist only on paper. Such a row first records the
 // certificate, and then confirms its receipt unless the ledger has put the goods on hold.
+import {Ledger, Row as TableRow} from '../api/ledger';
 import {printedNumberOf} from '../formats/codes';
 import {forEachConcurrently} from '../parts/batches';
 import {isConfidential} from '../parts/confidentiality';
 import {wasUnconnected} from '../parts/connection';
-import {Ledger, Row as TableRow} from '../parts/ledger';
 import {fetchSeeds, revealRecord} from '../parts/openings';
 import {Fields} from '../proof/wire';
 import {translate} from '../words/words';

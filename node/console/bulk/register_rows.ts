@@ -1,14 +1,14 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
 // review.
+import {Ledger, Refusal, refusalMessage} from '../api/ledger';
 import {batches, forEachConcurrently} from '../parts/batches';
 import {certificateLink, papersLink} from '../parts/certificate_link';
 import {complete, Completed} from '../parts/completion';
 import {isConfidential} from '../parts/confidentiality';
-import {append, h} from '../parts/dom';
 import {EncryptionCheck} from '../parts/encryption';
-import {Ledger, Refusal, refusalMessage} from '../parts/ledger';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths} from '../proof/wire';
+import {append, h} from '../ui/dom';
 import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
 
 import {isStatistics, Line} from './register_reading';
@@ -151,8 +151,7 @@ function cellsOf(row: Row): HTMLElement[] {
   const price = isAmount(carats) && isAmount(usd) && Number(carats) > 0 ? String(Number(usd) / Number(carats)) : '';
   return [
     h('td', {class: 'whole'}, number), h('td', {}, partner),
-    ...[carats, usd, price].map(
-        (text) => h('td', {class: 'number'}, isAmount(text) ? amount(Number(text) * 100) : text)),
+    ...[carats, usd, price].map((text) => h('td', {class: 'n'}, isAmount(text) ? amount(Number(text) * 100) : text)),
     ...days.map((text) => h('td', {class: 'whole'}, /^\d{4}-\d\d-\d\d$/.test(text) ? day(text) : text))
   ];
 }
@@ -167,7 +166,7 @@ function reportCells({event}: Row): HTMLElement[] {
       figures(flow) ? amount(Number(hundredths(String(figures(flow)?.[name] ?? '0')))) : '';
   return [
     h('td', {class: 'whole'}, String(event['period'] ?? '')),
-    ...reportFlows.flatMap((flow) => ['carats', 'usd'].map((name) => h('td', {class: 'number'}, shown(flow, name))))
+    ...reportFlows.flatMap((flow) => ['carats', 'usd'].map((name) => h('td', {class: 'n'}, shown(flow, name))))
   ];
 }
 
@@ -189,11 +188,11 @@ function headingsOf(first: Row|undefined): [string, boolean][] {
 
 function rowOf(row: Row): HTMLElement[] {
   const {fault, warnings, onLedger, line} = row;
-  const notes = fault ? [h('p', {class: 'fault'}, translate('register_line', {line}), ' ', h('bdi', {}, fault))] :
-      onLedger        ? [h('p', {class: 'help'}, translate('register_on_ledger'))] :
+  const notes = fault ? [h('p', {class: 'error'}, translate('register_line', {line}), ' ', h('bdi', {}, fault))] :
+      onLedger        ? [h('p', {class: 'soft'}, translate('register_on_ledger'))] :
                         [
-                   ...row.record ? [h('p', {class: 'help'}, translate('register_records'))] : [],
-                   ...warnings.map((warning) => h('p', {class: 'doubt'}, warning))
+                   ...row.record ? [h('p', {class: 'soft'}, translate('register_records'))] : [],
+                   ...warnings.map((warning) => h('p', {class: 'warning'}, warning))
                  ];
   const cells = isStatistics(row.event['action']) ? reportCells(row) : cellsOf(row);
   const note = notes.length > 0 ? [h('tr', {class: 'note'}, h('td', {colspan: cells.length}, notes))] : [];
@@ -208,7 +207,6 @@ export function rowTable(rows: Row[]): HTMLElement {
   const all =
       h('button', {
         type: 'button',
-        class: 'quiet',
         click: () => {
           append(body, sorted.slice(shownMax).map(rowOf));
           all.remove();
@@ -217,7 +215,7 @@ export function rowTable(rows: Row[]): HTMLElement {
         translate('register_all', {count: count(rows.length)}));
   return h(
       'div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('register_title')},
-      h('table', {class: 'wide'},
+      h('table', {},
         h('thead', {},
           h('tr', {}, names.map(([name, isNumber]) => h('th', {scope: 'col', class: isNumber ? 'number' : ''}, name)))),
         body),

@@ -1,8 +1,8 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
+import {Ledger, refusalMessage} from '../api/ledger';
 import {batches, forEachConcurrently} from '../parts/batches';
 import {signWithoutPrices} from '../parts/encryption';
-import {Ledger, refusalMessage} from '../parts/ledger';
 
 import {bytesOf, dryRunRows, openRows, Row} from './register_rows';
 

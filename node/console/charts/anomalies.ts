@@ -1,8 +1,8 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
+import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../parts/certificate_link';
-import {Child, h, link, replace} from '../parts/dom';
-import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
+import {Child, h, link, replace} from '../ui/dom';
 import {count, periodName, translate, translateMessage, translateName} from '../words/words';
 
 const levels = ['urgent', 'ask', 'watch'];
@@ -163,7 +163,7 @@ export async function showAnomalies(
   const found: Anomaly[] = [];
   const partly: string[] = [];
   const list = h('ul', {class: 'odd'});
-  const status = h('p', {class: 'help', role: 'status'}, translate('loading'));
+  const status = h('p', {class: 'soft', role: 'status'}, translate('loading'));
   replace(place, list, status);
   for (const indicator of await ledger.query('indicators')) {
     if (indicator['not_here']) continue;

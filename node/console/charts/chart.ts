@@ -1,5 +1,5 @@
 // Bar charts. Each chart is an HTML table that shows the number next to its bar.
-import {Child, h, svg} from '../parts/dom';
+import {Child, h, svg} from '../ui/dom';
 import {count} from '../words/words';
 
 /// A bar's label and value.
@@ -11,8 +11,7 @@ export function bars(of: string, unit: string, figures: Figure[]): HTMLElement {
   const highest = Math.max(1, ...figures.map(([, value]) => value));
   return h(
       'table', {class: 'wide bars'},
-      h('thead', {},
-        h('tr', {}, h('th', {scope: 'col'}, of), h('th', {scope: 'col', colspan: 2, class: 'number'}, unit))),
+      h('thead', {}, h('tr', {}, h('th', {scope: 'col'}, of), h('th', {scope: 'col', colspan: 2, class: 'n'}, unit))),
       h('tbody', {},
         figures.map(
             ([name, value]) =>
@@ -20,5 +19,5 @@ export function bars(of: string, unit: string, figures: Figure[]): HTMLElement {
                   h('td', {},
                     svg('svg', {'aria-hidden': 'true'},
                         svg('rect', {width: `${Math.max(0, value) / highest * 100}%`, height: '100%'}))),
-                  h('td', {class: 'number'}, count(Math.round(value)))))));
+                  h('td', {class: 'n'}, count(Math.round(value)))))));
 }

@@ -1,10 +1,10 @@
 // Renders where a certificate's goods came from and went to: the chain of custody, the shares of each origin, and the
 // production notes back to the mining licence.
+import {Ledger, Refusal, Row} from '../api/ledger';
 import {certificateLink} from '../parts/certificate_link';
-import {Child, h, link} from '../parts/dom';
-import {Ledger, Refusal, Row} from '../parts/ledger';
 import {originNames, originsIn, territoryName} from '../parts/origins';
 import {isOneSided} from '../parts/vouching';
+import {Child, h, link} from '../ui/dom';
 import {amount, day, percent, TextKey, translate, translateName} from '../words/words';
 
 /// The rows of the tables `trace`, `shares` and `mining_trace` for one certificate.
@@ -64,12 +64,12 @@ function chain(steps: Row[]): HTMLElement|null {
 function shareTable(title: TextKey, rows: Row[], nameOf: (row: Row) => string): HTMLElement|null {
   if (rows.length === 0) return null;
   const line = (row: Row) =>
-      h('tr', {}, h('td', {}, nameOf(row)), h('td', {class: 'number'}, amount(row['centicarats'])),
-        h('td', {class: 'number'}, percent(row['basis_points'])));
+      h('tr', {}, h('td', {}, nameOf(row)), h('td', {class: 'n'}, amount(row['centicarats'])),
+        h('td', {class: 'n'}, percent(row['basis_points'])));
   return h(
       'table', {class: 'wide'},
       h('tr', {}, h('th', {scope: 'col'}, translate(title)),
-        [translate('carats'), translate('shares_share')].map((name) => h('th', {scope: 'col', class: 'number'}, name))),
+        [translate('carats'), translate('shares_share')].map((name) => h('th', {scope: 'col', class: 'n'}, name))),
       rows.map(line));
 }
 
@@ -85,7 +85,7 @@ function shareTables({steps, shares}: Custody, known: Map<string, string>): HTML
   const zone = ({name}: Row) => name === 'unknown' ? translate('name_not_known') : String(name);
   return h(
       'section', {id: 'shares'}, h('h2', {}, translate('shares_title')),
-      h('p', {class: 'help'}, translate('shares_method')),
+      h('p', {class: 'soft'}, translate('shares_method')),
       h('div', {class: 'columns shares'}, shareTable('name_origin', ofKind('origin'), origin),
         shareTable('name_vouched_by', ofKind('voucher'), ({name}) => translateName(String(name))),
         shareTable('mining_zone', hasZones ? ofKind('zone') : [], zone)));
@@ -118,7 +118,7 @@ function miningList(rows: Row[]): HTMLElement|null {
   if (rows.length === 0) return null;
   return h(
       'section', {id: 'mining'}, h('h2', {}, translate('mining_title')),
-      h('p', {class: 'help'}, translate('mining_text')), h('ul', {class: 'duties'}, rows.map(miningLine)));
+      h('p', {class: 'soft'}, translate('mining_text')), h('ul', {class: 'duties'}, rows.map(miningLine)));
 }
 
 /// Renders the sections that have any content. `known` maps participant codes to names.

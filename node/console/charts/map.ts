@@ -1,5 +1,5 @@
 // Draws trade flows between participants on a world map.
-import {h, svg} from '../parts/dom';
+import {h, svg} from '../ui/dom';
 import {count} from '../words/words';
 
 import {land} from './land';

@@ -1,13 +1,13 @@
 // The parts of a certificate's page that concern its confidential values.
+import {Ledger, Row} from '../api/ledger';
 import {Actions} from '../parts/actions';
 import {isConfidential} from '../parts/confidentiality';
-import {Child, h} from '../parts/dom';
-import {Ledger, Row} from '../parts/ledger';
 import {isLocalConsole} from '../parts/local_console';
 import {fetchSeeds, revealRecord} from '../parts/openings';
 import {prove} from '../parts/proofs';
 import {confidentialText} from '../parts/vouching';
 import {hundredths} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {amount, translate} from '../words/words';
 
 /// Returns the row with the dollars that the local console can decrypt. The row lacks them if the local console has
@@ -60,7 +60,8 @@ export class CertificateValues {
     const hasBox = this.values.some((row) => row['role'] === 'declared' && row[`${side}_serial`]);
     if (!hasBox || !this.hiddenText('declared')) return null;
     return h(
-        'p', {class: 'doubt'}, translate(key?.party === status.participant ? 'value_key_missing' : 'value_elsewhere'));
+        'p', {class: 'warning'},
+        translate(key?.party === status.participant ? 'value_key_missing' : 'value_elsewhere'));
   }
 
   /// Shows the declared value in the form of an acknowledgement, which cannot state a value of its own.

@@ -1,14 +1,14 @@
 // The quarterly trade report on a network with confidential values. The participant's own node drafts the report and
 // the proofs of its totals (/v1/trade-draft), and the officer signs them in one envelope.
+import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../parts/check';
-import {append, Child, h, replace} from '../parts/dom';
 import {eventTable} from '../parts/event_table';
 import {showPreview, startEvent} from '../parts/event_workflow';
 import {eventForm} from '../parts/form';
-import {Ledger, Refusal} from '../parts/ledger';
 import {Status, statusBadge, statusLegend} from '../parts/table_cells';
 import {isUnset, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, hundredths} from '../proof/wire';
+import {append, Child, h, replace} from '../ui/dom';
 import {actionLabel, amount, periodName, translate, translateName} from '../words/words';
 
 interface Flow {
@@ -30,12 +30,12 @@ function flowTable(flows: Flow[]): HTMLElement {
   const row = ({flow, status, from_period: first, period, usd, reason}: Flow) =>
       h('tr', {}, h('th', {scope: 'row'}, translateName(`${flow}s`)),
         h('td', {}, [...new Set([first, period])].flatMap((one) => one ? periodName(one) : []).join(' … ')),
-        h('td', {class: 'number'}, usd && status !== 'held_back' ? amount(Number(hundredths(usd))) : '–'),
-        h('td', {}, statusBadge(status), reason ? h('div', {class: 'help'}, h('bdi', {}, reason)) : null));
+        h('td', {class: 'n'}, usd && status !== 'held_back' ? amount(Number(hundredths(usd))) : '–'),
+        h('td', {}, statusBadge(status), reason ? h('div', {class: 'soft'}, h('bdi', {}, reason)) : null));
   return h(
       'table', {class: 'wide'},
       h('tr', {}, h('td'), h('th', {scope: 'col'}, translateName('period')),
-        h('th', {scope: 'col', class: 'number'}, translate('usd')), h('th', {scope: 'col'}, translate('trade_status'))),
+        h('th', {scope: 'col', class: 'n'}, translate('usd')), h('th', {scope: 'col'}, translate('trade_status'))),
       flows.map(row));
 }
 
@@ -51,13 +51,13 @@ function withoutZeros(report: Fields): Fields {
 
 /// Renders the control that overrules the holding back. The callback `disclose` drafts the report again.
 function overrule(disclose: () => Promise<void>): HTMLElement {
-  const problem = h('p', {class: 'fault', role: 'alert'});
+  const problem = h('p', {class: 'error', role: 'alert'});
   const click = () => void disclose().catch((error: Error) => replace(problem, error.message));
-  const button = h('button', {type: 'button', class: 'quiet', disabled: true, click}, translate('trade_disclose'));
+  const button = h('button', {type: 'button', disabled: true, click}, translate('trade_disclose'));
   const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
   return h(
       'details', {class: 'noprint'}, h('summary', {}, translate('trade_overrule')),
-      h('p', {class: 'doubt'}, translate('trade_disclose_warning')),
+      h('p', {class: 'warning'}, translate('trade_disclose_warning')),
       h('p', {}, h('label', {}, box, ' ', translate('trade_disclose_agree'))), h('p', {}, button), problem);
 }
 
@@ -99,8 +99,7 @@ export async function startTradeReport(
   const form = eventForm(ledger, schema, kind, presets, (filled) => preview(filled.read(), false));
   const byHand = () => void startEvent(
       ledger, place, kind.name, {values: {...values, ...form.typed()}, info: translate('trade_typed')}, done);
-  append(
-      form.element, h('p', {}, h('button', {type: 'button', class: 'quiet', click: byHand}, translate('trade_type'))));
+  append(form.element, h('p', {}, h('button', {type: 'button', click: byHand}, translate('trade_type'))));
   replace(place, title, form.element);
   place.querySelector<HTMLElement>('input')?.focus();
   place.scrollIntoView({block: 'nearest'});

@@ -1,21 +1,21 @@
 // The page of one certificate: its contents, its history, the origin of its goods, and the actions open to the user.
+import {Ledger, Refusal, Row} from '../api/ledger';
 import {custodySections, loadCustody} from '../charts/custody';
 import {CertificateValues, withLocalValues} from '../confidential/certificate_values';
 import {actionButtons, Actions, actionsOn, nextSteps} from '../parts/actions';
 import {idsOf} from '../parts/border_check';
-import {badge} from '../parts/certificate_link';
+import {stateTag} from '../parts/certificate_link';
 import {namesByCode, showChecked} from '../parts/check';
 import {isConfidential} from '../parts/confidentiality';
 import {isUnconnected} from '../parts/connection';
-import {Child, h, link, replace} from '../parts/dom';
-import {Ledger, Refusal, Row} from '../parts/ledger';
 import {namesOf, notesSection} from '../parts/notes';
 import {loadCertificate, originsIn, originsText, territoryName} from '../parts/origins';
 import {recordWarnings, withRecording} from '../parts/recording';
-import {redraw} from '../parts/router';
 import {saveFile} from '../parts/save_file';
 import {showVerification} from '../parts/verification';
 import {vouchingNotes} from '../parts/vouching';
+import {Child, h, link, replace} from '../ui/dom';
+import {redraw} from '../ui/router';
 import {amount, count, day, historyLabel, moment, TextKey, translate, translateName} from '../words/words';
 
 function figures(certificate: Row, values: CertificateValues): HTMLElement {
@@ -23,8 +23,8 @@ function figures(certificate: Row, values: CertificateValues): HTMLElement {
   const declared = Number(certificate['weight_centicarats']);
   const received = Number(certificate['received_centicarats']);
   const row = (name: TextKey, one: string, other: string) =>
-      h('tr', {}, h('th', {scope: 'row'}, translate(name)), h('td', {class: 'number'}, one),
-        weighed ? h('td', {class: 'number'}, other) : null);
+      h('tr', {}, h('th', {scope: 'row'}, translate(name)), h('td', {class: 'n'}, one),
+        weighed ? h('td', {class: 'n'}, other) : null);
   const {value_cents: declaredCents, received_value_cents: receivedCents} = certificate;
   const dollars = (role: 'declared'|'received', cents: Row[string]) => values.hiddenText(role) || amount(cents);
   const price = (cents: Row[string], carats: number) => cents === undefined ? '–' :
@@ -34,8 +34,8 @@ function figures(certificate: Row, values: CertificateValues): HTMLElement {
   return h(
       'section', {}, h('h2', {}, translate('goods')),
       h('table', {},
-        h('tr', {}, h('td'), h('th', {class: 'number'}, translate('declared')),
-          weighed ? h('th', {class: 'number'}, translate('received')) : null),
+        h('tr', {}, h('td'), h('th', {class: 'n'}, translate('declared')),
+          weighed ? h('th', {class: 'n'}, translate('received')) : null),
         row('carats', amount(declared), amount(received)),
         // With plaintext values, observers may not see the value of individual certificates.
         declaredCents === undefined && !values.hiddenText('declared') ?
@@ -48,7 +48,7 @@ function figures(certificate: Row, values: CertificateValues): HTMLElement {
             ],
         row('parcels', count(certificate['parcels']), count(certificate['received_parcels']))),
       weighed && less !== 0 ?
-          h('p', {class: 'doubt'}, translate(less > 0 ? 'short_by' : 'over_by', {amount: amount(Math.abs(less))})) :
+          h('p', {class: 'warning'}, translate(less > 0 ? 'short_by' : 'over_by', {amount: amount(Math.abs(less))})) :
           null);
 }
 
@@ -105,7 +105,7 @@ function importerReport(certificate: Row, earlier: Acknowledgement[]): HTMLEleme
        ` · ${translate(sealsIntact ? 'name_acknowledgement_seals_intact' : 'report_seal_short')}`];
   return h(
       'section', {id: 'importer-report'}, h('h2', {}, translate('report_title')),
-      warnings.map((warning) => warning ? h('p', {class: 'doubt'}, h('strong', {}, warning)) : null),
+      warnings.map((warning) => warning ? h('p', {class: 'warning'}, h('strong', {}, warning)) : null),
       h('p', {}, statement(current)), earlier.length === 0 ? null : [
         h('h3', {}, translate('report_earlier')), h('ul', {}, earlier.map((one) => h('li', {}, statement(one))))
       ]);
@@ -201,7 +201,7 @@ function summary(certificate: Row, values: CertificateValues, known: Map<string,
   const {number, printed_number: printed, vouched_by: voucher = 'exporter', received} = certificate;
   const hidden = values.hiddenText('declared');
   return [
-    h('h1', {}, number, ' ', badge(certificate['state'])),
+    h('h1', {}, number, ' ', stateTag(certificate['state'])),
     h('p', {class: 'lead'}, translate(certificate['value_cents'] === undefined ? 'from_to_carats' : 'from_to', {
         carats: amount(certificate['weight_centicarats']),
         exporter: who(certificate['exporter']),
@@ -273,14 +273,13 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     replace(
         page, summary(revealed, values, known), recordWarnings(certificate, checked), values.advice(ledger),
         dispute(certificate), importerReport(certificate, earlier), nextSteps(possible, known), buttons,
-        h('p', {class: 'buttons'}, paperLink(certificate), ' ',
+        h('p', {class: 'row'}, paperLink(certificate), ' ',
           lacksProofs ? null :
-                        h('button', {type: 'button', class: 'quiet', click: () => void saveProof(ledger, number)},
-                          translate('proof'))),
+                        h('button', {type: 'button', click: () => void saveProof(ledger, number)}, translate('proof'))),
         place, trust, figures(revealed, values), particulars(certificate, kinds, seals, known),
         history(steps, signers, known), custodySections(custody, known), notesSection(ledger, number));
     openConfirmation(page, certificate);
-    if (lacksProofs) return replace(trust, h('p', {class: 'doubt'}, translate('observer_no_proof')));
+    if (lacksProofs) return replace(trust, h('p', {class: 'warning'}, translate('observer_no_proof')));
     const again = async () => {
       const next = await loadCertificate(ledger, number);
       if (JSON.stringify(next) !== JSON.stringify(certificate) && !openForm()) void draw();

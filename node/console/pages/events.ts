@@ -1,14 +1,14 @@
 // The page for signing events that do not concern a certificate: motions, objections, statistics, reports and keys. The
 // schema lists the events and who may sign them.
+import {Ledger} from '../api/ledger';
 import {startTradeReport} from '../confidential/trade_report';
 import {isAccepted, isConfidential} from '../parts/confidentiality';
-import {h, replace} from '../parts/dom';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Presets} from '../parts/form';
-import {Ledger} from '../parts/ledger';
-import {navigate} from '../parts/router';
 import {readTextFile} from '../parts/text_file';
 import {EventKind, Fields, Schema} from '../proof/wire';
+import {h, replace} from '../ui/dom';
+import {navigate} from '../ui/router';
 import {actionLabel, TextKey, translate} from '../words/words';
 
 /// The page's sections, each with the prefixes of its events' names. All other events go into a final section.
@@ -103,7 +103,7 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
         void read()
             .catch(() => ({}) as Fields)
             .then((draft) => openDraft(ledger, place, draft, signed))
-            .catch((error: unknown) => replace(place, h('p', {class: 'fault', role: 'alert'}, String(error))));
+            .catch((error: unknown) => replace(place, h('p', {class: 'error', role: 'alert'}, String(error))));
     },
   });
   const signed = () => replace(place, h('p', {class: 'verdict good'}, translate('sent')));
@@ -115,10 +115,10 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, subject: str
     return startEvent(ledger, place, name, presetsOf(ledger, name, values), signed);
   };
   const line = (kind: EventKind, click = () => void begin(kind, {})) => {
-    const button = h('button', {type: 'button', class: 'quiet', click}, actionLabel(kind.name, kind.help));
+    const button = h('button', {type: 'button', click}, actionLabel(kind.name, kind.help));
     return h('li', {}, button, h('small', {}, ` ${kind.name}`));
   };
-  const draft = h('p', {}, input, h('label', {'for': 'draft', class: 'button quiet'}, translate('draft_open')));
+  const draft = h('p', {}, input, h('label', {'for': 'draft', class: 'btn'}, translate('draft_open')));
   const text = h('p', {}, translate(offered.length === 0 ? 'events_none' : 'events_text'));
   const proposals = proposed(schema, ledger);
   const toAll = proposals.length === 0 ?

@@ -1,14 +1,14 @@
 // The trade statistics page: bar charts, a map and anomalies for the selected participant and year, with links to the
 // underlying tables. The selection is kept in the URL.
+import {Ledger, Query, Row, tablePage} from '../api/ledger';
 import {showAnomalies} from '../charts/anomalies';
 import {bars, Figure} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
 import {isConfidential} from '../parts/confidentiality';
 import {hasPartialTotals} from '../parts/connection';
-import {Child, h, link, replace} from '../parts/dom';
-import {Ledger, Query, Row, tablePage} from '../parts/ledger';
-import {redraw} from '../parts/router';
 import {csvButton} from '../parts/table_view';
+import {Child, h, link, replace} from '../ui/dom';
+import {redraw} from '../ui/router';
 import {count, language, moment, participantName, periodName, translate, translateName} from '../words/words';
 
 type NameOf = (code: string) => string;
@@ -43,7 +43,7 @@ function chooser(name: string, label: string, choice: Query, options: Options): 
 /// Renders a link to a chart's underlying table, and a button that downloads it.
 function tableBelow(ledger: Ledger, conditions: Query): HTMLElement {
   return h(
-      'p', {class: 'buttons noprint'}, link(tablePage('flows', conditions), translate('figures_table')),
+      'p', {class: 'row noprint'}, link(tablePage('flows', conditions), translate('figures_table')),
       csvButton(ledger, 'flows', conditions));
 }
 
@@ -97,7 +97,7 @@ async function mapPart(ledger: Ledger, choice: Query, whose: string, width: numb
   if (flows.length === 0) return null;
   return [
     h('h2', {}, translate('figures_map')),
-    h('p', {class: 'help'}, translate('figures_map_text'),
+    h('p', {class: 'soft'}, translate('figures_map_text'),
       more ? ` ${translate('figures_map_part', {count: rows.length})}` : ''),
     flowMap(`${translate('figures_map')}: ${whose}`, flows, nameOf, width), tableBelow(ledger, conditions)
   ];
@@ -107,7 +107,7 @@ function otherTables(ledger: Ledger, choice: Query): HTMLElement {
   const {year, participant} = choice;
   const quarters: Query = year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
   return h(
-      'p', {class: 'buttons noprint'}, link(tablePage('summary', choice), translateName('summary')),
+      'p', {class: 'row noprint'}, link(tablePage('summary', choice), translateName('summary')),
       link(tablePage('goods', choice), translateName('goods')),
       isConfidential(ledger) ?
           link(tablePage('totals', choice), translate('table_totals')) :
@@ -136,19 +136,19 @@ async function drawChoice(
   const anomalies = h('div');
   replace(
       place,
-      h('p', {class: 'help'}, `${whose} · ${moment(ledger.status.ledger_time)}`, h('br'), translate('figures_text')),
+      h('p', {class: 'soft'}, `${whose} · ${moment(ledger.status.ledger_time)}`, h('br'), translate('figures_text')),
       (participant ? isPartial(participant) : partial.length > 0) ?
-          h('p', {class: 'doubt'}, translate('partial_totals')) :
+          h('p', {class: 'warning'}, translate('partial_totals')) :
           null,
       h('div', {class: 'columns'}, exported, imported), map, otherTables(ledger, choice),
       h('h2', {}, translate('odd_title')), h('p', {}, translate('odd_text')),
-      isConfidential(ledger) ? h('p', {class: 'help'}, translate('odd_confidential')) : null, anomalies,
+      isConfidential(ledger) ? h('p', {class: 'soft'}, translate('odd_confidential')) : null, anomalies,
       h('p', {}, link(tablePage('anomalies', {limit: 1000}), translate('odd_all')), ' · ',
         link(tablePage('indicators'), translateName('indicators'))));
   await showAnomalies(ledger, anomalies, choice, nameOf)
       .catch(
           (error: unknown) =>
-              replace(anomalies, h('p', {class: 'doubt'}, String(error instanceof Error ? error.message : error))));
+              replace(anomalies, h('p', {class: 'warning'}, String(error instanceof Error ? error.message : error))));
 }
 
 /// Renders the participant and year selectors. A change redraws only the charts, so that the keyboard focus is kept.
@@ -178,7 +178,7 @@ export async function showFigures(ledger: Ledger, page: HTMLElement): Promise<vo
     const code = String(row['code']);
     return [code, participantName(code, String(row['name']))];
   }));
-  const place = h('div', {}, h('p', {class: 'help'}, translate('loading')));
+  const place = h('div', {}, h('p', {class: 'soft'}, translate('loading')));
   const span = years.length > 1 ? 'year' : 'quarter';
   const draw = () => drawChoice(ledger, place, span, (code) => names.get(code) ?? code, participants);
   replace(page, h('h1', {}, translate('nav_figures')), choiceForm(names, years, draw), place);

@@ -1,10 +1,10 @@
 // The page on which an officer positions the certificate's fields on the participant's preprinted form, at real size.
 // The layout can be shared with colleagues as a file.
-import {h, replace} from '../parts/dom';
-import {Ledger, Row} from '../parts/ledger';
+import {Ledger, Row} from '../api/ledger';
 import {officerName} from '../parts/officer';
 import {LayoutEditor} from '../printing/layout_editor';
 import {dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
+import {h, replace} from '../ui/dom';
 import {translate} from '../words/words';
 
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the

@@ -1,12 +1,12 @@
 // The page on which an importing office records a printed certificate from a participant that does not use this ledger.
 // /import/AO-0000123 fills in the number and its exporter.
+import {Ledger} from '../api/ledger';
 import {registerUpload} from '../bulk/register';
 import {complete} from '../parts/completion';
-import {h, replace} from '../parts/dom';
 import {startEvent} from '../parts/event_workflow';
-import {Ledger} from '../parts/ledger';
-import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
+import {h, replace} from '../ui/dom';
+import {navigate} from '../ui/router';
 import {translate} from '../words/words';
 
 /// Opens the participant's newest record of a printed number, with the form that confirms its receipt.

@@ -1,8 +1,8 @@
 // A trader's page: parcels that are in transit, received or sent, and purchases that await the trader's signature.
-import {badge, certificateLink} from '../parts/certificate_link';
-import {h, link, replace} from '../parts/dom';
+import {Ledger, Row} from '../api/ledger';
+import {certificateLink, stateTag} from '../parts/certificate_link';
 import {startEvent} from '../parts/event_workflow';
-import {Ledger, Row} from '../parts/ledger';
+import {h, link, replace} from '../ui/dom';
 import {amount, count, day, TextKey, translate} from '../words/words';
 
 function list(title: TextKey, rows: Row[], paper: boolean): HTMLElement {
@@ -10,11 +10,11 @@ function list(title: TextKey, rows: Row[], paper: boolean): HTMLElement {
       'section', {}, h('h2', {}, translate(title), ' ', h('span', {class: 'count'}, count(rows.length))),
       rows.length === 0 ?
           h('p', {}, translate('nothing')) :
-          h('table', {class: 'wide'},
+          h('table', {},
             rows.map(
                 (row) =>
-                    h('tr', {}, h('td', {}, certificateLink(row['number'])), h('td', {}, badge(row['state'])),
-                      h('td', {class: 'number'}, `${amount(row['weight_centicarats'])} ${translate('carats')}`),
+                    h('tr', {}, h('td', {}, certificateLink(row['number'])), h('td', {}, stateTag(row['state'])),
+                      h('td', {class: 'n'}, `${amount(row['weight_centicarats'])} ${translate('carats')}`),
                       h('td', {},
                         day(row['receipt_date'] ?? row['received'] ?? row['ship_date'] ?? row['shipped'] ??
                             row['issued'])),
@@ -27,11 +27,11 @@ function purchases(ledger: Ledger, notes: Row[], place: HTMLElement, done: () =>
   const sign = (id: string) => startEvent(ledger, place, 'purchase.sign', {values: {id}, hidden: ['id']}, done);
   return h(
       'section', {}, h('h2', {}, translate('my_bought'), ' ', h('span', {class: 'count'}, count(notes.length))),
-      h('table', {class: 'wide'},
+      h('table', {},
         notes.map(
             (note) =>
                 h('tr', {}, h('td', {}, String(note['id'])),
-                  h('td', {class: 'number'}, `${amount(note['weight_centicarats'])} ${translate('carats')}`),
+                  h('td', {class: 'n'}, `${amount(note['weight_centicarats'])} ${translate('carats')}`),
                   h('td', {}, day(note['noted'])),
                   h('td', {},
                     h('button', {type: 'button', click: () => void sign(String(note['id']))},

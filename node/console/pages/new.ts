@@ -1,12 +1,12 @@
 // The page for issuing certificates: from scratch, as a copy of an earlier one, or in bulk from a register.
+import {Ledger, Row, tablePage} from '../api/ledger';
 import {registerUpload} from '../bulk/register';
 import {localizedNames} from '../parts/check';
 import {complete} from '../parts/completion';
-import {h, replace} from '../parts/dom';
 import {startEvent} from '../parts/event_workflow';
-import {Ledger, Row, tablePage} from '../parts/ledger';
-import {navigate} from '../parts/router';
 import {Fields} from '../proof/wire';
+import {h, replace} from '../ui/dom';
+import {navigate} from '../ui/router';
 import {translate} from '../words/words';
 
 /// The office's `recentMax` latest certificates are searched for templates for a new one. At most `offeredMax`
@@ -65,12 +65,10 @@ export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> 
   const offered = kindsOf(recent).map((row) => {
     const name =
         [known.get(String(row['importer'])) ?? row['importer'], row['importer_trader']].filter(Boolean).join(' · ');
-    return h(
-        'button', {type: 'button', class: 'quiet', click: () => void beginLike(row)},
-        translate('new_like', {what: name}));
+    return h('button', {type: 'button', click: () => void beginLike(row)}, translate('new_like', {what: name}));
   });
   replace(
-      page, h('h1', {}, translate('new_title')), offered.length > 0 ? h('p', {class: 'buttons'}, offered) : null, place,
+      page, h('h1', {}, translate('new_title')), offered.length > 0 ? h('p', {class: 'row'}, offered) : null, place,
       h('p', {},
         h('a', {href: tablePage('stock', {participant: key.party, order: 'since'})}, translate('stock_title'))),
       registerUpload(ledger));

@@ -1,6 +1,6 @@
 // The operator's status page: whether the network is making progress, and which nodes are offline.
-import {h, link, replace} from '../parts/dom';
-import {Ledger, openLedger} from '../parts/ledger';
+import {Ledger, openLedger} from '../api/ledger';
+import {h, link, replace} from '../ui/dom';
 import {count, TextKey, translate} from '../words/words';
 
 const everyMs = 5_000;

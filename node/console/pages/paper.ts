@@ -1,15 +1,15 @@
 // Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
 // language, with a QR code that opens the public page. An invalid certificate is watermarked.
+import {Ledger, Row} from '../api/ledger';
 import {forEachConcurrently} from '../parts/batches';
 import {isConfidential} from '../parts/confidentiality';
-import {Child, h, link, replace} from '../parts/dom';
-import {Ledger, Row} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {loadCertificate, originsIn} from '../parts/origins';
 import {loadContents} from '../printing/contents';
 import {FormLayout, loadLayout} from '../printing/form_layout';
 import {drawForm} from '../printing/preprinted_sheet';
 import {bilingual, dayOnly, dollars, figure, namesOnPaper, originsOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
+import {Child, h, link, replace} from '../ui/dom';
 import {count, TextKey, translate, translateName, translateSchemaText} from '../words/words';
 
 function field(name: TextKey, ...value: Child[]): HTMLElement {
@@ -40,8 +40,8 @@ function footOf({ledger, officer}: Sheet, stamp?: Child): Child {
 }
 
 const weightAndValue = (weight: Row[string], value: Row[string]): Child[] =>
-    [h('td', {class: 'number'}, figure(weight), ' ', translateBilingual('carats')),
-     h('td', {class: 'number'}, dollars(value, 'US$ '))];
+    [h('td', {class: 'n'}, figure(weight), ' ', translateBilingual('carats')),
+     h('td', {class: 'n'}, dollars(value, 'US$ '))];
 
 const confidentialNote = ({confidential}: Sheet) => confidential ? h('p', {}, confidential) : null;
 
@@ -59,7 +59,7 @@ function certificateSheet(sheet: Sheet): HTMLElement {
         field('paper_issued', dayOnly(certificate['issue_date'])),
         field('paper_expiry', dayOnly(certificate['expiry_date'])),
         field('paper_authority', String(certificate['issuing_body'])), field('parcels', count(certificate['parcels']))),
-      h('table', {class: 'wide'}, kinds.map(goods),
+      h('table', {}, kinds.map(goods),
         h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_total')),
           weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
       confidentialNote(sheet), h('p', {}, translateBilingual('paper_text')), footOf(sheet));
@@ -72,7 +72,7 @@ function receiptSheet(sheet: Sheet): HTMLElement {
   const id = String(certificate['number']);
   return h(
       'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'receipt_title'),
-      h('table', {class: 'wide'},
+      h('table', {},
         h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_received')),
           weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'])),
         h('tr', {}, h('td', {}, translateBilingual('receipt_declared')),
@@ -96,7 +96,7 @@ function preprintedFormSheet(sheet: Sheet, form: FormLayout): HTMLElement {
   return h(
       'div', {}, h('h1', {class: 'noprint'}, certificate['number']),
       h('p', {class: 'help noprint'}, translate('form_print_text')),
-      ledger.status.public_address ? null : h('p', {class: 'doubt noprint'}, translate('paper_no_address')),
+      ledger.status.public_address ? null : h('p', {class: 'warning noprint'}, translate('paper_no_address')),
       drawForm(form, sheet));
 }
 
@@ -144,10 +144,10 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   if (!certificate) return none(h('p', {}, translate('nothing')));
   // A certificate cannot be printed without its plaintext value, which this user may not read.
   if (!isConfidential(ledger) && certificate['value_cents'] === undefined)
-    return none(h('p', {class: 'doubt'}, translate('members_other')));
+    return none(h('p', {class: 'warning'}, translate('members_other')));
   const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
   const unprintable = whyUnprintable(certificate, receipt);
-  if (unprintable) return none(h('p', {class: 'doubt'}, translate(unprintable)));
+  if (unprintable) return none(h('p', {class: 'warning'}, translate(unprintable)));
   const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
   const {names, who} = namesOnPaper(participants);
@@ -165,7 +165,7 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
   const paper = receipt ? receiptSheet(sheet) : form ? preprintedFormSheet(sheet, form) : certificateSheet(sheet);
   if (onForm && !form) notices.push('form_unset');
-  const above = notices.map((text) => h('p', {class: 'doubt noprint', role: 'status'}, translate(text)));
+  const above = notices.map((text) => h('p', {class: 'warning noprint', role: 'status'}, translate(text)));
   return {sheet, element: h('div', {}, above, paper), signs};
 }
 
@@ -179,7 +179,7 @@ export async function showPaper(ledger: Ledger, page: HTMLElement, numbers: stri
   const signed = papers.filter(({signs}) => signs).map(({element}) => element);
   replace(
       page, papers.map(({element}) => element), signed.length > 0 ? officerField(ledger, ...signed) : null,
-      h('p', {class: 'buttons noprint'},
+      h('p', {class: 'row noprint'},
         papers.some(({sheet}) => sheet) ? h('button', {type: 'button', click: () => print()}, translate('print')) :
                                           null,
         papers.length === 1 && first?.sheet ? otherPapers(first.sheet) : null));

@@ -1,8 +1,8 @@
 // The page of a participant: its membership dates, the measures against it, and its printable annual reports.
+import {Ledger, Row, tablePage} from '../api/ledger';
 import {isConfidential} from '../parts/confidentiality';
 import {hasPartialTotals, isUnconnected} from '../parts/connection';
-import {h, link, replace} from '../parts/dom';
-import {Ledger, Row, tablePage} from '../parts/ledger';
+import {h, link, replace} from '../ui/dom';
 import {amount, count, day, participantName, translate, translateName} from '../words/words';
 
 /// Renders a year's weight from the column `weight`, and the number of certificates from the column `certificates`. A
@@ -11,10 +11,10 @@ import {amount, count, day, participantName, translate, translateName} from '../
 function figure(year: Row, kind: 'production'|'trade', weight: string, certificates = ''): HTMLElement {
   const isPartial = kind === 'trade' && year['coverage'] === 'partial';
   if (year[weight] === undefined || (isPartial && year[weight] === 0))
-    return h('td', {class: 'number'}, translate('name_not_known'));
+    return h('td', {class: 'n'}, translate('name_not_known'));
   const isIncomplete = String(year['incomplete'] ?? '').includes(kind);
   return h(
-      'td', {class: 'number'}, amount(year[weight]),
+      'td', {class: 'n'}, amount(year[weight]),
       year[certificates] === undefined ? '' : ` (${count(year[certificates])})`,
       isPartial || isIncomplete ? h('small', {}, ` ${translate(isPartial ? 'name_partial' : 'name_incomplete')}`) :
                                   null);
@@ -33,7 +33,7 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
       h('p', {class: 'lead'}, row['admitted'] ? translate('participant_since', {day: day(row['admitted'])}) : '',
         row['withdrawn'] ? ` ${translate(leaving, {day: day(row['withdrawn'])})}` : '',
         row['connected'] ? ` ${translate('participant_connected', {day: day(row['connected'])})}` : ''),
-      isUnconnected(row) ? h('p', {class: 'doubt'}, translate('participant_unconnected')) : null,
+      isUnconnected(row) ? h('p', {class: 'warning'}, translate('participant_unconnected')) : null,
       measures.length === 0 ?
           null :
           [
@@ -45,8 +45,8 @@ export async function showParticipant(ledger: Ledger, page: HTMLElement, code: s
                         `${translateName(String(measure['kind']))}, ${day(measure['from'])} – ${day(measure['to'])}`)))
           ],
       h('h2', {}, translate('nav_figures')),
-      hasPartialTotals(row) ? h('p', {class: 'help'}, translate('partial_totals')) : null,
-      h('table', {class: 'wide'},
+      hasPartialTotals(row) ? h('p', {class: 'soft'}, translate('partial_totals')) : null,
+      h('table', {},
         h('tr', {},
           [translate('year'), translate('mined'), translate('exported'), translate('imported')].map(
               (name, index) => h('th', {class: index > 0 ? 'number' : ''}, name))),

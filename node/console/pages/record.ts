@@ -1,15 +1,15 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof. Fields that refer to other records are links, and a motion also shows the event that it authorises.
+import {Ledger} from '../api/ledger';
 import {actionButtons, actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
-import {Child, h, link, replace} from '../parts/dom';
 import {eventTable} from '../parts/event_table';
-import {Ledger} from '../parts/ledger';
 import {notesSection} from '../parts/notes';
 import {prove} from '../parts/proofs';
 import {unpublishedFindings} from '../parts/review_texts';
 import {recoveryNotes} from '../parts/verification';
 import {Fields, Json, Schema} from '../proof/wire';
+import {Child, h, link, replace} from '../ui/dom';
 import {actionLabel, day, moment, TextKey, translate, translateName} from '../words/words';
 
 /// Renders the value of the field named `kind`. If that name is also a record type, such as "motion", the value links
@@ -50,12 +50,12 @@ async function motionParts(ledger: Ledger, motion: string): Promise<Child> {
 /// Renders a notice if the record cannot be relied on as it stands, or only for a limited time.
 function notice(ledger: Ledger, kind: string, record: Fields): HTMLElement|null {
   const warning = (text: TextKey, time?: Json) =>
-      h('p', {class: 'doubt'}, translate(text, {time: moment(time?.toString())}));
+      h('p', {class: 'warning'}, translate(text, {time: moment(time?.toString())}));
   const {state, valid_until: validUntil, withdrawn} = record;
   if (kind === 'review' && state === 'unconfirmed') return warning('review_unconfirmed');
   if (kind === 'key' && record['awaits_approval'] && !record['revoked']) return warning('key_awaits_approval');
   if (kind === 'participant' && withdrawn && !ledger.hasPassed(withdrawn))
-    return h('p', {class: 'doubt'}, translate('participant_leaving', {day: day(String(withdrawn))}));
+    return h('p', {class: 'warning'}, translate('participant_leaving', {day: day(String(withdrawn))}));
   if (kind !== 'motion' || !validUntil || record['used_for']) return null;
   return warning(ledger.hasPassed(validUntil) ? 'motion_lapsed' : 'motion_lapses', validUntil);
 }

@@ -1,8 +1,8 @@
 // The page of open matters between participants: motions, meetings, review visits, action plans and recommendations.
 // Each links to its record, where the user can act on it.
+import {Ledger, Row, tablePage} from '../api/ledger';
 import {localizedNames} from '../parts/check';
-import {Child, h, link, replace} from '../parts/dom';
-import {Ledger, Row, tablePage} from '../parts/ledger';
+import {Child, h, link, replace} from '../ui/dom';
 import {day, TextKey, translate, translateName} from '../words/words';
 
 /// The page's sections, in order. Each entry has the record type, the heading, and the table that lists all records of
@@ -51,7 +51,7 @@ export async function showScheme(ledger: Ledger, page: HTMLElement): Promise<voi
   };
   replace(
       page, h('h1', {}, translate('nav_scheme')),
-      h('p', {class: 'help'}, translate(rows.length > 0 ? 'scheme_text' : 'scheme_none')), sections.map(part),
+      h('p', {class: 'soft'}, translate(rows.length > 0 ? 'scheme_text' : 'scheme_none')), sections.map(part),
       h('h2', {}, translate('scheme_all')),
       h('p', {},
         sections.map(([, heading, table], at) => [at > 0 ? ' · ' : '', link(tablePage(table), translate(heading))])));

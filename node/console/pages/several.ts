@@ -1,12 +1,12 @@
 // The page that records one event for several certificates, one per row: /several/receipt.confirm for the weights of
 // arrivals, and /several/cert.ship for the seals of shipments.
+import {Ledger} from '../api/ledger';
 import {BatchForm, batchKinds, Line} from '../bulk/batch_form';
 import {localizedNames} from '../parts/check';
 import {afterPriceWarning} from '../parts/confidentiality';
-import {append, h, replace} from '../parts/dom';
 import {formFields} from '../parts/form';
-import {Ledger} from '../parts/ledger';
 import {carriesValue} from '../proof/prices';
+import {append, h, replace} from '../ui/dom';
 import {actionLabel, translate, translateName} from '../words/words';
 
 export async function showSeveral(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {

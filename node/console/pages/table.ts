@@ -1,14 +1,14 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
 // See deploy/manual/reference/tables.md.
+import {Ledger, Query, Row, tablePage} from '../api/ledger';
 import {figureColumns} from '../charts/anomalies';
 import {papersLink} from '../parts/certificate_link';
-import {h, link, replace} from '../parts/dom';
-import {Ledger, Query, Row, tablePage} from '../parts/ledger';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {certificateFilter} from '../parts/search';
 import {tableLegend} from '../parts/table_cells';
 import {csvButton, missingIn, nameOf, shownColumns, tableOf, yearbook} from '../parts/table_view';
 import {isOneSided} from '../parts/vouching';
+import {h, link, replace} from '../ui/dom';
 import {amount, count, day, moment, TextKey, translate, translateName} from '../words/words';
 
 const titles: Partial<Record<string, TextKey>> = {
@@ -68,7 +68,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   if (!isBook) page.classList.add('broad');
   replace(
       page, h('h1', {}, title ? translate(title) : translateName(name)),
-      h('p', {class: 'help'},
+      h('p', {class: 'soft'},
         [ledger.status.network_name, moment(ledger.status.ledger_time), ...conditions(filters)].map(
             (part, at) => [at > 0 ? ' · ' : '', h('bdi', {}, part)]),
         isPart ? ` · ${translate('table_part', {
@@ -77,8 +77,8 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
           all: count(all['rows'])
         })}` :
                  ''),
-      h('p', {class: 'buttons noprint'}, csvButton(ledger, name, sorted),
-        h('button', {type: 'button', class: 'quiet', click: () => print()}, translate('print')),
+      h('p', {class: 'row noprint'}, csvButton(ledger, name, sorted),
+        h('button', {type: 'button', click: () => print()}, translate('print')),
         isFound ? papersLink(table.rows.map((row) => String(row['number']))) : null,
         Number(offset) > 0 ? link(at(Number(offset) - Number(limit)), translate('table_earlier')) : null,
         table.more ? link(at(Number(offset) + Number(limit)), translate('table_more')) : null),
@@ -95,7 +95,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
                   translate('sum', {carats: amount(all['weight_centicarats']), usd: amount(all['value_cents'])}))
           ] :
           null,
-      table.rows.some(isPartial) ? h('p', {class: 'doubt'}, translate('partial_rows')) : null,
+      table.rows.some(isPartial) ? h('p', {class: 'warning'}, translate('partial_rows')) : null,
       table.rows.length === 0 ? h('p', {}, translate('nothing')) :
           isBook              ? yearbook(table, signs ? officerName(ledger) : '', missing) :
                                 tableOf(table.rows, columns, missing),

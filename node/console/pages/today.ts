@@ -1,13 +1,13 @@
 // An office's to-do page: its pending duties, most urgent first, each linked to the page that completes it.
+import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
 import {registerUpload} from '../bulk/register';
 import {certificateLink} from '../parts/certificate_link';
 import {localizedNames} from '../parts/check';
 import {wasUnconnected} from '../parts/connection';
-import {h, link, replace} from '../parts/dom';
 import {Draft, dropDraft, sharedDrafts} from '../parts/drafts';
 import {openDraft} from '../parts/event_workflow';
-import {Ledger, Query, Refusal, Row, tablePage} from '../parts/ledger';
 import {csvButton} from '../parts/table_view';
+import {h, link, replace} from '../ui/dom';
 import {actionLabel, amount, count, day, dutyHeading, moment, TextKey, translate} from '../words/words';
 
 /// Renders a link to the subject of a duty (a pending task): a record, a certificate, or the form for filing a report.
@@ -46,7 +46,7 @@ const quotingDuties =
 
 function adviceOn(duty: string): HTMLElement|null {
   const text = advice[duty];
-  return text ? h('p', {class: 'help'}, translate(text)) : null;
+  return text ? h('p', {class: 'soft'}, translate(text)) : null;
 }
 
 /// Returns the conditions that select the signed-in key's duties, and the number of duties of each kind. An office gets
@@ -105,16 +105,16 @@ function batchLinks(sums: Row[]): HTMLElement {
       sums.filter((row) => duties.includes(String(row['duty']))).reduce((all, row) => all + Number(row['rows']), 0);
   const begin = (event: string, duties: string[]) => waiting(duties) < 2 ?
       null :
-      h('a', {href: `/several/${event}`, class: 'button'}, translate('several_begin', {what: actionLabel(event, '')}));
-  return h(
-      'p', {class: 'buttons'}, begin('receipt.confirm', ['to arrive', 'to confirm']), begin('cert.ship', ['to ship']));
+      h('a', {href: `/several/${event}`, class: 'btn primary'},
+        translate('several_begin', {what: actionLabel(event, '')}));
+  return h('p', {class: 'row'}, begin('receipt.confirm', ['to arrive', 'to confirm']), begin('cert.ship', ['to ship']));
 }
 
 /// For an importing office, renders the link to the page that records a printed certificate. Returns null if all
 /// participants have always used the ledger.
 async function importLink(ledger: Ledger): Promise<HTMLElement|null> {
   if (!ledger.key?.importing || !(await ledger.query('participants')).some(wasUnconnected)) return null;
-  return h('p', {}, h('a', {href: '/import', class: 'button'}, translate('do_cert_record')));
+  return h('p', {}, h('a', {href: '/import', class: 'btn primary'}, translate('do_cert_record')));
 }
 
 /// Renders the totals that the participant has issued and received since yesterday, linked to printable lists.
@@ -157,7 +157,7 @@ async function drafts(ledger: Ledger, again: () => void): Promise<HTMLElement|nu
         'li', {}, `${what} ${event['number'] ?? ''}`, h('small', {}, `${by} · ${moment(at)}`),
         h('button', {type: 'button', click: () => void openDraft(ledger, place, event, () => drop(id))},
           translate('draft_look')),
-        h('button', {type: 'button', class: 'quiet', click: () => drop(id)}, translate('remove')));
+        h('button', {type: 'button', click: () => drop(id)}, translate('remove')));
   };
   return h('section', {}, h('h2', {}, translate('drafts_title')), h('ul', {class: 'duties'}, all.map(line)), place);
 }
@@ -182,7 +182,7 @@ export async function showToday(ledger: Ledger, page: HTMLElement): Promise<void
   replace(
       page, h('h1', {}, translate('today_title', {who: known.get(party ?? '') ?? ledger.status.network_name})),
       'office' in conditions ?
-          h('p', {class: 'help'}, translate('today_office', {office: conditions['office'] ?? ''}), ' ',
+          h('p', {class: 'soft'}, translate('today_office', {office: conditions['office'] ?? ''}), ' ',
             link(tablePage('today', {participant: party ?? '', order: 'due'}), translate('today_all'))) :
           null,
       prepared, recording, ledger.key?.kind === 'body' ? batchLinks(sums) : null,

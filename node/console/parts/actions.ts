@@ -1,11 +1,11 @@
 // Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
+import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {actionLabel, dutyInstruction, translate} from '../words/words';
 
-import {Child, h} from './dom';
 import {carryOut, startEvent} from './event_workflow';
 import {Presets} from './form';
-import {Ledger} from './ledger';
 
 /// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
 export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>> {
@@ -48,7 +48,7 @@ export async function actionButtons(
         'button', {type: 'button', class: isNext ? '' : 'quiet', 'data-event': event, click},
         label ?? actionLabel(event, kind?.help ?? event));
   };
-  return h('p', {class: 'buttons'}, actions.map(button));
+  return h('p', {class: 'row'}, actions.map(button));
 }
 
 /// Renders which participant acts next. `known` maps participant codes to names.

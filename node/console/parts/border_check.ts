@@ -1,9 +1,8 @@
 // The parts of the certificate check that concern certificates which importers record from paper.
+import {Ledger, Row} from '../api/ledger';
 import {printedNumberOf} from '../formats/codes';
+import {h, link} from '../ui/dom';
 import {translate} from '../words/words';
-
-import {h, link} from './dom';
-import {Ledger, Row} from './ledger';
 
 /// Returns the ids of all certificates that have the number of a /v1/check row.
 export function idsOf(checked: Row): string[] {

@@ -1,16 +1,31 @@
-// Links to certificates and their printable documents, and the badge for a certificate's state.
+// Links to certificates and their printable documents, and the tag for a certificate's state.
 import {printedNumberOf} from '../formats/codes';
+import {h, link} from '../ui/dom';
+import {tag, Tone} from '../ui/status';
 import {count, translate, translateName} from '../words/words';
 
-import {h, link} from './dom';
+/// The states that are not listed here stop the goods.
+const stateTones: Record<string, Tone> = {
+  pending_coapproval: 'waiting',
+  issued: 'progress',
+  shipped: 'progress',
+  arrived: 'progress',
+  held: 'attention',
+  confirmed: 'done',
+  confirmed_short: 'attention',
+  returning: 'attention',
+  returned: 'waiting',
+  replaced: 'waiting',
+  closed_by_review: 'waiting',
+};
 
-/// Renders a certificate's state as a coloured label.
-export function badge(state: string|number|undefined): HTMLElement {
-  return h('span', {class: `badge ${state}`}, translateName(String(state)));
+/// Renders a certificate's state as a status tag.
+export function stateTag(state: string|number|undefined): HTMLElement {
+  return tag(stateTones[String(state)] ?? 'blocked', translateName(String(state)));
 }
 
 export function certificateLink(number: string|number|undefined): HTMLElement {
-  return link(`/certificate/${number}`, String(number));
+  return h('a', {href: `/certificate/${number}`, class: 'whole'}, String(number));
 }
 
 /// Maximum number of printable documents on one page.

@@ -1,10 +1,10 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
+import {Ledger, Row} from '../api/ledger';
+import {Child, h, replace} from '../ui/dom';
 import {participantName, TextKey, translate} from '../words/words';
 
 import {foundId, recordButton, recordList} from './border_check';
-import {Child, h, replace} from './dom';
-import {Ledger, Row} from './ledger';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
 import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
@@ -29,19 +29,14 @@ const weights: Record<string, TextKey> = {
 /// Renders the form for the weight on the printed certificate. The node reveals only whether it matches the ledger.
 function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
   const input = h('input', {id: 'weight', name: 'weight', inputmode: 'decimal', autocomplete: 'off', required: true});
-  const problem = h('p', {class: 'fault', role: 'alert'});
+  const problem = h('p', {class: 'error', role: 'alert'});
   const submit = (event: Event) => {
     event.preventDefault();
     replace(problem);
     void compare(input.value).catch((error: Error) => replace(problem, error.message));
   };
-  return h(
-      'form', {class: 'check', submit},
-      h('label',
-        {for: 'weight'
-        },
-        translate('weight_label')),
-      input, h('button', {type: 'submit', class: 'quiet'}, translate('weight_compare')), problem);
+  return h('form', {class: 'check', submit}, h('label', {for: 'weight'
+           }, translate('weight_label')), input, h('button', {type: 'submit'}, translate('weight_compare')), problem);
 }
 
 /// Checks a certificate and shows the verdict in `place`. `scanned` is its QR code, unless the number was typed.

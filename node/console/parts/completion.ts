@@ -1,11 +1,11 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
+import {nowMs} from '../api/clock';
+import {Ledger, Refusal, RefusalJson} from '../api/ledger';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {amount, translate, translateMessage} from '../words/words';
 
-import {nowMs} from './clock';
 import {isConfidential, maySendPrices} from './confidentiality';
-import {Ledger, Refusal, RefusalJson} from './ledger';
 import {localConsoleHeaders} from './local_console';
 
 interface Warning {

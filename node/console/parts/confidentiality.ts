@@ -1,10 +1,10 @@
 // Tells whether the network has confidential values, and whether the user may send prices to the node that serves the
 // page.
+import {Ledger} from '../api/ledger';
+import {h, replace} from '../ui/dom';
 import {translate} from '../words/words';
 
 import {localizedNames} from './check';
-import {h, replace} from './dom';
-import {Ledger} from './ledger';
 
 /// The local console sets this tag if its genesis file has confidential values. It then encrypts prices itself. A
 /// relayed status could deny that values are confidential.
@@ -49,5 +49,5 @@ export async function afterPriceWarning(ledger: Ledger, place: HTMLElement, star
       h('form', {class: 'verdict amber', submit: accept}, h('strong', {role: 'alert'}, translate('foreign_node_title')),
         h('p', {}, translate('foreign_node_text', {who})),
         h('p', {}, translate('foreign_node_advice'), ' ', h('code', {dir: 'ltr'}, 'kimberlite console')),
-        h('p', {}, h('br'), h('button', {type: 'submit', class: 'quiet'}, translate('foreign_node_accept')))));
+        h('p', {}, h('br'), h('button', {type: 'submit'}, translate('foreign_node_accept')))));
 }

@@ -1,5 +1,5 @@
 // Tells participants that use this ledger from those that do not. All functions take rows of the table `participants`.
-import {Row} from './ledger';
+import {Row} from '../api/ledger';
 
 export const isUnconnected = (participant: Row|undefined) => Boolean(participant?.['unconnected']);
 

@@ -1,8 +1,8 @@
 // Drafts for four-eyes review: one officer prepares an event, and another signs it. On the participant's own node, a
 // draft is stored as an office note and appears on /today. On other nodes it is saved as a file.
+import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
 
-import {Ledger} from './ledger';
 import {isOwnNodeOffice, namesOf, notesOn, postNote} from './notes';
 import {saveFile} from './save_file';
 

@@ -1,5 +1,6 @@
 // Builds and checks the event to sign on a network with confidential values. The node or the local console encrypts the
 // price. The page takes only the encrypted value from its response, and opens that value again with the returned seed.
+import {Ledger, Refusal, refusalFrom} from '../api/ledger';
 import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from '../proof/prices';
 import {OpenedValue, openValue} from '../proof/value';
 import {encode, Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
@@ -7,7 +8,6 @@ import {translate} from '../words/words';
 
 import {Completed} from './completion';
 import {isConfidential} from './confidentiality';
-import {Ledger, Refusal, refusalFrom} from './ledger';
 import {prove} from './proofs';
 
 /// Returns true if the opened value has the event's prices. If `isPartial` is set, the event may omit some of them.

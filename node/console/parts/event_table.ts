@@ -1,8 +1,7 @@
 // Renders an event as a readable table, both for previews and for signed events.
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {actionLabel, amount, day, moment, translate, translateName} from '../words/words';
-
-import {Child, h} from './dom';
 
 /// Renders the event that a motion carries.
 function eventWithin(schema: Schema, event: Fields, names: Map<string, string>): Child {

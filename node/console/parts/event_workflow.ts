@@ -1,18 +1,18 @@
 // The workflow from a form to a signed event: the user fills in the form, reviews a preview with any warnings, and
 // signs.
+import {Ledger, Refusal} from '../api/ledger';
 import {carriesValue, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
 import {actionLabel, moment, translate, translateName} from '../words/words';
 
 import {localizedNames} from './check';
 import {complete} from './completion';
 import {afterPriceWarning, isConfidential} from './confidentiality';
-import {Child, h, replace} from './dom';
 import {shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
 import {eventTable} from './event_table';
 import {eventForm, Presets} from './form';
-import {Ledger, Refusal} from './ledger';
 import {parameterDefaults} from './parameter_defaults';
 import {PrivateText, reviewPresets, savePrivateText, withoutPrivateText} from './review_texts';
 import {SavedInput} from './saved_input';
@@ -42,7 +42,7 @@ async function prepare(ledger: Ledger, schema: Schema, kind: EventKind, typed: F
   const content = [
     eventTable(schema, kind, {...plain, ...text?.fields}, known),
     isEncrypted ? h('p', {class: 'checked'}, translate('encryption_checked')) : null,
-    text ? h('p', {class: 'doubt'}, translate('review_file_saved', {name: text.fileName})) : null
+    text ? h('p', {class: 'warning'}, translate('review_file_saved', {name: text.fileName})) : null
   ];
   // A draft must have the text and not its digest, because the colleague's page chooses another salt.
   return {kind, event: text ? typed : plain, signed: [signed], content, records, warnings: completed.warnings, text};
@@ -128,8 +128,8 @@ function offerSavedInput(
     place: HTMLElement, title: HTMLElement, time: string, goOn: () => void, drop: () => void): void {
   replace(
       place, title, h('p', {}, translate('typed_found', {time: moment(time)})),
-      h('p', {class: 'buttons'}, h('button', {type: 'button', click: goOn}, translate('typed_go_on')),
-        h('button', {type: 'button', class: 'quiet', click: drop}, translate('typed_drop'))));
+      h('p', {class: 'row'}, h('button', {type: 'button', click: goOn}, translate('typed_go_on')),
+        h('button', {type: 'button', click: drop}, translate('typed_drop'))));
 }
 
 /// Opens a colleague's draft for review and signature. The office in the draft (`body` in the schema) is replaced by
@@ -157,7 +157,7 @@ function irreversibleCheckbox(name: string, button: HTMLButtonElement): HTMLElem
   if (!irreversibleEvents.has(name)) return null;
   button.disabled = true;
   const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
-  return h('label', {class: 'doubt final'}, box, ' ', translate('preview_final'));
+  return h('label', {class: 'warning final'}, box, ' ', translate('preview_final'));
 }
 
 /// Returns the state of the event's certificate in the `records` of a dry run. The id of a newly recorded certificate
@@ -173,7 +173,7 @@ export function showPreview(
     ledger: Ledger, preview: Preview, place: HTMLElement, title: HTMLElement, form: HTMLElement,
     done: (event: Fields) => void): void {
   const {kind, event, signed, content, records, warnings, text, hasNoDraft} = preview;
-  const problem = h('p', {class: 'fault', role: 'alert'});
+  const problem = h('p', {class: 'error', role: 'alert'});
   const after = stateAfter(event, records);
   const step = title.textContent || actionLabel(kind.name, kind.help);
   const share = () =>
@@ -184,7 +184,7 @@ export function showPreview(
   const submission = new Submission(ledger, text ? signed[0] ?? event : event, signed);
   const signedBefore = h('div');
   void submission.isUnanswered().then(
-      (found) => found && replace(signedBefore, h('p', {class: 'doubt'}, translate('preview_unanswered'))));
+      (found) => found && replace(signedBefore, h('p', {class: 'warning'}, translate('preview_unanswered'))));
   // Show the confirmation before calling `done`. If the redraw then fails, the user still sees that the event is on the
   // ledger.
   const accepted = () => {
@@ -211,12 +211,11 @@ export function showPreview(
       place,
       h('section', {class: 'preview', 'aria-live': 'polite', 'data-mark': translate('draft_mark')}, read,
         h('p', {}, after ? translate('becomes', {step, state: translateName(String(after))}) : step), content,
-        warnings.map((warning) => h('p', {class: 'doubt'}, warning)), signedBefore,
-        h('p', {class: 'help'}, translate('preview_accepted'), ' ', translate('preview_text')), problem,
+        warnings.map((warning) => h('p', {class: 'warning'}, warning)), signedBefore,
+        h('p', {class: 'soft'}, translate('preview_accepted'), ' ', translate('preview_text')), problem,
         irreversibleCheckbox(kind.name, sign),
-        h('p', {class: 'buttons noprint'}, sign,
-          h('button', {type: 'button', class: 'quiet', click: () => print()}, translate('print')),
-          hasNoDraft ? null : h('button', {type: 'button', class: 'quiet', click: share}, translate('draft_save')),
-          h('button', {type: 'button', class: 'quiet', click: () => replace(place, title, form)}, translate('back')))));
+        h('p', {class: 'row noprint'}, sign, h('button', {type: 'button', click: () => print()}, translate('print')),
+          hasNoDraft ? null : h('button', {type: 'button', click: share}, translate('draft_save')),
+          h('button', {type: 'button', click: () => replace(place, title, form)}, translate('back')))));
   read.focus();
 }

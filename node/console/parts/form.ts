@@ -1,14 +1,14 @@
 // Generates event forms from the schema, with help texts, choices and an error message beside each field.
+import {Ledger, Refusal} from '../api/ledger';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
 import {carriesValue, isUnset, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
+import {append, h, replace} from '../ui/dom';
 import {amount, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';
 
 import {isAccepted, isConfidential} from './confidentiality';
 import {fitsField, isUnconnected} from './connection';
-import {append, h, replace} from './dom';
-import {Ledger, Refusal} from './ledger';
 import {sourceOrigins} from './source_origins';
 import {drawableStock, stockTable} from './stock';
 
@@ -149,7 +149,7 @@ function valueInput(ledger: Ledger, field: Field, preset: Json|undefined, name: 
                                              undefined
   });
   const read = () => input.value.trim() === '' ? undefined : valueOf(ledger, field, input.value.trim());
-  const notice = h('small', {class: 'help', 'aria-live': 'polite'});
+  const notice = h('small', {class: 'soft', 'aria-live': 'polite'});
   if (isCountry(field))
     input.addEventListener('change', () => replace(notice, countryNotice(ledger, field, input.value)));
   if (field.kind === 'time') {
@@ -187,8 +187,8 @@ function label(field: Field, input: Input): HTMLElement {
         {for: id
         },
         translateName(field.json), field.optional ? h('small', {}, ` (${translate('optional')})`) : ''),
-      input.element, h('small', {id: `${id}-help`, class: 'help'}, helpText(field)),
-      h('p', {class: 'fault', role: 'alert', 'data-field': control?.getAttribute('name') ?? ''}));
+      input.element, h('small', {id: `${id}-help`, class: 'soft'}, helpText(field)),
+      h('p', {class: 'error', role: 'alert', 'data-field': control?.getAttribute('name') ?? ''}));
 }
 
 /// Creates a labelled input for one field, for use outside an event's form. `read` throws if the input is invalid.
@@ -229,7 +229,6 @@ function listInput(ledger: Ledger, field: Field, parts: Field[], preset: Json|un
         h('div', {class: 'line'}, inputs.map(([part, input]) => label({...part, help: ''}, input)),
           h('button', {
             type: 'button',
-            class: 'quiet',
             click: () => {
               lines.splice(lines.findIndex((line) => line.row === row), 1);
               row.remove();
@@ -247,7 +246,7 @@ function listInput(ledger: Ledger, field: Field, parts: Field[], preset: Json|un
     add({number: source, carats});
     element.dispatchEvent(new Event('input', {bubbles: true}));
   };
-  const together = h('p', {class: 'help', 'aria-live': 'polite'});
+  const together = h('p', {class: 'soft', 'aria-live': 'polite'});
   const sum = (name: string) => filled().reduce((all, entry) => all + hundredths(String(entry[name] ?? '0')), 0n);
   const addUp = () => {
     if (!parts.some(({json}) => json === 'carats')) return;
@@ -261,8 +260,8 @@ function listInput(ledger: Ledger, field: Field, parts: Field[], preset: Json|un
   const element =
       h('fieldset', {'data-field': name, input: addUp}, h('legend', {}, translateName(field.json)),
         takes ? stockTable(ledger, take) : null, body, together,
-        h('button', {type: 'button', class: 'quiet', click: () => add({})}, translate('add')),
-        h('p', {class: 'fault', role: 'alert', 'data-field': name}));
+        h('button', {type: 'button', click: () => add({})}, translate('add')),
+        h('p', {class: 'error', role: 'alert', 'data-field': name}));
   const filled = () => lines
                            .map(({inputs}) => {
                              const entry: Fields = {};
@@ -298,7 +297,7 @@ function groupInput(ledger: Ledger, field: Field, parts: Field[], preset: Fields
   const element =
       h('fieldset', {}, h('legend', {}, translateName(field.json)),
         h('div', {class: 'line'}, inputs.map(([part, input]) => label({...part, help: ''}, input))),
-        h('p', {class: 'fault', role: 'alert', 'data-field': field.name}));
+        h('p', {class: 'error', role: 'alert', 'data-field': field.name}));
   const read = () => Object.fromEntries(inputs.flatMap(([part, input]) => {
     const value = input.read();
     return value === undefined ? [] : [[part.json, value]];
@@ -335,7 +334,7 @@ const isKeyProof = ({name}: Field) => name === 'proof' || name === 'proofs';
 function keyProofHelp(ledger: Ledger, {name}: EventKind): HTMLElement {
   const party = name.endsWith('.register') ? ledger.key?.party : 'CODE';
   return h(
-      'p', {class: 'help'}, translate('key_proof_help'), ' ',
+      'p', {class: 'soft'}, translate('key_proof_help'), ' ',
       h('code', {dir: 'ltr'}, `kimberlite keys prove FILE --party ${party} --for ${keyUses[name]}`));
 }
 
@@ -429,9 +428,9 @@ export function eventForm(
     return fields;
   };
   void loadParticipantNames(ledger).catch(() => undefined);  // country codes can be parsed without the list
-  const summary = h('p', {class: 'fault', role: 'alert'});
+  const summary = h('p', {class: 'error', role: 'alert'});
   const element =
-      h('form', {novalidate: true, class: 'event'}, presets.notice ? h('p', {class: 'doubt'}, presets.notice) : null,
+      h('form', {novalidate: true, class: 'event'}, presets.notice ? h('p', {class: 'warning'}, presets.notice) : null,
         presets.info ? h('p', {}, presets.info) : null);
   for (const field of formFields(ledger, schema, kind)) {
     const preset = presets.values[field.json];

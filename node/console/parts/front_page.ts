@@ -1,12 +1,12 @@
 // The public front page: the certificate check, and an overview of participants, decisions and measures.
+import {Ledger, Refusal, Row, tablePage} from '../api/ledger';
 import {certificateId} from '../formats/codes';
+import {Child, h, link, replace} from '../ui/dom';
 import {count, day, participantName, translate, translateName} from '../words/words';
 
 import {foundId} from './border_check';
 import {showChecked} from './check';
 import {isUnconnected} from './connection';
-import {Child, h, link, replace} from './dom';
-import {Ledger, Refusal, Row, tablePage} from './ledger';
 import {loadOfflineCache} from './offline_cache';
 import {checkQrCodeOffline} from './qr_check';
 import {ScannedCode} from './qr_payload';
@@ -35,10 +35,9 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
   });
   const verdict = h('div', {'aria-live': 'polite'});
   const notANumber = (meant?: string) =>
-      h('p', {class: 'fault', role: 'alert'}, meant ? translate('did_you_mean') : translate('bad_number'), ' ',
+      h('p', {class: 'error', role: 'alert'}, meant ? translate('did_you_mean') : translate('bad_number'), ' ',
         meant ? h('button', {
           type: 'button',
-          class: 'quiet',
           click: () => {
             input.value = meant;
             void check();
@@ -52,7 +51,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();
     replace(
-        verdict, h('p', {class: 'help'}, translate('asking')),
+        verdict, h('p', {class: 'soft'}, translate('asking')),
         cache && code.envelope ? checkQrCodeOffline(cache, code) : null);
     try {
       const ledger = await opening;
@@ -67,7 +66,7 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
       const why = error instanceof Error ? error.message : String(error);
       replace(
           verdict,
-          h('p', {class: 'doubt', role: 'status'}, offline ? translate('no_line') : translate('failed', {why})),
+          h('p', {class: 'warning', role: 'status'}, offline ? translate('no_line') : translate('failed', {why})),
           offline ? checkQrCodeOffline(cache, code) : null);
     }
   };
@@ -138,7 +137,7 @@ export async function showFront(
   replace(page, checkForm(opening), below);
   const ledger = await opening.catch((error: Error) => {
     // After a scan, the check form already reports this error.
-    if (!scannedCode().number) replace(below, h('p', {class: 'doubt', role: 'status'}, error.message));
+    if (!scannedCode().number) replace(below, h('p', {class: 'warning', role: 'status'}, error.message));
   });
   if (!ledger) return;
   head(ledger);

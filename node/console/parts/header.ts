@@ -1,79 +1,96 @@
-// The header of every page: network banners, sign-in controls, the language selector and the navigation.
-import {Key} from '../keys/keys';
-import {count, day, language, languageChoices, loadTranslations, selectLanguage, TextKey, translate} from '../words/words';
+// The frame of every page: network banners, the account controls, the language selector and the navigation.
+import {clockOffsetText} from '../api/clock';
+import {Ledger} from '../api/ledger';
+import {Child, h, replace} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {redraw} from '../ui/router';
+import {day, language, languageChoices, loadTranslations, selectLanguage, TextKey, translate} from '../words/words';
 
-import {clockOffsetText} from './clock';
-import {h, link, replace} from './dom';
-import {Ledger} from './ledger';
-import {redraw} from './router';
+/// Links in the navigation: the first segment of a page's path, and its label.
+export type Navigation = [string, TextKey][];
+
+export const publicNavigation: Navigation = [
+  ['', 'nav_front'], ['figures', 'nav_figures'], ['measures', 'nav_measures'], ['participants', 'nav_participants'],
+  ['node', 'nav_node']
+];
+
+const product = 'Kimberlite';
+let titlePrefix = '';
+
+/// Names the browser's tab after the last heading, which belongs to the topmost step if one is open.
+function updateTitle(): void {
+  const heading = [...document.querySelectorAll('main h1')].pop()?.textContent;
+  document.title = `${titlePrefix}${heading ? `${heading} – ` : ''}${product}`;
+}
+
+/// Puts `prefix` before the title of the browser's tab, until the next page begins.
+export function setTitlePrefix(prefix: string): void {
+  titlePrefix = prefix;
+  updateTitle();
+}
+
+const headings = new MutationObserver(updateTitle);
 
 /// Replaces the page with an empty one, and loads the user's language. The old header stays until addHeader() replaces
 /// it.
 export async function beginPage(): Promise<HTMLElement> {
-  const page = h('main', {id: 'page', tabindex: -1});
+  const page = h('main', {id: 'page', class: 'wrap stack', tabindex: -1});
   const before = document.querySelector('main');
   if (before)
     before.replaceWith(page);
   else
     replace(document.body, page);
+  titlePrefix = '';
+  headings.disconnect();
+  headings.observe(page, {childList: true, subtree: true});
   await loadTranslations().catch(() => undefined);  // falls back to English
   document.documentElement.lang = language;
   document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
-  document.title = translate('title');
   replace(page, h('p', {}, translate('loading')));
   return page;
 }
 
-/// Renders the links to the pages that are relevant to the key's role.
-function navigation(key: Key|undefined, here: string): HTMLElement {
-  const trader = key?.kind === 'trader';
-  const offered: [string, TextKey][] = [['', 'nav_front']];
-  if (trader)
-    offered.push(['my', 'nav_my']);
-  else
-    offered.push(['today', 'nav_today']);
-  if (key?.exporting) offered.push(['new', 'nav_new']);
-  if (key && !trader) offered.push(['events', 'nav_events']);
-  if (!trader) offered.push(['scheme', 'nav_scheme']);
-  offered.push(['figures', 'nav_figures'], ['node', 'nav_node']);
-  return h(
-      'nav', {},
-      offered.map(
-          ([path, text]) =>
-              h('a', {href: `/${path}`, 'aria-current': path === here ? 'page' : undefined}, translate(text))));
-}
-
-/// Inserts the header above `page`. The parameter `here` is the current page's name, `place` holds the sign-in
-/// controls, and `search` is the search box.
-export function addHeader(
-    ledger: Ledger, page: HTMLElement, here: string, place: HTMLElement, search?: HTMLElement): void {
-  const {status, key} = ledger;
+function banners({status}: Ledger): Child {
   const apart = clockOffsetText();
-  const languages: HTMLSelectElement =
-      h('select', {
-        'aria-label': translate('language'),
-        change: () => {
-          selectLanguage(languages.value);
-          redraw();
-        }
-      },
-        languageChoices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));
-  if (!page.isConnected) return;  // the user has navigated elsewhere
-  document.querySelector('header.top')?.remove();
-  page.before(h(
-      'header', {class: 'top'},
-      status.clock === 'replay' ? h('p', {class: 'replay'}, translate('replay', {day: day(status.ledger_time)})) : null,
-      status.progressing ? null : h('p', {class: 'replay bad'}, translate('behind', {why: status.why})),
-      apart ? h('p', {class: 'replay', role: 'status'}, translate('clock_apart', {time: apart})) : null,
-      h('div', {class: 'bar'},
-        link('/', h('strong', {}, translate('title')), h('small', {}, ` ${status.network_name}`)), place, languages),
-      h('div', {class: 'menu'}, navigation(key, here), search)));
+  return [
+    status.clock === 'replay' ? h('p', {class: 'banner'}, translate('replay', {day: day(status.ledger_time)})) : null,
+    status.progressing ? null : h('p', {class: 'banner blocked'}, translate('behind', {why: status.why})),
+    apart ? h('p', {class: 'banner', role: 'status'}, translate('clock_apart', {time: apart})) : null
+  ];
 }
 
-/// Shows the number of pending duties in the menu and in the tab's title.
-export function showDutyCount(counted: number): void {
-  document.title = `${counted > 0 ? `(${count(counted)}) ` : ''}${translate('title')}`;
-  const today = document.querySelector('nav a[href="/today"]');
-  today?.querySelector('.count')?.remove();
-  if (counted > 0) today?.append(' ', h('span', {class: 'count'}, count(counted)));
+function languageSelector(): HTMLElement {
+  const change = () => {
+    selectLanguage(selector.value);
+    redraw();
+  };
+  const selector: HTMLSelectElement =
+      h('select', {'aria-label': translate('language'), change},
+        languageChoices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));
+  return selector;
+}
+
+/// Inserts the header above `page`. The link to the page `here` is marked as current. `account` holds the controls for
+/// signing in or out.
+export function addHeader(
+    ledger: Ledger, page: HTMLElement,
+    {navigation, here, account, search}: {navigation: Navigation, here: string, account: Child, search?: Child}): void {
+  if (!page.isConnected) return;  // the user has navigated elsewhere
+  const toggle = () => opener.setAttribute('aria-expanded', String(frame.classList.toggle('open')));
+  const opener: HTMLElement =
+      h('button', {type: 'button', class: 'phone end', 'aria-expanded': 'false', click: toggle}, icon('menu'),
+        translate('menu'));
+  const links = navigation.map(
+      ([path, text]) => h('a', {href: `/${path}`, 'aria-current': path === here && 'page'}, translate(text)));
+  const frame: HTMLElement =
+      h('header', {class: 'frame'},
+        h('button', {type: 'button', class: 'sr', click: () => page.focus()}, translate('skip')),
+        h('div', {class: 'top'},
+          h('div', {class: 'wrap row'}, h('a', {href: '/', class: 'logo'}, icon('logo'), product),
+            h('small', {class: 'desktop'}, ledger.status.network_name), opener,
+            h('div', {class: 'account row end'}, languageSelector(), account))),
+        h('nav', {class: 'nav', 'aria-label': translate('menu')}, h('div', {class: 'wrap row'}, links, search)),
+        banners(ledger));
+  document.querySelector('header.frame')?.remove();
+  document.body.prepend(frame);
 }

@@ -2,9 +2,8 @@
 // the keys in its home folder.
 import {servedByLocalConsole} from '../keys/sign_in_marker';
 import {fromHex} from '../proof/wire';
+import {h, replace} from '../ui/dom';
 import {translate} from '../words/words';
-
-import {h, replace} from './dom';
 
 export interface LocalConsoleKey {
   public_key: string;  ///< absent for a root key that the local console has not unlocked
@@ -70,7 +69,7 @@ let hasClosedKeys = false;
 /// Renders the form for the one-time code, or returns undefined if this browser already has a session.
 export function codeForm(): HTMLElement|undefined {
   if (secret()) return undefined;
-  const problem = h('p', {class: 'fault', role: 'alert'}, codeWasUsed ? translate('desk_code_used') : '');
+  const problem = h('p', {class: 'error', role: 'alert'}, codeWasUsed ? translate('desk_code_used') : '');
   const code = h('input', {id: 'desk-code', autocomplete: 'off', spellcheck: 'false', required: true});
   const submit = (event: Event) => {
     event.preventDefault();

@@ -1,9 +1,8 @@
 // Office notes and photographs attached to a certificate or a key. They are stored on the participant's own node, and
 // not on the ledger.
+import {Ledger} from '../api/ledger';
+import {append, Child, h, replace} from '../ui/dom';
 import {moment, translate} from '../words/words';
-
-import {append, Child, h, replace} from './dom';
-import {Ledger} from './ledger';
 
 interface Note {
   id: number;
@@ -70,7 +69,7 @@ async function show(picture: string): Promise<HTMLCanvasElement> {
 
 class NotesSection {
   readonly element = h('section');
-  private readonly problem = h('p', {class: 'fault', role: 'alert'});
+  private readonly problem = h('p', {class: 'error', role: 'alert'});
   private readonly form = h('div');
 
   constructor(private readonly ledger: Ledger, private readonly about: string) {}
@@ -80,12 +79,12 @@ class NotesSection {
     const names = await namesOf(this.ledger, notes.map((note) => note.public_key));
     const pictures = await Promise.all(notes.map(({picture}) => picture ? show(picture) : null));
     replace(
-        this.element, h('h2', {}, translate('notes_title')), h('p', {class: 'help'}, translate('notes_help')),
+        this.element, h('h2', {}, translate('notes_title')), h('p', {class: 'soft'}, translate('notes_help')),
         h('ul', {class: 'notes'}, notes.map((note, at) => this.line(note, names, pictures[at]))), this.form,
         this.problem);
     replace(
         this.form,
-        h('button', {type: 'button', class: 'quiet noprint', click: () => this.write()}, translate('notes_write')));
+        h('button', {type: 'button', class: 'noprint', click: () => this.write()}, translate('notes_write')));
   }
 
   /// Opens the form for a new note. The form exists only while the user writes, because a page with a form gets no live
@@ -110,8 +109,8 @@ class NotesSection {
           }
         },
           h('p', {}, text),
-          h('p', {class: 'buttons'}, h('button', {type: 'submit'}, translate('notes_keep')), file,
-            h('label', {for: 'note-picture', class: 'button quiet'}, translate('notes_picture_add')), chosen)));
+          h('p', {class: 'row'}, h('button', {type: 'submit'}, translate('notes_keep')), file,
+            h('label', {for: 'note-picture', class: 'btn'}, translate('notes_picture_add')), chosen)));
       text.focus();
   }
 
@@ -119,7 +118,7 @@ class NotesSection {
       const remove = () => this.do(() => this.post({remove: id}));
       return h(
           'li', {}, h('small', {}, moment(at), ' · ', names.get(key) ?? ''), h('p', {}, text), picture,
-          h('button', {type: 'button', class: 'quiet noprint', click: remove}, translate('remove')));
+          h('button', {type: 'button', class: 'noprint', click: remove}, translate('remove')));
   }
 
   private async post(note: Record<string, string|number>): Promise<void> {

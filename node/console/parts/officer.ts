@@ -1,9 +1,8 @@
 // The name of the officer who signs printed documents by hand. The browser stores it per key, and prints it below the
 // signature line.
+import {Ledger, Row} from '../api/ledger';
+import {h} from '../ui/dom';
 import {translate} from '../words/words';
-
-import {h} from './dom';
-import {Ledger, Row} from './ledger';
 
 const storageKeyOf = ({key}: Ledger) => `kimberlite-officer ${key?.publicKey}`;
 

@@ -1,9 +1,9 @@
 // The offline cache of the public page. It stores the page's files, the keys of all issuing offices and part of the
 // schema, so that the browser can verify the signature in a certificate's QR code without a connection.
+import {Ledger} from '../api/ledger';
 import {Schema, toHex} from '../proof/wire';
 import {language} from '../words/words';
 
-import {Ledger} from './ledger';
 import {genesisOf, prove} from './proofs';
 import {qrEventKinds} from './qr_payload';
 

@@ -1,8 +1,7 @@
 // Loads and formats the set of territories where the goods of a certificate or lot were mined.
+import {Ledger, Row} from '../api/ledger';
 import {countryName} from '../formats/countries';
 import {participantName, translate} from '../words/words';
-
-import {Ledger, Row} from './ledger';
 
 export interface Origins {
   codes: string[];

@@ -1,12 +1,12 @@
 // Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
+import {nowMs} from '../api/clock';
+import {Ledger, Refusal, Row} from '../api/ledger';
 import {openValue, revealPrices} from '../proof/value';
 import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {amount, day, moment, participantName, TextKey, translate} from '../words/words';
 
-import {nowMs} from './clock';
-import {Child, h} from './dom';
 import {eventTable} from './event_table';
-import {Ledger, Refusal, Row} from './ledger';
 import {OfflineCache} from './offline_cache';
 import {BadSignature, decodeQrPayload, fromBase64Url, QrPayload, ScannedCode} from './qr_payload';
 import {showVerdict, Verdict, verdictByName} from './verdict';
@@ -20,7 +20,7 @@ export interface QrCheckResult {
   below: Child[];
 }
 
-const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'doubt'}, translate('code_unreadable'))]});
+const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'warning'}, translate('code_unreadable'))]});
 
 /// The length of a seed in base64url.
 const seedCharacters = 43;
@@ -52,7 +52,7 @@ function signedValues(
     const why = isOpen ? translate('code_value_before', {usd: amount(Number(hundredths(String(opened['usd']))))}) :
                          translate(opened);
     note =
-        h('p', opened === 'code_value_wrong' ? {class: 'verdict red', role: 'alert'} : {class: 'doubt'}, why, h('br'),
+        h('p', opened === 'code_value_wrong' ? {class: 'verdict red', role: 'alert'} : {class: 'warning'}, why, h('br'),
           confidentialText(value, nameOf(exporter), nameOf(importer)));
   }
   return h(
@@ -113,7 +113,7 @@ export async function checkQrCode(
   const receipt = payload.kind.name === 'receipt.confirm';
   if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, code.seed, known)]};
   const {event, whole} = await corrected(ledger, schema, payload);
-  const since = h('p', {class: 'doubt'}, translate('code_corrected', {day: day(checked['corrected'])}));
+  const since = h('p', {class: 'warning'}, translate('code_corrected', {day: day(checked['corrected'])}));
   return {asksWeight: !whole, below: [since, signedValues(schema, payload, code.seed, known, event)]};
 }
 

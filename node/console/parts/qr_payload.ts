@@ -3,14 +3,13 @@
 //
 // The fragment is NUMBER, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in base64url without
 // padding, and the seed opens the envelope's confidential value.
+import {Ledger, Refusal} from '../api/ledger';
 import {envelopeTag} from '../keys/keys';
 import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
 import {read, Shape} from '../proof/reader';
 import {join, tagged} from '../proof/sha2';
 import {EventKind, Fields, Schema, toHex} from '../proof/wire';
-
-import {Ledger, Refusal} from './ledger';
 
 const bundleEntries = 256;
 const most64 = 2n ** 64n - 1n;

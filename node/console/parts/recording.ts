@@ -1,11 +1,11 @@
 // The parts of a certificate's page that concern trade with a participant that does not use this ledger.
+import {Row} from '../api/ledger';
 import {Fields} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {moment, TextKey, translate} from '../words/words';
 
 import {Action, Actions} from './actions';
 import {recordList} from './border_check';
-import {Child, h} from './dom';
-import {Row} from './ledger';
 
 /// Renders the exporter's contest and the importer's response. Returns null if the certificate is not contested.
 function contest(certificate: Row): HTMLElement|null {

@@ -1,15 +1,15 @@
 // Keeps a review's findings, dissents and comments in the browser until the report is published. The ledger gets a
 // salted digest, and the user gets the text as a file in the format that the command line uses.
+import {Ledger, Refusal} from '../api/ledger';
 import {kindOf} from '../proof/prices';
 import {sha256} from '../proof/sha2';
 import {encode, Fields, fromHex, Schema, toHex} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
 import {translate, translateName} from '../words/words';
 
 import {isConfidential} from './confidentiality';
-import {Child, h, replace} from './dom';
 import {eventTable} from './event_table';
 import {Presets} from './form';
-import {Ledger, Refusal} from './ledger';
 import {prove} from './proofs';
 import {saveFile} from './save_file';
 import {readTextFile} from './text_file';
@@ -86,11 +86,11 @@ function findingsChooser(schema: Schema, id: string, opened: (file: Fields, dige
     const file = input.files?.[0];
     if (!file) return;
     void read(file)
-        .catch(() => h('p', {class: 'fault'}, translate('review_file_bad')))
+        .catch(() => h('p', {class: 'error'}, translate('review_file_bad')))
         .then((shown) => replace(result, shown));
   };
   const input: HTMLInputElement = h('input', {type: 'file', id, accept: '.json', change});
-  const label = h('label', {'for': id, class: 'button quiet'}, translate('review_file_open'));
+  const label = h('label', {'for': id, class: 'btn'}, translate('review_file_open'));
   return h('fieldset', {}, h('p', {}, input, label), result);
 }
 
@@ -128,8 +128,8 @@ export function unpublishedFindings(ledger: Ledger, schema: Schema, record: Fiel
   if (!isConfidential(ledger) || record['state'] === 'published' || !record['findings_digest']) return null;
   const compare = (file: Fields, digest: string) => digest === record['findings_digest'] ?
       [h('p', {class: 'checked'}, translate('review_file_same')), findingsTable(schema, file)] :
-      h('p', {class: 'fault'}, translate('review_file_differs'));
+      h('p', {class: 'error'}, translate('review_file_differs'));
   return h(
       'section', {}, h('h2', {}, translate('review_confidential')),
-      h('p', {class: 'help'}, translate('review_confidential_text')), findingsChooser(schema, 'findings', compare));
+      h('p', {class: 'soft'}, translate('review_confidential_text')), findingsChooser(schema, 'findings', compare));
 }

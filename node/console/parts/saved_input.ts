@@ -1,10 +1,9 @@
 // Saves unsigned form input in the browser, so that it survives a closed tab or a lost connection. The input contains
 // prices and names, so it is encrypted with a secret derived from the user's key.
+import {Ledger} from '../api/ledger';
 import {decrypt, encrypt} from '../keys/encrypted';
 import {Key} from '../keys/keys';
 import {Fields, fromHex, toHex} from '../proof/wire';
-
-import {Ledger} from './ledger';
 
 const keptDaysMax = 30;
 const prefix = 'kimberlite-typed ';

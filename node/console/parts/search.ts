@@ -1,10 +1,9 @@
 // Certificate search: the search box on every page, and the filter by country, state and month. Results have URLs that
 // can be bookmarked.
+import {Ledger, Query, tablePage} from '../api/ledger';
+import {h} from '../ui/dom';
+import {navigate} from '../ui/router';
 import {participantName, translate, translateName} from '../words/words';
-
-import {h} from './dom';
-import {Ledger, Query, tablePage} from './ledger';
-import {navigate} from './router';
 
 /// Searches by number, trailing digits, seal or trader. Opens the certificate directly if exactly one matches.
 async function find(ledger: Ledger, text: string): Promise<void> {
@@ -29,7 +28,7 @@ export function searchBox(ledger: Ledger): HTMLElement {
           void find(ledger, input.value.trim());
         }
       },
-      input, h('button', {type: 'submit', class: 'quiet'}, translate('find')));
+      input, h('button', {type: 'submit'}, translate('find')));
 }
 
 /// Returns the first and last date of a month such as "2026-12".

@@ -1,4 +1,5 @@
 // The sign-in and sign-out controls in the header of every page.
+import {Ledger} from '../api/ledger';
 import {Locked} from '../keys/encrypted';
 import {readKeyFile, unlockKeyFile} from '../keys/key_file';
 import {expiryCheckIntervalMs, idleMinutesMax} from '../keys/key_session';
@@ -7,12 +8,11 @@ import {dropOldSessions, KeyStore, passphraseCharactersMin, SavedKey} from '../k
 import {canSign, Holder, Key, KeyPair, supportsEd25519} from '../keys/keys';
 import {hasSignInMarker} from '../keys/sign_in_marker';
 import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {redraw} from '../ui/router';
 import {TextKey, translate} from '../words/words';
 
-import {Child, h, replace} from './dom';
-import {Ledger} from './ledger';
 import {chooseKey, chosenKey, closedKeysOption, codeForm, draftSecret, isLocalConsole, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
-import {redraw} from './router';
 import {readTextFile} from './text_file';
 
 function nameOf({party, holder}: Holder): string {
@@ -43,7 +43,7 @@ async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
 
 /// Renders a passphrase form. On submit it runs the callback `work`, and then redraws the page or shows the error.
 function passphraseForm(button: string, inputs: HTMLElement[], work: () => Promise<void>): HTMLFormElement {
-  const problem = h('p', {class: 'fault', role: 'alert'});
+  const problem = h('p', {class: 'error', role: 'alert'});
   const go = h('button', {type: 'submit'}, button);
   return h(
       'form', {
@@ -77,13 +77,13 @@ function saveKeyForm(store: KeyStore, key: Key): HTMLElement {
   const inputs = [labelled('passphrase', first), labelled('passphrase_again', again)];
   const form = passphraseForm(translate('key_keep'), inputs, keep);
   return h(
-      'details', {}, h('summary', {}, translate('key_keep')), h('p', {class: 'help'}, translate('key_keep_help')),
+      'details', {}, h('summary', {}, translate('key_keep')), h('p', {class: 'soft'}, translate('key_keep_help')),
       form);
 }
 
 /// Renders the button that signs in with a key file, and prompts for the file's passphrase if needed.
 function keyFileControls(ledger: Ledger, store: KeyStore, text: TextKey): HTMLElement {
-  const problem = h('p', {class: 'fault', role: 'alert'});
+  const problem = h('p', {class: 'error', role: 'alert'});
   const open = async (pair: KeyPair) => store.signIn(await holderOf(ledger, pair.publicKey), pair);
   const askPassphrase = (name: string, locked: Locked) => {
     const passphrase = passphraseInput('file-passphrase');
@@ -116,7 +116,7 @@ function keyFileControls(ledger: Ledger, store: KeyStore, text: TextKey): HTMLEl
             (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)));
     }
   });
-  const attributes = { for: input.id, class: 'button quiet', title: translate('key_help') };
+  const attributes = { for: input.id, class: 'btn', title: translate('key_help') };
   const place = h('div', {}, input, h('label', attributes, translate(text)), problem);
   return place;
 }
@@ -135,7 +135,7 @@ function unlockForm(ledger: Ledger, store: KeyStore, saved: SavedKey[]): Child {
   const inputs = [labelled('key_whose', choice), labelled('passphrase', passphrase)];
   return [
     passphraseForm(translate('key_unlock'), inputs, unlock),
-    h('button', {type: 'button', class: 'quiet', click: forget}, translate('key_forget'))
+    h('button', {type: 'button', click: forget}, translate('key_forget'))
   ];
 }
 
@@ -172,16 +172,18 @@ setInterval(() => void checkStillSignedIn(), expiryCheckIntervalMs);
 function signedInControls(ledger: Ledger, store: KeyStore, key: Key, saved: boolean, old: boolean): HTMLElement {
   return h(
       'div', {class: 'key'}, translate('key_yours', {who: nameOf(key)}), ' ',
-      h('button', {type: 'button', class: 'quiet', click: () => void store.signOut()}, translate('key_close')),
+      h('button', {type: 'button', click: () => void store.signOut()}, translate('key_close')),
       h('small', {}, translate('key_shared')),
       old ?
-          [h('p', {class: 'doubt', role: 'status'}, translate('key_old')), keyFileControls(ledger, store, 'key_file')] :
+          [
+            h('p', {class: 'warning', role: 'status'}, translate('key_old')), keyFileControls(ledger, store, 'key_file')
+          ] :
           null,
       old || saved ? null : saveKeyForm(store, key));
 }
 
 function signedOutControls(ledger: Ledger, store: KeyStore, saved: SavedKey[], ended: boolean): HTMLElement {
-  const notice = h('p', {class: 'doubt', role: 'status'}, translate('key_ended', {minutes: idleMinutesMax}));
+  const notice = h('p', {class: 'warning', role: 'status'}, translate('key_ended', {minutes: idleMinutesMax}));
   return h(
       'div', {class: 'key'}, ended ? notice : null, saved.length > 0 ? unlockForm(ledger, store, saved) : null,
       keyFileControls(ledger, store, saved.length > 0 ? 'key_file' : 'key_open'));
@@ -189,7 +191,7 @@ function signedOutControls(ledger: Ledger, store: KeyStore, saved: SavedKey[], e
 
 /// Renders the key selector of the local console, whose keys are already unlocked, and returns the selected key.
 async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
-  const problem = h('p', {class: 'fault', role: 'alert'});
+  const problem = h('p', {class: 'error', role: 'alert'});
   const showError = (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error));
   const keys = await localConsoleKeys().catch((error: unknown): LocalConsoleKey[] => (showError(error), []));
   const entry = codeForm();

@@ -1,11 +1,11 @@
 // Shows the origins of a re-export while the user picks its sources, with the node's warnings about them.
+import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
 import {translate} from '../words/words';
 
 import {localizedNames} from './check';
 import {complete} from './completion';
-import {Child, h, replace} from './dom';
-import {Ledger} from './ledger';
 import {originsText, territoryName} from './origins';
 
 /// How long the form must stay unchanged before the node is queried.
@@ -34,7 +34,7 @@ async function describe(ledger: Ledger, event: Fields): Promise<Child> {
   return [
     derived.codes.length > 0 || derived.hasUnknown ? h('p', {class: 'next'}, translate('origin_derived', {list})) :
                                                      null,
-    completed.warnings.map((warning) => h('p', {class: 'doubt'}, warning))
+    completed.warnings.map((warning) => h('p', {class: 'warning'}, warning))
   ];
 }
 

@@ -1,8 +1,8 @@
 // Lists an office's stock that is available for re-export, oldest first, so that the user can pick sources.
+import {Ledger, Row, tablePage} from '../api/ledger';
+import {h, replace} from '../ui/dom';
 import {amount, count, day, translate, translateName} from '../words/words';
 
-import {h, replace} from './dom';
-import {Ledger, Row, tablePage} from './ledger';
 import {originsCell} from './table_view';
 
 const shownMax = 300;
@@ -25,7 +25,6 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
     const button: HTMLButtonElement =
         h('button', {
           type: 'button',
-          class: 'quiet',
           click: () => {
             take(source, (left / 100).toFixed(2));
             button.disabled = true;
@@ -35,7 +34,7 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
     return h(
         'tr', {}, h('td', {class: 'whole'}, source), h('td', {}, String(row['partner'] ?? '')), originsCell(row),
         h('td', {}, translateName(String(row['vouched_by'] ?? ''))), h('td', {class: 'whole'}, day(row['since'])),
-        h('td', {class: 'number'}, amount(left)),
+        h('td', {class: 'n'}, amount(left)),
         h('td', {}, row['frozen'] ? h('span', {class: 'badge urgent'}, translateName('frozen')) : button));
   };
   const names = ['source', 'partner', 'origin', 'vouched_by', 'since', 'left_centicarats'];
@@ -49,7 +48,7 @@ export function stockTable(ledger: Ledger, take: (source: string, carats: string
   return h(
       'details', {open: true}, summary,
       h('div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('stock_title')},
-        h('table', {class: 'wide'},
+        h('table', {},
           h('thead', {},
             h('tr', {},
               names.map(

@@ -1,10 +1,10 @@
 // Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
+import {Ledger, refusalFrom} from '../api/ledger';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
 import {signWithoutPrices} from './encryption';
-import {Ledger, refusalFrom} from './ledger';
 import {SavedInput} from './saved_input';
 
 /// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.

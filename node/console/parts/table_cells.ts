@@ -1,9 +1,8 @@
 // Explains the dollars in the tables of a network with confidential values. It marks published totals as proven,
 // reported or held back, and gives the cause of each empty cell, which must not pass for a zero.
+import {Row} from '../api/ledger';
+import {Child, h} from '../ui/dom';
 import {translate} from '../words/words';
-
-import {Child, h} from './dom';
-import {Row} from './ledger';
 
 /// "partial" is a proven total that lacks some values.
 const statuses = ['proven', 'reported', 'held_back', 'partial'] as const;
@@ -28,7 +27,7 @@ export function statusBadge(status: Status): HTMLElement {
 /// Renders one line of explanation for each status that occurs in `used`.
 export function statusLegend(used: unknown[]): Child {
   return statuses.filter((status) => used.includes(status))
-      .map((status) => h('p', {class: 'help'}, translate(`total_${status}_text`)));
+      .map((status) => h('p', {class: 'soft'}, translate(`total_${status}_text`)));
 }
 
 /// Returns the text that replaces an empty cell, or "" if the cell has a value or none applies.
@@ -71,7 +70,7 @@ export function tableLegend(rows: Row[], columns: string[], missing: Missing): C
   const texts = new Set(rows.flatMap((row) => columns.map((column) => missing(row, column))));
   const marks = rows.flatMap((row) => columns.filter(isStatusColumn).map((column) => row[column]));
   return [
-    texts.has(translate('confidential_short')) ? h('p', {class: 'help'}, translate('confidential_cells')) : null,
+    texts.has(translate('confidential_short')) ? h('p', {class: 'soft'}, translate('confidential_cells')) : null,
     statusLegend([...marks, texts.has(translate('total_held_back')) && 'held_back'])
   ];
 }

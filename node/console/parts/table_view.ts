@@ -1,12 +1,12 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
+import {Ledger, Query, Row, Table} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
+import {Child, h, link, replace} from '../ui/dom';
 import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
 import {isConfidential} from './confidentiality';
-import {Child, h, link, replace} from './dom';
-import {Ledger, Query, Row, Table} from './ledger';
 import {originNames, originsIn} from './origins';
 import {saveFile} from './save_file';
 import {asStatus, isStatusColumn, Missing, missingDollars, statusBadge} from './table_cells';
@@ -62,7 +62,7 @@ function cell(row: Row, column: string, missing: Missing|undefined): HTMLElement
   const whole = (shown: Child) => h('td', {class: 'whole'}, shown);
   if (flagColumns.includes(column)) return whole(value ? translate('yes') : '');
   if (column === 'origins') return originsCell(row);
-  if (typeof value === 'number') return h('td', {class: 'number'}, unitOf(column) ? amount(value) : text);
+  if (typeof value === 'number') return h('td', {class: 'n'}, unitOf(column) ? amount(value) : text);
   if (['number', 'about', 'source', 'subject'].includes(column) && isCertificateId(text))
     return whole(certificateLink(text));
   if (['participant', 'code'].includes(column) && /^[A-Z]{2}$/.test(text))
@@ -125,7 +125,7 @@ async function saveTable(ledger: Ledger, name: string, query: Query): Promise<vo
 
 /// Renders a button that downloads a query's result as CSV, using the signed-in key.
 export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
-  const problem = h('span', {class: 'fault', role: 'alert'});
+  const problem = h('span', {class: 'error', role: 'alert'});
   const save = () => {
     button.disabled = true;
     void saveTable(ledger, name, query)
@@ -133,6 +133,6 @@ export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTML
         .catch((error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)))
         .finally(() => button.disabled = false);
   };
-  const button = h('button', {type: 'button', class: 'quiet', click: save}, translate('csv'));
+  const button = h('button', {type: 'button', click: save}, translate('csv'));
   return h('span', {class: 'noprint'}, button, ' ', problem);
 }

@@ -1,10 +1,9 @@
 // The verdict on a printed certificate: whether goods may travel on it now. The node checks the number (/v1/check), the
 // browser checks the QR code, and the worse result is shown.
+import {Row} from '../api/ledger';
 import {Schema, VerdictWords} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {day, moment, translate, translateSchemaText} from '../words/words';
-
-import {Child, h} from './dom';
-import {Row} from './ledger';
 
 export interface Verdict extends Omit<VerdictWords, 'crosses'> {
   who: string;

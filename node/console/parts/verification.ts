@@ -1,10 +1,10 @@
 // Verifies in the browser that the data on a page matches a state proof signed by the validators.
+import {Ledger, Row} from '../api/ledger';
 import {Proven} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
+import {h, replace} from '../ui/dom';
 import {moment, TextKey, translate, translateName} from '../words/words';
 
-import {h, replace} from './dom';
-import {Ledger, Row} from './ledger';
 import {fetchSeeds, revealRecord} from './openings';
 import {genesisOf, prove} from './proofs';
 
@@ -57,7 +57,7 @@ async function differences(
 export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
   return recoveries.map(
       ({time, signers}) =>
-          h('p', {class: 'help'},
+          h('p', {class: 'soft'},
             translate('trust_recovery', {who: signers.join(', '), time: moment(new Date(time).toISOString())})));
 }
 
@@ -77,7 +77,7 @@ const pauseMs = 400;
 export async function showVerification(
     ledger: Ledger, place: HTMLElement, number: string, row: Row|undefined,
     reload: () => Promise<Row|undefined>): Promise<void> {
-  replace(place, h('p', {class: 'help'}, translate('trust_checking')));
+  replace(place, h('p', {class: 'soft'}, translate('trust_checking')));
   try {
     const chainId = toHex((await genesisOf(ledger)).chainId);
     let shown = row;
@@ -87,7 +87,7 @@ export async function showVerification(
       if (wrong.length === 0) {
         const changed = isAnotherNetwork(chainId);
         return replace(
-            place, changed ? h('p', {class: 'doubt'}, translate('trust_network')) : null,
+            place, changed ? h('p', {class: 'warning'}, translate('trust_network')) : null,
             h('p', {class: 'checked'}, translate('trust_good', {
                 who: proven.signers.join(', '),
                 needed: proven.needed,
@@ -109,7 +109,7 @@ export async function showVerification(
   } catch (error) {
     replace(
         place,
-        h('p', {class: 'doubt'},
+        h('p', {class: 'warning'},
           translate('trust_none', {why: error instanceof Error ? error.message : String(error)})));
   }
 }

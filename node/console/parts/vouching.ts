@@ -1,10 +1,9 @@
 // States who vouches for a certificate and for its receipt, and who knows its confidential value. The public page uses
 // this module too.
+import {Row} from '../api/ledger';
 import {Fields, Json} from '../proof/wire';
+import {h} from '../ui/dom';
 import {language, TextKey, translate} from '../words/words';
-
-import {h} from './dom';
-import {Row} from './ledger';
 
 const sentences: Partial<Record<string, TextKey>> = {
   exporter: 'vouch_exporter',

@@ -1,7 +1,7 @@
 // Loads the dollars and the QR code of a printed certificate or receipt, which depend on whether values are
 // confidential.
+import {Ledger, Row} from '../api/ledger';
 import {isConfidential} from '../parts/confidentiality';
-import {Ledger, Row} from '../parts/ledger';
 import {isLocalConsole} from '../parts/local_console';
 import {fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../parts/openings';
 import {territoryName} from '../parts/origins';

@@ -1,5 +1,5 @@
 // Pointer and keyboard handling for the boxes in the form layout editor, and the editor's rulers.
-import {svg} from '../parts/dom';
+import {svg} from '../ui/dom';
 
 import {Place} from './layout_fields';
 

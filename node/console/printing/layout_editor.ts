@@ -1,8 +1,8 @@
 // The layout editor for preprinted forms. The user positions each box by dragging, with the arrow keys, or by typing
 // millimetres. Every change is stored in the browser at once.
-import {Child, h, replace} from '../parts/dom';
 import {saveFile} from '../parts/save_file';
 import {readTextFile} from '../parts/text_file';
+import {Child, h, replace} from '../ui/dom';
 import {TextKey, translate} from '../words/words';
 
 import {defaultLayout, fitPlace, FormLayout, loadLayout, placeRanges, Range, readForm, sheetRanges, storeLayout, typedNumber, writeForm} from './form_layout';
@@ -23,7 +23,7 @@ function fileButton(id: string, accept: string, text: string, open: (file: File)
       input.value = '';  // so that choosing the same file again fires another change event
     }
   });
-  const label = h('label', {class: 'button quiet'}, text);
+  const label = h('label', {class: 'btn'}, text);
   label.htmlFor = id;
   return h('span', {}, input, label);
 }
@@ -108,18 +108,17 @@ export class LayoutEditor {
   }
 
   private tools(): HTMLElement {
-    const button = (text: TextKey, click: () => void) =>
-        h('button', {type: 'button', class: 'quiet', click}, translate(text));
+    const button = (text: TextKey, click: () => void) => h('button', {type: 'button', click}, translate(text));
     const save = () => saveFile(`${this.participant}.form.json`, [writeForm(this.form)], 'application/json');
     return h(
         'div', {class: 'noprint'}, h('p', {}, translate('form_text')),
-        h('p', {class: 'buttons'},
+        h('p', {class: 'row'},
           fileButton(
               'form-scan', 'image/*', translate('form_scan'), (file) => void this.attempt(() => this.openScan(file))),
           button('form_trial', () => print()), button('form_save', save),
           fileButton(
               'form-file', '.json', translate('form_open'), (file) => void this.attempt(() => this.openForm(file)))),
-        h('p', {class: 'help'}, translate('form_scan_text'), ' ', translate('form_trial_text'), ' ',
+        h('p', {class: 'soft'}, translate('form_scan_text'), ' ', translate('form_trial_text'), ' ',
           translate('form_print_text')),
         this.sizes());
   }

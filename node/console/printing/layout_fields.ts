@@ -1,5 +1,5 @@
 // The fields that are printed on a preprinted form, each with its label, its content and its default position.
-import {Child, h} from '../parts/dom';
+import {Child, h} from '../ui/dom';
 import {count, inEnglish, translate, translateName} from '../words/words';
 
 import {dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet} from './sheet';

@@ -1,5 +1,5 @@
 // Renders a preprinted form's layout at real size. Only the fields' values are printed.
-import {h} from '../parts/dom';
+import {h} from '../ui/dom';
 
 import {FormLayout, Range} from './form_layout';
 import {formFields, Place} from './layout_fields';

@@ -1,8 +1,8 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
+import {Ledger, Row} from '../api/ledger';
 import {isConfidential} from '../parts/confidentiality';
-import {Child, h, svg} from '../parts/dom';
-import {Ledger, Row} from '../parts/ledger';
 import {originsIn, originsText, territoryName} from '../parts/origins';
+import {Child, h, svg} from '../ui/dom';
 import {amount, inEnglish, TextKey, translate} from '../words/words';
 
 import {encodeQr} from './qr_encoder';

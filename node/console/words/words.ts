@@ -1,9 +1,11 @@
 // Translation and locale-aware formatting. Each language has its own files, and English is the fallback.
+import {publicEnglish} from './en/public';
 import type {english as everyText} from './words_en';
-import {publicEnglish} from './words_en_public';
 
 export type Words = typeof everyText;
 export type TextKey = keyof Words;
+type WithSingular<Key> = Key extends `${infer Plural}_one` ? Plural&TextKey : never;
+type CountedKey = WithSingular<TextKey>;
 
 const languages: Record<string, string> = {
   en: 'English',
@@ -27,9 +29,9 @@ function chosen(): string {
 }
 
 /// Returns the locale for Intl. Portuguese becomes "pt-PT": plain "pt" would mean Brazil, but the texts use the
-/// European spelling, as Angola and Mozambique do.
+/// European spelling, as Angola and Mozambique do. English becomes "en-GB", which puts the day before the month.
 function regionalTag(): string {
-  return language === 'pt' ? 'pt-PT' : language;
+  return {en: 'en-GB', pt: 'pt-PT'}[language] ?? language;
 }
 
 function numbersOf(): {amounts: Intl.NumberFormat, counts: Intl.NumberFormat} {
@@ -88,6 +90,12 @@ export function languageChoices(): [string, string][] {
 /// Returns the text for a translation key, with its {placeholders} replaced by `values`.
 export function translate(text: TextKey, values: Record<string, string|number> = {}): string {
   return (words[text] ?? english[text] ?? text).replace(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ''));
+}
+
+/// Like translate(), with `counted` as the placeholder {count}. If it is 1, uses the key with the suffix "_one".
+/// Languages with more plural forms word the other text so that it fits every number.
+export function translateCount(text: CountedKey, counted: number, values: Record<string, string|number> = {}): string {
+  return translate(counted === 1 ? `${text}_one` : text, {...values, count: count(counted)});
 }
 
 /// Runs the callback `make` with the language temporarily set to English, for bilingual printed documents.
@@ -161,6 +169,14 @@ export function historyLabel(event: string): string {
 /// Formats hundredths of a carat, or cents, with two decimals in the user's locale.
 export function amount(hundredths: string|number|undefined): string {
   return numbers.amounts.format(Number(hundredths ?? 0) / 100);
+}
+/// Formats hundredths of a carat with the unit, as in "2,947.11 ct".
+export function carats(hundredths: string|number|undefined): string {
+  return translate('carats_amount', {amount: amount(hundredths)});
+}
+/// Formats cents with the currency, as in "US$126,254.19".
+export function dollars(cents: string|number): string {
+  return translate('dollars_amount', {amount: amount(cents)});
 }
 export function count(value: string|number|undefined): string {
   return numbers.counts.format(Number(value ?? 0));

@@ -1,8 +1,24 @@
 // All English texts of the web console.
-import {publicEnglish} from './words_en_public';
+import {certificateTexts} from './en/certificate';
+import {enrolmentTexts} from './en/enrolment';
+import {formsTexts} from './en/forms';
+import {frameTexts} from './en/frame';
+import {governanceTexts} from './en/governance';
+import {issuingTexts} from './en/issuing';
+import {publicEnglish} from './en/public';
+import {queueTexts} from './en/queue';
+import {traderTexts} from './en/trader';
 
 export const english = {
   ...publicEnglish,
+  ...frameTexts,
+  ...formsTexts,
+  ...queueTexts,
+  ...issuingTexts,
+  ...traderTexts,
+  ...enrolmentTexts,
+  ...certificateTexts,
+  ...governanceTexts,
 
   events_text: 'Choose what you want to sign. You see all of it before anything is sent.',
   events_none:

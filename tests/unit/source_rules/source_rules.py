@@ -83,17 +83,22 @@ add_layers(
 PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
+SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts"}
+TASK_FOLDERS = {"certificate", "enrolment", "governance", "issuing", "queue", "trader"}
 MAY_IMPORT = {
-    "words": set(),
+    "words": {"words/en"},
     "proof": set(),
+    "ui": {"words"},
     "formats": {"words", "proof"},
     "keys": {"words", "proof"},
-    "parts": {"words", "proof", "formats", "keys"},
-    "printing": {"words", "formats", "parts"},
-    "bulk": {"words", "proof", "formats", "parts"},
-    "charts": {"words", "formats", "parts"},
-    "confidential": {"words", "proof", "parts"},
-    "pages": {"words", "proof", "parts", "printing", "bulk", "charts", "confidential"},
+    "api": {"words", "proof", "keys"},
+    "parts": SHARED_LAYERS,
+    "printing": {"words", "formats", "ui", "api", "parts"},
+    "bulk": {"words", "proof", "formats", "ui", "api", "parts"},
+    "charts": {"words", "formats", "ui", "api", "parts"},
+    "confidential": {"words", "proof", "ui", "api", "parts"},
+    **{folder: SHARED_LAYERS | {"bulk", "charts", "confidential"} for folder in TASK_FOLDERS},
+    "pages": {"words", "proof", "ui", "api", "parts", "printing", "bulk", "charts", "confidential"} | TASK_FOLDERS,
 }
 # The modules that may include the generated gRPC stubs.
 RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <functional>
 #include <iterator>
@@ -583,8 +584,9 @@ TEST(Duties, ReadOnlyTheIndexOfCertificates) {
 
 TEST(Duties, HaveTextsInTheWebConsole) {
   std::string words;
-  for (const std::string name : {"words_en", "words_en_public"}) {
-    std::ifstream file(std::string(KIMBERLITE_SOURCE_DIR) + "/node/console/words/" + name + ".ts");
+  for (const auto& entry :
+       std::filesystem::directory_iterator(std::string(KIMBERLITE_SOURCE_DIR) + "/node/console/words/en")) {
+    std::ifstream file(entry.path());
     words.append(std::istreambuf_iterator<char>(file), {});
   }
   for (std::string duty : LedgerWithTables(genesis()).rows("SELECT DISTINCT duty FROM duties")) {

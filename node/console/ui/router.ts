@@ -34,8 +34,9 @@ export function navigate(address: string): void {
   document.querySelector<HTMLElement>('main')?.focus({preventScroll: true});
 }
 
-/// Intercepts clicks on links, and navigates without a reload if `isHere` accepts the URL.
-export function followLinks(isHere: (address: URL) => boolean): void {
+/// Intercepts clicks on links, and navigates without a reload if `isHere` accepts the URL. Calls `onLeave`
+/// first.
+export function followLinks(isHere: (address: URL) => boolean, onLeave: () => void): void {
   addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.('a');
     const plain = event.button === 0 && !event.ctrlKey && !event.metaKey && !event.shiftKey && !event.altKey;
@@ -46,6 +47,7 @@ export function followLinks(isHere: (address: URL) => boolean): void {
     // key, out of the back/forward cache.
     if (!isHere(address)) return navigation.abort();
     event.preventDefault();
+    onLeave();
     navigate(address.href);
   });
 }

@@ -1,0 +1,200 @@
+// Client for the office's private records under /v1/office/: companies, invitations, applications and remarks. They are
+// stored on the participant's own node, and never on the ledger. Every function throws Refusal. Times are in ISO 8601.
+import {Fields} from '../proof/wire';
+
+import {Ledger} from './ledger';
+
+/// A company that the node's participant has enrolled as a trader.
+export interface Company {
+  trader: string;  ///< the pseudonym on the ledger, such as "IN-TRADER-04"
+  name: string;
+  address: string;
+  email: string;
+  phone: string;
+  wants_mail: boolean;  ///< true if the company receives notifications by e-mail
+}
+
+/// What a trader's key commits to: its `private_digest` is the digest of this salt and this name.
+export interface RegisteredName {
+  public_key: string;
+  name: string;
+  salt: string;  ///< in hex
+}
+
+export interface Companies {
+  companies: (Company&{registered_names: RegisteredName[]})[];
+  sends_mail: boolean;  ///< true if this node can send e-mail
+}
+
+/// The company at the other end of a certificate: an export's consignee, or an import's consignor.
+export interface ForeignParty {
+  name: string;
+  address: string;
+}
+
+/// The node derives "needs_second_approval" and "approved" from the key's record on the ledger.
+export type InvitationState = 'open'|'expired'|'cancelled'|'submitted'|'needs_second_approval'|'approved';
+
+export interface Invitation {
+  id: number;
+  state: InvitationState;
+  participant: string;
+  office: string;  ///< the code of the office that invited the trader
+  trader: string;
+  name: string;
+  replaces?: string;  ///< the lost public key, if the invitation replaces one
+  created: string;
+  expires: string;
+  private_digest: string;  ///< for `key.register`, in hex
+  public_key?: string;     ///< the key that the trader created
+  proof?: string;          ///< that key's signature of its own registration, in hex
+}
+
+export type ApplicationState = 'submitted'|'changes_needed'|'approved'|'rejected'|'withdrawn';
+
+/// The part of an application that the trader writes.
+export interface ApplicationContent {
+  event: Fields;  ///< fields of `cert.issue`, without the number, the dates and the office
+  consignee: ForeignParty;
+  remark: string;
+}
+
+export interface Application extends ApplicationContent {
+  id: number;
+  revision: number;  ///< increases with each change; a request that names an older revision is refused
+  state: ApplicationState;
+  trader: string;
+  submitted: string;
+  reason?: string;  ///< why the office rejected the application or asked for changes
+  number?: string;  ///< the number that an officer has reserved, or that the certificate has
+  /// For `cert.issue`, in hex. The application is approved once the certificate `number` has this digest.
+  private_digest: string;
+}
+
+/// A trader's message to the office about one shipment. A discrepancy stays in the work queue until it is closed.
+export interface Remark {
+  id: number;
+  number: string;
+  trader: string;
+  kind: 'comment'|'discrepancy';
+  text: string;
+  at: string;
+  response?: string;  ///< the office's response, with which it closed a discrepancy
+}
+
+/// Returns true if the key is an office or root key of the node's participant, which can read all private records.
+export function isOwnOfficer({key, status}: Ledger): boolean {
+  return key?.party === status.participant && ['body', 'root'].includes(key.kind);
+}
+
+/// Returns true if the key belongs to a trader of the node's participant, which can read only its own records.
+export function isOwnTrader({key, status}: Ledger): boolean {
+  return key?.party === status.participant && key.kind === 'trader';
+}
+
+async function get<T>(ledger: Ledger, path: string, query: Record<string, string> = {}): Promise<T> {
+  const conditions = new URLSearchParams(query).toString();
+  return await ledger.request(`/v1/office/${path}${conditions ? '?' : ''}${conditions}`) as unknown as T;
+}
+
+async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
+  return await ledger.request(`/v1/office/${path}`, JSON.stringify(body)) as unknown as T;
+}
+
+/// Returns all companies to an officer, and its own company to a trader.
+export function companies(ledger: Ledger): Promise<Companies> {
+  return get(ledger, 'companies');
+}
+
+/// Adds or changes a company. A trader can change only its own e-mail address, telephone number and `wants_mail`.
+export async function saveCompany(ledger: Ledger, company: Company): Promise<void> {
+  await post(ledger, 'companies', company);
+}
+
+/// The maximum number of certificates in one request for foreign parties.
+export const foreignPartiesMax = 100;
+
+/// Returns the known foreign parties by certificate. A trader gets only those of certificates that name it.
+export async function foreignParties(ledger: Ledger, numbers: string[]): Promise<Record<string, ForeignParty>> {
+  return (await get<{parties: Record<string, ForeignParty>}>(ledger, 'foreign-parties', {numbers: numbers.join(',')}))
+      .parties;
+}
+
+/// Stores a certificate's foreign party. Only for officers.
+export async function saveForeignParty(ledger: Ledger, number: string, party: ForeignParty): Promise<void> {
+  await post(ledger, 'foreign-parties', {number, ...party});
+}
+
+/// Returns the invitations, newest first. Only for officers.
+export async function invitations(ledger: Ledger): Promise<Invitation[]> {
+  return (await get<{invitations: Invitation[]}>(ledger, 'invitations')).invitations;
+}
+
+/// Invites a saved company to create a key, and cancels its other open invitations. The node keeps only a digest of the
+/// token, so it cannot show the link again. Only for officers.
+export function invite(ledger: Ledger, trader: string, replaces?: string):
+    Promise<{invitation: Invitation, token: string, mailed: boolean}> {
+  return post(ledger, 'invitations', {trader, replaces});
+}
+
+/// Cancels an invitation, or rejects the key that was submitted for it. Only for officers.
+export async function cancelInvitation(ledger: Ledger, id: number): Promise<void> {
+  await post(ledger, 'invitations', {cancel: id});
+}
+
+/// Returns the invitation that a link's token opens. With `key`, submits that key first, which works only once; sending
+/// the same key again is harmless. Needs no sign-in.
+export async function enrolment(
+    ledger: Ledger, token: string, key?: {public_key: string, proof: string}): Promise<Invitation> {
+  return (await post<{invitation: Invitation}>(ledger, 'enrolment', {token, ...key})).invitation;
+}
+
+/// Returns applications, newest first: all of them to an officer, and its own to a trader.
+export async function applications(
+    ledger: Ledger, filter: {id?: string, state?: ApplicationState} = {}): Promise<Application[]> {
+  return (await get<{applications: Application[]}>(ledger, 'applications', filter)).applications;
+}
+
+async function changeApplication(ledger: Ledger, body: object): Promise<Application> {
+  return (await post<{application: Application}>(ledger, 'applications', body)).application;
+}
+
+/// Submits a new application, or a new revision of `earlier`. Only for traders.
+export function submitApplication(
+    ledger: Ledger, content: ApplicationContent, earlier?: Application): Promise<Application> {
+  return changeApplication(ledger, {action: 'submit', id: earlier?.id, revision: earlier?.revision, ...content});
+}
+
+/// Only for the trader that applied.
+export function withdrawApplication(ledger: Ledger, {id, revision}: Application): Promise<Application> {
+  return changeApplication(ledger, {action: 'withdraw', id, revision});
+}
+
+/// Rejects an application, or returns it to the trader for changes. Only for officers.
+export function declineApplication(
+    ledger: Ledger, {id, revision}: Application, action: 'reject'|'request_changes',
+    reason: string): Promise<Application> {
+  return changeApplication(ledger, {action, id, revision, reason});
+}
+
+/// Links an application to the number that the officer is about to sign. Call it before signing, so that a lost
+/// response cannot leave an issued certificate's application in the queue. Only for officers.
+export function reserveNumber(
+    ledger: Ledger, {id, revision}: Application, number: string, consignee: ForeignParty): Promise<Application> {
+  return changeApplication(ledger, {action: 'reserve', id, revision, number, consignee});
+}
+
+/// Returns the remarks on one certificate, oldest first. Without `number`, returns the open discrepancies.
+export async function remarks(ledger: Ledger, number?: string): Promise<Remark[]> {
+  return (await get<{remarks: Remark[]}>(ledger, 'remarks', number ? {number} : {})).remarks;
+}
+
+/// Only for a trader that the certificate names.
+export async function addRemark(ledger: Ledger, remark: Pick<Remark, 'number'|'kind'|'text'>): Promise<void> {
+  await post(ledger, 'remarks', remark);
+}
+
+/// Only for officers.
+export async function closeRemark(ledger: Ledger, id: number, response: string): Promise<void> {
+  await post(ledger, 'remarks', {close: id, response});
+}

@@ -1,0 +1,43 @@
+// The navigation of each role, and the count of pending work in it.
+import {Key} from '../keys/keys';
+import {countBadge} from '../ui/layout';
+import {count} from '../words/words';
+
+import {Navigation, publicNavigation, setTitlePrefix} from './header';
+
+const officer: Navigation = [
+  ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['stock', 'nav_stock'], ['traders', 'nav_traders'],
+  ['reports', 'nav_reports'], ['scheme', 'nav_scheme'], ['', 'nav_front'], ['node', 'nav_node']
+];
+
+/// The navigation by kind of key.
+const navigations: Record<string, Navigation> = {
+  body: officer,
+  root: officer,
+  trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
+  observer: [
+    ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
+    ['figures', 'nav_figures'], ['scheme', 'nav_scheme'], ['node', 'nav_node']
+  ],
+};
+
+/// The navigation of delegates and other keys that do not handle goods.
+const otherNavigation: Navigation =
+    [['today', 'nav_queue'], ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ...publicNavigation];
+
+export function navigationOf(key: Key|undefined): Navigation {
+  return key ? navigations[key.kind] ?? otherNavigation : publicNavigation;
+}
+
+/// Returns the path of the page on which the key's holder starts.
+export function startPageOf(key: Key): string {
+  return `/${navigationOf(key)[0]?.[0]}`;
+}
+
+/// Shows the number of pending tasks beside the first link, and in the title of the browser's tab.
+export function showPendingCount(counted: number): void {
+  setTitlePrefix(counted > 0 ? `(${count(counted)}) ` : '');
+  const first = document.querySelector('.nav a');
+  first?.querySelector('.count')?.remove();
+  if (counted > 0) first?.append(' ', countBadge(counted));
+}

@@ -1,0 +1,107 @@
+// Form fields and their errors. A form lists all of its errors in one summary, and repeats each beside its field.
+import {translate, translateCount} from '../words/words';
+
+import {Child, h, replace} from './dom';
+import {icon} from './icons';
+import {alertBox} from './status';
+
+type Control = HTMLInputElement|HTMLSelectElement|HTMLTextAreaElement;
+
+/// An error in a form. Without a control, it concerns the whole form.
+export interface FieldError {
+  control?: HTMLElement|undefined;
+  message: string;
+}
+
+let idsGiven = 0;
+const newId = () => `field-${++idsGiven}`;
+
+function describe(control: HTMLElement, hint: Child): HTMLElement[] {
+  const texts = [...hint ? [h('small', {id: newId()}, hint)] : [], h('p', {id: newId(), class: 'error'})];
+  control.setAttribute('aria-describedby', texts.map(({id}) => id).join(' '));
+  return texts;
+}
+
+/// Renders a control below its label. A hint must add to the label. `unit` follows the control.
+export function field(
+    label: string, control: Control,
+    {hint, unit, isOptional}: {hint?: Child, unit?: Child, isOptional?: boolean} = {}): HTMLElement {
+  control.id ||= newId();
+  return h(
+      'div', {class: 'field'},
+      h('label',
+        {for: control.id
+        },
+        isOptional ? translate('optional_label', {label}) : label),
+      describe(control, hint), h('div', {class: 'row'}, control, unit ? h('span', {}, unit) : null));
+}
+
+/// Renders radio buttons for `choices`, which are pairs of a value and a label. None is selected unless it is `value`.
+export function choiceField(
+    legend: string, name: string, choices: [string, string][], {hint, value}: {hint?: Child, value?: string} = {}):
+    {element: HTMLFieldSetElement, value: () => string | undefined} {
+  const radios = choices.map(([one]) => h('input', {type: 'radio', name, value: one, checked: one === value}));
+  const element = h('fieldset', {class: 'field'}, h('legend', {}, legend));
+  element.append(
+      ...describe(element, hint),
+      h('div', {class: 'row'}, radios.map((radio, at) => h('label', {class: 'choice'}, radio, choices[at]?.[1]))));
+  return {element, value: () => radios.find(({checked}) => checked)?.value};
+}
+
+function focusOn(control: HTMLElement): void {
+  (control.closest('.field') ?? control).scrollIntoView({block: 'center'});
+  (control.querySelector<HTMLElement>('input,select,textarea,button') ?? control).focus({preventScroll: true});
+}
+
+function errorSummary(errors: FieldError[]): HTMLElement {
+  const item = ({control, message}: FieldError) =>
+      h('li', {},
+        control ? h('button', {type: 'button', class: 'link', click: () => focusOn(control)}, message) : message);
+  const title =
+      errors.every(({control}) => control) ? translateCount('errors_title', errors.length) : translate('errors_other');
+  return h(
+      'div', {class: 'error-summary', role: 'alert', tabindex: -1},
+      alertBox('blocked', h('h2', {}, title), h('ul', {}, errors.map(item))));
+}
+
+/// Replaces the errors of `form`, and moves the focus to their summary. Returns true if there are any errors.
+export function showErrors(form: HTMLElement, errors: FieldError[]): boolean {
+  form.querySelector('.error-summary')?.remove();
+  for (const text of form.querySelectorAll('.field > .error')) replace(text);
+  for (const control of form.querySelectorAll('[aria-invalid]')) control.removeAttribute('aria-invalid');
+  if (errors.length === 0) return false;
+  for (const {control, message} of errors) {
+    if (control?.matches('input,select,textarea')) control.setAttribute('aria-invalid', 'true');
+    const text = control?.closest('.field')?.querySelector(':scope > .error');
+    if (text) replace(text, icon('stop'), ' ', message);
+  }
+  const summary = errorSummary(errors);
+  form.prepend(summary);
+  summary.focus();
+  return true;
+}
+
+/// Returns the message of anything that was thrown.
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/// Renders a form in a card, with one primary button. `submit` returns the errors to show, if any; an exception is
+/// shown too. The button is disabled while `submit` runs. `footnote` appears below the button.
+export function formCard(
+    content: Child, buttonText: string, submit: () => Promise<FieldError[]|void>, footnote?: Child): HTMLFormElement {
+  const button = h('button', {type: 'submit', class: 'primary big'}, buttonText);
+  const run = async (event: Event) => {
+    event.preventDefault();
+    if (button.disabled) return;
+    button.disabled = true;
+    showErrors(form, []);
+    const errors = await submit().catch((error: unknown) => [{message: messageOf(error)}]);
+    button.disabled = false;
+    showErrors(form, errors ?? []);
+  };
+  const form: HTMLFormElement =
+      h('form', {class: 'card pad stack', novalidate: true, submit: (event) => void run(event)}, content,
+        h('div', {}, button), footnote ? h('small', {}, footnote) : null);
+  return form;
+}

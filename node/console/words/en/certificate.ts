@@ -1,0 +1,2 @@
+// The English texts of a certificate's page.
+export const certificateTexts = {};

@@ -1,0 +1,2 @@
+// The English texts of generated forms and the review before signing.
+export const formsTexts = {};

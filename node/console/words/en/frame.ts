@@ -1,0 +1,21 @@
+// The English texts of the header and the shared components.
+export const frameTexts = {
+  nav_queue: 'Work queue',
+  nav_certificates: 'Certificates',
+  nav_stock: 'Stock',
+  nav_traders: 'Traders',
+  nav_reports: 'Reports',
+  nav_indicators: 'Indicators',
+  nav_my_stock: 'My stock',
+  nav_company: 'Company details',
+  notice: 'Result',
+  optional_label: '{label} (optional)',
+  errors_title: 'Correct {count} answers to continue',
+  errors_title_one: 'Correct 1 answer to continue',
+  errors_other: 'There is a problem',
+  more_actions: 'More actions',
+  cannot_be_undone: 'Cannot be undone',
+  not_reported: 'Not reported',
+  carats_amount: '{amount} ct',
+  dollars_amount: 'US${amount}',
+};

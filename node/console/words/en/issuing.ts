@@ -1,0 +1,2 @@
+// The English texts of new certificates, applications and stock.
+export const issuingTexts = {};

@@ -1,0 +1,2 @@
+// The English texts of the work queue, lists and search.
+export const queueTexts = {};
