@@ -60,6 +60,8 @@ export class Browser {
   constructor(driver, address) {
     this.driver = driver;
     this.address = address;
+    /// The number of clicks or taps so far. Moving into a field to type counts as one, unless it has the focus.
+    this.clicks = 0;
   }
 
   async call(method, path, body) {
@@ -128,6 +130,17 @@ export class Browser {
       await this.call('POST', `${this.session}/element/${await this.find(selector)}/click`, {});
       return true;
     });
+    ++this.clicks;
+  }
+  /// Starts a record's action, such as "cert.void", and opens the menu first if the action is in it.
+  async act(event) {
+    const selector = `[data-event="${event}"]`;
+    const start = `const action = document.querySelector(arguments[0]);
+      const menu = action?.closest('details');
+      if (menu) menu.open = true;
+      action?.click();
+      return action ? (menu ? 2 : 1) : 0;`;
+    this.clicks += await this.until(`the action ${event}`, () => this.run(start, selector));
   }
   /// Signs in at `node` with a key file, signing out first if necessary.
   async signIn(node, file) {
@@ -137,18 +150,22 @@ export class Browser {
     await this.type('#key-file', file);
     await this.see('You sign as');
   }
-  /// Clicks the button or link whose text starts with `text`.
+  /// Clicks the button or link whose text starts with `text`. It ignores the page below a step, and prefers the page's
+  /// content to its header. An item in a closed menu costs two clicks.
   async press(text) {
-    await this.until(
-        `"${text}" to press`,
-        () => this.run(
-            `const all = [...document.querySelectorAll('button,a,summary')];
-       const one = all.find((each) => each.textContent.trim().startsWith(arguments[0]) && !each.disabled);
-       one?.click();
-       return one !== undefined;`,
-            text));
+    const press = `const controls = 'button,a,summary';
+      const top = [...document.querySelectorAll('main > .step')].pop() ?? document.querySelector('main');
+      const others = [...document.querySelectorAll(controls)].filter((each) => !each.closest('main'));
+      const one = [...top?.querySelectorAll(controls) ?? [], ...others]
+          .find((each) => each.textContent.trim().startsWith(arguments[0]) && !each.disabled);
+      const isFolded = one?.matches('details:not([open]) > :not(summary) *') ||
+          (one?.closest('.frame') && !one.checkVisibility());
+      one?.click();
+      return one ? (isFolded ? 2 : 1) : 0;`;
+    this.clicks += await this.until(`"${text}" to press`, () => this.run(press, text));
   }
   choose(name, value) {
+    this.clicks += 2;  // one opens the list, and one selects
     return this.run(
         `const select = document.querySelector('[name="' + arguments[0] + '"]');
        select.value = arguments[1];
@@ -168,6 +185,7 @@ export class Browser {
   async typeOnce(selector, text) {
     const element = await this.find(selector);
     const isFile = await this.run('return arguments[0].type === "file"', {[elementKey]: element});
+    if (await this.run('return arguments[0] !== document.activeElement', {[elementKey]: element})) ++this.clicks;
     if (!isFile) await this.call('POST', `${this.session}/element/${element}/clear`, {});
     await this.call('POST', `${this.session}/element/${element}/value`, {text});
   }

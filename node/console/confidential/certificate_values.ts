@@ -1,6 +1,5 @@
 // The parts of a certificate's page that concern its confidential values.
 import {Ledger, Row} from '../api/ledger';
-import {Actions} from '../parts/actions';
 import {isConfidential} from '../parts/confidentiality';
 import {isLocalConsole} from '../parts/local_console';
 import {fetchSeeds, revealRecord} from '../parts/openings';
@@ -8,7 +7,8 @@ import {prove} from '../parts/proofs';
 import {confidentialText} from '../parts/vouching';
 import {hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {amount, translate} from '../words/words';
+import {alertBox} from '../ui/status';
+import {translate} from '../words/words';
 
 /// Returns the row with the dollars that the local console can decrypt. The row lacks them if the local console has
 /// relayed the query to another government's node. After a failed request, the values stay confidential.
@@ -52,26 +52,15 @@ export class CertificateValues {
   /// Renders what to do about a value that does not open, or that the user's government can read only elsewhere.
   advice({key, status}: Ledger): Child {
     if (this.isInvalid('declared') || this.isInvalid('received')) {
+      const advice = translate(this.isInvalid('declared') ? 'advice_value_does_not_open' : 'value_invalid_received');
       return h(
-          'section', {id: 'invalid-value', class: 'verdict amber'}, h('strong', {}, translate('value_invalid')),
-          h('p', {}, translate(this.isInvalid('declared') ? 'advice_value_does_not_open' : 'value_invalid_received')));
+          'section', {id: 'invalid-value'},
+          alertBox('attention', h('b', {}, translate('value_invalid')), h('p', {}, advice)));
     }
     const side = ['exporter', 'importer'].find((one) => this.certificate[one] === key?.party);
     const hasBox = this.values.some((row) => row['role'] === 'declared' && row[`${side}_serial`]);
     if (!hasBox || !this.hiddenText('declared')) return null;
-    return h(
-        'p', {class: 'warning'},
-        translate(key?.party === status.participant ? 'value_key_missing' : 'value_elsewhere'));
-  }
-
-  /// Shows the declared value in the form of an acknowledgement, which cannot state a value of its own.
-  withDeclaredValue({next, actions}: Actions): Actions {
-    if (this.values.length === 0) return {next, actions};
-    const info =
-        this.hiddenText('declared') || translate('value_declared', {usd: amount(this.certificate['value_cents'])});
-    return {
-      next,
-      actions: actions.map((action) => action.event === 'receipt.acknowledge' ? {...action, info} : action)
-    };
+    return alertBox(
+        'attention', translate(key?.party === status.participant ? 'value_key_missing' : 'value_elsewhere'));
   }
 }

@@ -66,7 +66,7 @@ export async function showRecord(ledger: Ledger, page: HTMLElement, key: string)
   const {record, signers, needed, time} = proven;
   const place = h('div', {class: 'work'});
   const again = () => void showRecord(ledger, page, key);
-  const buttons = record && ledger.key ? await actionButtons(ledger, await actionsOn(ledger, key), place, again) : null;
+  const buttons = record && ledger.key ? await actionButtons(ledger, await actionsOn(ledger, key), again) : null;
   const signed = {who: signers.join(', '), needed, time: moment(new Date(time).toISOString())};
   replace(
       page, h('h1', {}, rest.join('/') || translateName(kind)),

@@ -2,10 +2,14 @@
 import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {actionLabel, dutyInstruction, translate} from '../words/words';
+import {icon} from '../ui/icons';
+import {menu} from '../ui/layout';
+import {openStep} from '../ui/step';
+import {actionLabel, translate} from '../words/words';
 
 import {carryOut, startEvent} from './event_workflow';
 import {Presets} from './form';
+import {isIrreversible} from './irreversible';
 
 /// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
 export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>> {
@@ -31,30 +35,40 @@ function presets(on: string, action: Action): Presets {
   return {...action, hidden: [...named, 'body', 'exporter', ...action.hidden ?? []]};
 }
 
-/// Renders a button per action, and highlights the next step. Forms open in the element `place`. Calls the callback
-/// `done` once an event is on the ledger.
-export async function actionButtons(
-    ledger: Ledger, {next, actions}: Actions, place: HTMLElement, done: () => void): Promise<Child> {
-  if (actions.length === 0) return null;
-  const {events} = await ledger.schema();
-  const button = (action: Action): Child => {
-    const {event, values, decided, label} = action;
-    const kind = events.find(({name}) => name === event);
-    const click = () => void (
-        decided ? carryOut(ledger, place, event, values, done) :
-                  startEvent(ledger, place, event, presets(kind?.on ?? '', action), done));
-    const isNext = decided || next.some((step) => step.event === event);
-    return h(
-        'button', {type: 'button', class: isNext ? '' : 'quiet', 'data-event': event, click},
-        label ?? actionLabel(event, kind?.help ?? event));
-  };
-  return h('p', {class: 'row'}, actions.map(button));
+/// Further links and buttons for a record's menu, and replacements for its generated forms.
+export interface ActionOptions {
+  others?: Child[];
+  addresses?: Record<string, string>;  ///< by event, the page that has a hand-designed form for it
 }
 
-/// Renders which participant acts next. `known` maps participant codes to names.
-export function nextSteps({next}: Actions, known: Map<string, string>): Child {
-  const line = ({participant, duty}: Actions['next'][number]) =>
-      h('p', {class: 'next'},
-        translate('waits_for', {who: known.get(participant) ?? participant, what: dutyInstruction(duty)}));
-  return next.filter(({duty}) => duty).map(line);
+/// Renders the record's next step as the primary button, and all other actions in a menu. Each opens its form as a
+/// step. Calls `done` once an event is on the ledger.
+export async function actionButtons(
+    ledger: Ledger, {next, actions}: Actions, done: () => void,
+    {others = [], addresses = {}}: ActionOptions = {}): Promise<Child> {
+  const events = actions.length === 0 ? [] : (await ledger.schema()).events;
+  const control = (action: Action, style?: string): HTMLElement => {
+    const {event, values, decided} = action;
+    const kind = events.find(({name}) => name === event);
+    const label =
+        [isIrreversible(event) ? icon('stop') : null, action.label ?? actionLabel(event, kind?.help ?? event)];
+    const address = addresses[event];
+    if (address) return h('a', {href: address, class: style, 'data-event': event}, label);
+    const click = () => void (
+        decided ? carryOut(ledger, openStep(), event, values, done) :
+                  startEvent(ledger, openStep(), event, presets(kind?.on ?? '', action), done));
+    return h('button', {type: 'button', class: style, 'data-event': event, click}, label);
+  };
+  const isNext = ({event, decided}: Action) =>
+      decided || (!isIrreversible(event) && next.some((step) => step.event === event));
+  const [primary, ...alsoNext] = actions.filter(isNext);
+  const rest = actions.filter((action) => !isNext(action));
+  const inMenu = (irreversible: boolean) =>
+      rest.filter(({event}) => isIrreversible(event) === irreversible).map((action) => control(action));
+  return [
+    primary ? control(primary, 'btn primary') : null, alsoNext.map((action) => control(action, 'btn')),
+    menu(
+        translate(primary ? 'more_actions' : 'actions'), [...inMenu(false), ...others],
+        {heading: translate('cannot_be_undone'), items: inMenu(true)})
+  ];
 }

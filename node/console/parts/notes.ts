@@ -1,7 +1,9 @@
 // Office notes and photographs attached to a certificate or a key. They are stored on the participant's own node, and
 // not on the ledger.
 import {Ledger} from '../api/ledger';
-import {append, Child, h, replace} from '../ui/dom';
+import {Child, h, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {card} from '../ui/layout';
 import {moment, translate} from '../words/words';
 
 interface Note {
@@ -68,7 +70,7 @@ async function show(picture: string): Promise<HTMLCanvasElement> {
 }
 
 class NotesSection {
-  readonly element = h('section');
+  readonly element = h('div');
   private readonly problem = h('p', {class: 'error', role: 'alert'});
   private readonly form = h('div');
 
@@ -78,13 +80,11 @@ class NotesSection {
     const notes = await notesOn(this.ledger, this.about);
     const names = await namesOf(this.ledger, notes.map((note) => note.public_key));
     const pictures = await Promise.all(notes.map(({picture}) => picture ? show(picture) : null));
-    replace(
-        this.element, h('h2', {}, translate('notes_title')), h('p', {class: 'soft'}, translate('notes_help')),
-        h('ul', {class: 'notes'}, notes.map((note, at) => this.line(note, names, pictures[at]))), this.form,
-        this.problem);
-    replace(
-        this.form,
-        h('button', {type: 'button', class: 'noprint', click: () => this.write()}, translate('notes_write')));
+    const list = h('ul', {class: 'list notes'}, notes.map((note, at) => this.line(note, names, pictures[at])));
+    const footer = h('div', {class: 'pad stack'}, h('small', {}, translate('notes_help')), this.form, this.problem);
+    replace(this.element, card(translate('notes_title'), [list, footer]));
+    const write = () => this.write();
+    replace(this.form, h('button', {type: 'button', class: 'noprint', click: write}, translate('notes_write')));
   }
 
   /// Opens the form for a new note. The form exists only while the user writes, because a page with a form gets no live
@@ -92,51 +92,47 @@ class NotesSection {
   private write(): void {
     const text = h('textarea', {rows: 3, 'aria-label': translate('notes_text')});
     const chosen = h('small');
-    const file: HTMLInputElement =
-        h('input',
-          {type: 'file', id: 'note-picture', accept: 'image/*', change: () => replace(chosen, file.files?.[0]?.name)});
-    const keep = async () => {
+    const change = () => replace(chosen, file.files?.[0]?.name);
+    const file: HTMLInputElement = h('input', {type: 'file', id: 'note-picture', accept: 'image/*', change});
+    const save = async () => {
       const picture = file.files?.[0] ? await shrink(file.files[0]) : '';
       await this.post({about: this.about, text: text.value.trim(), ...picture ? {picture} : {}});
     };
-    replace(
-        this.form,
-        h('form', {
-          class: 'work',
-          submit: (event) => {
+    const submit = (event: Event) => {
       event.preventDefault();
-      this.do(keep);
-          }
-        },
-          h('p', {}, text),
-          h('p', {class: 'row'}, h('button', {type: 'submit'}, translate('notes_keep')), file,
-            h('label', {for: 'note-picture', class: 'btn'}, translate('notes_picture_add')), chosen)));
-      text.focus();
+      this.attempt(save);
+    };
+    const picker = h('label', {'for': file.id, class: 'btn'}, translate('notes_picture_add'));
+    const buttons =
+        h('p', {class: 'row'}, h('button', {type: 'submit'}, translate('notes_keep')), file, picker, chosen);
+    replace(this.form, h('form', {submit}, text, buttons));
+    text.focus();
   }
 
   private line({id, at, public_key: key, text}: Note, names: Map<string, string>, picture: Child): HTMLElement {
-      const remove = () => this.do(() => this.post({remove: id}));
-      return h(
-          'li', {}, h('small', {}, moment(at), ' · ', names.get(key) ?? ''), h('p', {}, text), picture,
-          h('button', {type: 'button', class: 'noprint', click: remove}, translate('remove')));
+    const remove = () => this.attempt(() => this.post({remove: id}));
+    return h(
+        'li', {}, h('p', {class: 'remark', dir: 'auto'}, text), picture,
+        h('small', {}, moment(at), ' · ', names.get(key) ?? ''),
+        h('button', {type: 'button', class: 'link noprint', click: remove}, translate('remove')));
   }
 
   private async post(note: Record<string, string|number>): Promise<void> {
-      await postNote(this.ledger, note);
-      await this.draw();
+    await postNote(this.ledger, note);
+    await this.draw();
   }
 
-  private do(work: () => Promise<void>): void {
-      replace(this.problem);
-      work().catch((error: unknown) => append(this.problem, error instanceof Error ? error.message : String(error)));
+  private attempt(work: () => Promise<void>): void {
+    replace(this.problem);
+    work().catch((error: unknown) => replace(this.problem, messageOf(error)));
   }
-  }
+}
 
-  /// Renders the notes on the subject `about`, which is a certificate number or "key/" plus a public key. Returns null
-  /// if the user may not use notes.
-  export function notesSection(ledger: Ledger, about: string): HTMLElement|null {
-    if (!isOwnNodeOffice(ledger)) return null;
-    const place = new NotesSection(ledger, about);
-    void place.draw().catch(() => place.element.remove());
-    return place.element;
-  }
+/// Renders the notes on the subject `about`, which is a certificate number or "key/" plus a public key. Returns null if
+/// the user may not use notes.
+export function notesSection(ledger: Ledger, about: string): HTMLElement|null {
+  if (!isOwnNodeOffice(ledger)) return null;
+  const place = new NotesSection(ledger, about);
+  void place.draw().catch(() => place.element.remove());
+  return place.element;
+}

@@ -2,8 +2,11 @@
 import {Ledger, Row} from '../api/ledger';
 import {Proven} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
-import {h, replace} from '../ui/dom';
-import {moment, TextKey, translate, translateName} from '../words/words';
+import {Child, h, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {icon} from '../ui/icons';
+import {alertBox} from '../ui/status';
+import {count, moment, TextKey, translate, translateName} from '../words/words';
 
 import {fetchSeeds, revealRecord} from './openings';
 import {genesisOf, prove} from './proofs';
@@ -69,6 +72,22 @@ function isAnotherNetwork(chainId: string): boolean {
   return before !== null && before !== chainId;
 }
 
+/// Renders the statement that this browser has checked the validators' signatures on `proven`.
+export function verifiedMark(proven: Proven, chainId: string): Child {
+  const {signers, needed, height, time} = proven;
+  const details =
+      translate('verified_details', {who: signers.join(', '), needed, time: moment(new Date(time).toISOString())});
+  return [
+    isAnotherNetwork(chainId) ? alertBox('attention', translate('trust_network')) : null,
+    h('b', {class: 'ok verified'}, icon('shield'), ' ', translate('verified')),
+    h('details', {},
+      h('summary', {}, translate('verified_block', {count: count(signers.length), block: count(String(height))})),
+      h('small', {}, details),
+      h('small', {title: chainId}, translate('trust_fingerprint', {digits: chainId.slice(0, 16)}))),
+    recoveryNotes(proven)
+  ];
+}
+
 const triesMax = 6;
 const pauseMs = 400;
 
@@ -84,32 +103,19 @@ export async function showVerification(
     for (let tries = 1;; ++tries) {
       const proven = await prove(ledger, `certificate/${number}`);
       const wrong = await differences(ledger, chainId, shown, proven.record);
-      if (wrong.length === 0) {
-        const changed = isAnotherNetwork(chainId);
-        return replace(
-            place, changed ? h('p', {class: 'warning'}, translate('trust_network')) : null,
-            h('p', {class: 'checked'}, translate('trust_good', {
-                who: proven.signers.join(', '),
-                needed: proven.needed,
-                time: moment(new Date(proven.time).toISOString())
-              }),
-              h('small', {title: chainId}, ` ${translate('trust_fingerprint', {digits: chainId.slice(0, 16)})}`)),
-            recoveryNotes(proven));
-      }
+      if (wrong.length === 0) return replace(place, verifiedMark(proven, chainId));
       if (tries === triesMax) {
-        const state = proven.record ? translateName(String(proven.record['state'])) : translate('nothing');
+        const state =
+            proven.record ? translateName(String(proven.record['state'])) : translate('certificate_not_found');
+        const text = translate('trust_bad_text', {fields: wrong.join(', '), state});
         return replace(
             place,
-            h('div', {class: 'verdict bad', role: 'alert'}, h('strong', {}, translate('trust_bad')),
-              h('p', {}, translate('trust_bad_text', {fields: wrong.join(', '), state}))));
+            h('div', {role: 'alert'}, alertBox('blocked', h('b', {}, translate('trust_bad')), h('p', {}, text))));
       }
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
       shown = await reload();
     }
   } catch (error) {
-    replace(
-        place,
-        h('p', {class: 'warning'},
-          translate('trust_none', {why: error instanceof Error ? error.message : String(error)})));
+    replace(place, alertBox('attention', translate('trust_none', {why: messageOf(error)})));
   }
 }

@@ -22,7 +22,7 @@ export function vouchingNotes(...vouchers: Row[string][]): HTMLElement {
                                            .map((text) => translate(text))
                                            .join(' ');
   const paragraph = (style: string, text: string) => text ? h('p', {class: style}, text) : null;
-  return h('div', {id: 'vouching'}, paragraph('doubt', texts(true)), paragraph('help', texts(false)));
+  return h('div', {id: 'vouching'}, paragraph('warning', texts(true)), paragraph('soft', texts(false)));
 }
 
 /// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's

@@ -13,6 +13,8 @@ export const frameTexts = {
   errors_title: 'Correct {count} answers to continue',
   errors_title_one: 'Correct 1 answer to continue',
   errors_other: 'There is a problem',
+  actions: 'Actions',
+  route: '{exporter} → {importer}',
   more_actions: 'More actions',
   cannot_be_undone: 'Cannot be undone',
   not_reported: 'Not reported',

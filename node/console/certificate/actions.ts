@@ -1,0 +1,54 @@
+// The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
+import {Ledger, Row} from '../api/ledger';
+import {actionButtons, Actions} from '../parts/actions';
+import {saveFile} from '../parts/save_file';
+import {Child, h, link} from '../ui/dom';
+import {translate} from '../words/words';
+
+import {Contents} from './contents';
+
+/// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
+async function saveProof(ledger: Ledger, number: Row[string]): Promise<void> {
+  const proof = await ledger.bytes(`/v1/proof/certificate/${number}`);
+  saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
+}
+
+/// Of a recorded certificate, only the receipt can be printed.
+function printLinks({number, printed_number: printed, received}: Row): Child[] {
+  return [
+    printed ? null : link(`/paper/${number}`, translate('print_certificate')),
+    received ? link(`/paper/${number}?receipt`, translate('print_receipt')) : null
+  ];
+}
+
+function issuingLinks({key}: Ledger, certificate: Row): Child[] {
+  if (!key?.exporting) return [];
+  const {number, exporter, importer, state, printed_number: printed} = certificate;
+  const isInStock = importer === key.party && String(state).startsWith('confirmed') &&
+      Number(certificate['received_centicarats']) > Number(certificate['drawn_centicarats'] ?? 0);
+  return [
+    exporter === key.party && !printed ? link(`/new?copy=${number}`, translate('copy_certificate')) : null,
+    isInStock ? link(`/new?source=${number}`, translate('reexport_goods')) : null
+  ];
+}
+
+/// A second acknowledgement corrects the first.
+function withCorrectionLabel({next, actions}: Actions, certificate: Row): Actions {
+  if (!certificate['acknowledgement_at']) return {next, actions};
+  const label = translate('do_correct_acknowledgement');
+  return {next, actions: actions.map((action) => action.event === 'receipt.acknowledge' ? {...action, label} : action)};
+}
+
+/// Calls `done` once an event is on the ledger.
+export function certificateActions(
+    ledger: Ledger, {actions, certificate}: Contents, hasProof: boolean, done: () => void): Promise<Child> {
+  const {number} = certificate;
+  const download = () => void saveProof(ledger, number);
+  return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
+    addresses: {'receipt.acknowledge': `/my/${number}`},
+    others: [
+      ...printLinks(certificate), ...issuingLinks(ledger, certificate),
+      hasProof ? h('button', {type: 'button', click: download}, translate('download_proof')) : null
+    ]
+  });
+}

@@ -1,0 +1,93 @@
+// Loads everything that a certificate's page shows.
+import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {Ledger, Refusal, Row} from '../api/ledger';
+import {isOwnOfficer, isOwnTrader, Remark, remarks} from '../api/office';
+import {Custody, loadCustody} from '../charts/custody';
+import {CertificateValues, withLocalValues} from '../confidential/certificate_values';
+import {Actions, actionsOn} from '../parts/actions';
+import {namesByCode} from '../parts/check';
+import {acknowledgementIn, Measured} from '../parts/comparison';
+import {isUnconnected} from '../parts/connection';
+import {namesOf} from '../parts/notes';
+import {loadCertificate} from '../parts/origins';
+import {withRecording} from '../parts/recording';
+import {translate} from '../words/words';
+
+export interface Contents {
+  stored: Row;       ///< the row as the node sent it, which is compared with the proof
+  certificate: Row;  ///< the row with its `seals` as text, and with the dollars that the local console can decrypt
+  goods: Row[];      ///< one row per HS code
+  steps: Row[];      ///< the history, oldest first
+  duties: Row[];     ///< the user's own participant's pending tasks for this certificate
+  checked: Row|undefined;  ///< the public check, if the number was presented twice
+  actions: Actions;
+  values: CertificateValues;
+  custody: Custody;
+  earlierReports: Measured[];  ///< the acknowledgements that the importer has corrected, oldest first
+  remarks: Remark[];
+  participants: Map<string, string>;  ///< names by code
+  officers: Map<string, string>;      ///< the names of the user's colleagues, by public key
+  companies: CompanyNames;
+}
+
+async function earlierReports(ledger: Ledger, number: string, steps: Row[]): Promise<Measured[]> {
+  if (steps.filter(({event}) => event === 'receipt.acknowledge').length < 2) return [];
+  const rows = await ledger.query('certificates_earlier_acknowledgements', {key: number, order: 'entry'});
+  return rows.flatMap((row) => acknowledgementIn(row, '') ?? []);
+}
+
+/// The page is usable without these rows, and an older node does not have all of them.
+function optional<T>(rows: Promise<T[]>): Promise<T[]> {
+  return rows.catch((error: unknown) => {
+    if (error instanceof Refusal) return [];
+    throw error;
+  });
+}
+
+async function ownDuties(ledger: Ledger, number: string): Promise<Row[]> {
+  const {key} = ledger;
+  return key && key.kind !== 'trader' ? optional(ledger.query('today', {participant: key.party, about: number})) : [];
+}
+
+/// Throws Refusal: NOT_FOUND if the tables have no such certificate, and NOT_A_PARTICIPANT if the user may not read it.
+export async function loadContents(ledger: Ledger, number: string): Promise<Contents> {
+  const [stored, goods, seals, steps, participantRows, possible, valueRows] = await Promise.all([
+    loadCertificate(ledger, number),
+    ledger.query('certificates_hs', {key: number}),
+    ledger.query('certificates_seals', {key: number}),
+    ledger.query('history', {number, order: 'step'}),
+    ledger.query('participants'),
+    actionsOn(ledger, `certificate/${number}`),
+    CertificateValues.load(ledger, number),
+  ]);
+  if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
+  const ownKeys = steps.filter(({by}) => by === ledger.key?.party).map((step) => String(step['public_key']));
+  const [custody, [checked], revealed, officers, earlier, duties, companies, sentRemarks] = await Promise.all([
+    loadCustody(ledger, number),
+    stored['presented_twice'] ? ledger.query('check', {number}) : [],
+    withLocalValues(ledger, stored),
+    namesOf(ledger, ownKeys).catch(() => new Map<string, string>()),
+    earlierReports(ledger, number, steps),
+    ownDuties(ledger, number),
+    loadCompanyNames(ledger, [stored]),
+    isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number)) : [],
+  ]);
+  const participants = namesByCode(participantRows);
+  const values = new CertificateValues(revealed, valueRows, participants);
+  return {
+    stored,
+    certificate: {...revealed, seals: seals.map(({value}) => value).join(', ')},
+    goods,
+    steps,
+    duties,
+    checked,
+    actions: withRecording(possible, stored, namesByCode(participantRows.filter(isUnconnected))),
+    values,
+    custody,
+    earlierReports: earlier,
+    remarks: sentRemarks,
+    participants,
+    officers,
+    companies
+  };
+}

@@ -1,0 +1,65 @@
+// The card with a certificate's parties, goods, value and dates, for comparison with the printed certificate.
+import {Side} from '../api/company_names';
+import {Row} from '../api/ledger';
+import {originsIn, originsText, territoryName} from '../parts/origins';
+import {vouchingNotes} from '../parts/vouching';
+import {Child, h} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {card, facts} from '../ui/layout';
+import {carats, day, dollars, translate, translateName} from '../words/words';
+
+import {Contents} from './contents';
+
+function party({certificate, companies, participants}: Contents, side: Side): Child {
+  const [country, trader] = [territoryName(String(certificate[side]), participants), certificate[`${side}_trader`]];
+  const company = companies.details(certificate, side);
+  if (!company) return [country, trader ? h('small', {}, trader) : null];
+  return [h('bdi', {}, company.name), h('small', {}, [country, trader].filter(Boolean).join(' · '))];
+}
+
+/// Returns null if the user may not see this value. With plaintext values, that applies to observers.
+function value({values}: Contents, role: 'declared'|'received', cents: Row[string], centicarats: Row[string]): Child {
+  const hidden = values.hiddenText(role);
+  if (hidden) return [icon('lock'), ' ', hidden];
+  if (!cents) return null;
+  const price = centicarats ?
+      h('small', {}, translate('per_carat', {amount: dollars(Number(cents) * 100 / Number(centicarats))})) :
+      null;
+  return [dollars(cents), price];
+}
+
+function goodsLine(row: Row): HTMLElement {
+  return h('li', {}, translateName(String(row['hs'])), h('small', {}, carats(row['weight_centicarats'])));
+}
+
+export function detailsCard(contents: Contents): HTMLElement {
+  const {certificate, goods, participants} = contents;
+  const {received, vouched_by: voucher = 'exporter', receipt_vouched_by: receiptVoucher = 'importer'} = certificate;
+  const related = (number: Row[string]) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
+  return card(translate('details_title'), [
+    facts([
+      [translate('details_exporter'), party(contents, 'exporter')],
+      [translate('details_importer'), party(contents, 'importer')],
+      [translate('details_type'), translateName(String(certificate['basis']))],
+      [translate('details_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
+      [translate('details_goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
+      [
+        translate('details_value'),
+        value(contents, 'declared', certificate['value_cents'], certificate['weight_centicarats'])
+      ],
+      [
+        translate('details_value_received'),
+        received ?
+            value(contents, 'received', certificate['received_value_cents'], certificate['received_centicarats']) :
+            null
+      ],
+      [translate('details_valid_until'), day(certificate['expiry_date'])],
+      [translate('details_issued_by'), certificate['issuing_body']],
+      [translate('details_recorded_by'), certificate['recording_body']],
+      [translate('details_printed_number'), certificate['printed_number']],
+      [translate('details_replaces'), related(certificate['replaces'])],
+      [translate('details_replaced_by'), related(certificate['replaced_by'])],
+    ]),
+    h('footer', {}, vouchingNotes(voucher, received && receiptVoucher))
+  ]);
+}

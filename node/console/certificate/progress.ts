@@ -1,0 +1,80 @@
+// The card that shows how far a shipment has come, what happens next, and the user's actions.
+import {Ledger, Row} from '../api/ledger';
+import {Child, h} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {tag} from '../ui/status';
+import {day, dutyInstruction, translate, translateName} from '../words/words';
+
+import {Contents} from './contents';
+
+interface Stage {
+  label: string;
+  date: Row[string];
+  status: 'done'|'stopped'|'ahead';
+}
+
+/// The states in which a shipment is on its usual course.
+const usualStates = ['issued', 'shipped', 'arrived', 'confirmed', 'confirmed_short'];
+/// The unusual states from which the goods can still be imported.
+const pausedStates = ['pending_coapproval', 'held', 'seized'];
+
+function stagesOf({certificate, steps}: Contents): Stage[] {
+  const state = String(certificate['state']);
+  const received = certificate['received'] && (certificate['receipt_date'] ?? certificate['received']);
+  const isImported = state.startsWith('confirmed');
+  // The ledger assumes the date of shipment of a recorded certificate, and an office need not record an arrival.
+  const shipped = certificate['printed_number'] ? undefined : certificate['ship_date'] ?? certificate['shipped'];
+  const course: [string, Row[string], unknown][] = [
+    [translate('stage_issued'), certificate['issue_date'], true],
+    [translate('stage_shipped'), shipped, certificate['shipped'] ?? certificate['printed_number']],
+    [translate('stage_arrived'), certificate['arrived'], certificate['arrived'] ?? (received || state === 'held')],
+    [translate('stage_confirmed'), isImported ? received : undefined, isImported],
+  ];
+  const stages = course.map(([label, date, isDone]): Stage => ({label, date, status: isDone ? 'done' : 'ahead'}));
+  if (usualStates.includes(state)) return stages;
+  return [
+    ...stages.filter(({status}) => status === 'done'),
+    {label: translateName(state), date: steps[steps.length - 1]?.['at'], status: 'stopped'},
+    ...stages.filter(({status}) => status === 'ahead' && pausedStates.includes(state))
+  ];
+}
+
+function stageItem({label, date, status}: Stage): HTMLElement {
+  const mark = status === 'ahead' ? null : icon(status === 'done' ? 'check' : 'attention');
+  return h(
+      'li', {class: status, 'aria-current': status === 'stopped' && 'step'}, h('span', {class: 'dot'}, mark),
+      h('b', {}, label), h('small', {}, status === 'ahead' ? translate('stage_not_yet') : day(date)));
+}
+
+function deadline(duty: Row|undefined): Child {
+  if (!duty?.['due']) return null;
+  const date = day(duty['due']);
+  return [
+    ' ',
+    Number(duty['days_late']) > 0 ? tag('blocked', translate('next_overdue', {date})) :
+                                    tag('waiting', translate('next_due', {date}))
+  ];
+}
+
+function nextSteps({key}: Ledger, {actions, duties, participants, certificate}: Contents): Child {
+  const line = ({participant, duty}: Contents['actions']['next'][number]) => {
+    const isOwn = participant === key?.party && key.kind !== 'trader';
+    const what = dutyInstruction(duty);
+    const text = isOwn ? translate('next_own', {what}) :
+                         translate('next_other', {who: participants.get(participant) ?? participant, what});
+    return h(
+        'p', {class: 'next'}, h('b', {}, text), isOwn ? deadline(duties.find((row) => row['duty'] === duty)) : null);
+  };
+  return [
+    actions.next.filter(({duty}) => duty).map(line),
+    certificate['state'] === 'held' ? h('small', {}, translate('next_held')) : null
+  ];
+}
+
+export function progressCard(ledger: Ledger, contents: Contents, buttons: Child): HTMLElement {
+  return h(
+      'section', {class: 'card'},
+      h('ol', {class: 'stages', 'aria-label': translate('stages')}, stagesOf(contents).map(stageItem)),
+      h('footer', {class: 'row'}, h('div', {}, nextSteps(ledger, contents)),
+        h('div', {class: 'row end acts noprint'}, buttons)));
+}

@@ -1,0 +1,74 @@
+// Shows the declared figures of a shipment beside those of the importer and of the importing office.
+import {Row} from '../api/ledger';
+import {Child, h} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {amount, count, day, TextKey, translate} from '../words/words';
+
+/// What one party found. Missing figures read "Not reported".
+export interface Measured {
+  centicarats?: number|undefined;
+  parcels?: number|undefined;
+  sealsIntact?: boolean|undefined;
+  at?: Row[string];
+}
+
+/// Reads an acknowledgement from the columns of `row` whose names start with `prefix`.
+export function acknowledgementIn(row: Row, prefix = 'acknowledgement_'): Measured|undefined {
+  if (!row[`${prefix}at`]) return undefined;
+  return {
+    at: row[`${prefix}at`],
+    centicarats: Number(row[`${prefix}weight_centicarats`] ?? 0),
+    parcels: Number(row[`${prefix}parcels`] ?? 0),
+    sealsIntact: Boolean(row[`${prefix}seals_intact`])
+  };
+}
+
+/// Returns the figures that an office has confirmed. A receipt that only the trader confirmed has none.
+export function confirmedIn(certificate: Row): Measured|undefined {
+  if (!certificate['received'] || certificate['unchecked']) return undefined;
+  return {
+    at: certificate['receipt_date'] ?? certificate['received'],
+    centicarats: Number(certificate['received_centicarats'] ?? 0),
+    parcels: Number(certificate['received_parcels'] ?? 0)
+  };
+}
+
+const notReported = () => h('span', {class: 'soft'}, translate('not_reported'));
+const flagged = (text: string) => h('b', {class: 'warn'}, icon('warn'), ' ', text);
+
+/// Renders a figure, and its difference from the declared one if there is any.
+function figure(found: number|undefined, declared: number, format: (value: number) => string): Child {
+  if (found === undefined) return notReported();
+  if (found === declared) return format(found);
+  const difference =
+      translate(found < declared ? 'compare_less' : 'compare_more', {amount: format(Math.abs(found - declared))});
+  return [flagged(format(found)), h('small', {}, difference)];
+}
+
+function sealsCell(isIntact: boolean|undefined): Child {
+  if (isIntact === undefined) return notReported();
+  return isIntact ? translate('compare_intact') : flagged(translate('compare_broken'));
+}
+
+/// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `office` and
+/// `importer` replace the figures on the ledger, for example with those that the user is about to sign.
+export function comparison(
+    certificate: Row, office = confirmedIn(certificate), importer = acknowledgementIn(certificate)): HTMLElement {
+  const heading = (text: TextKey, at: Row[string]) =>
+      h('th', {scope: 'col', class: 'n'}, translate(text), h('small', {}, day(at)));
+  const row = (label: Child, declared: Child, cell: (found: Measured) => Child) =>
+      h('tr', {}, h('th', {scope: 'row'}, label),
+        [declared, cell(importer ?? {}), cell(office ?? {})].map((content) => h('td', {class: 'n'}, content)));
+  const [weight, parcels] = [Number(certificate['weight_centicarats']), Number(certificate['parcels'])];
+  const {seals} = certificate;
+  return h(
+      'table', {class: 'compare'},
+      h('thead', {},
+        h('tr', {}, h('td'), heading('compare_declared', certificate['issue_date']),
+          heading('compare_importer', importer?.at), heading('compare_office', office?.at))),
+      h('tbody', {},
+        row(translate('compare_weight'), amount(weight), (found) => figure(found.centicarats, weight, amount)),
+        row([translate('compare_seals'), seals ? h('small', {}, seals) : null],
+            seals ? translate('compare_applied') : notReported(), (found) => sealsCell(found.sealsIntact)),
+        row(translate('compare_parcels'), count(parcels), (found) => figure(found.parcels, parcels, count))));
+}
