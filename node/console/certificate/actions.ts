@@ -45,7 +45,10 @@ export function certificateActions(
   const {number} = certificate;
   const download = () => void saveProof(ledger, number);
   return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
-    addresses: {'receipt.acknowledge': `/my/${number}`},
+    addresses: {
+      'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,
+      'receipt.dispute': `/my/${number}?form=dispute`
+    },
     others: [
       ...printLinks(certificate), ...issuingLinks(ledger, certificate),
       hasProof ? h('button', {type: 'button', click: download}, translate('download_proof')) : null

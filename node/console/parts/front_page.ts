@@ -2,10 +2,10 @@
 import {Ledger, Refusal, Row, tablePage} from '../api/ledger';
 import {certificateId} from '../formats/codes';
 import {Child, h, link, replace} from '../ui/dom';
-import {count, day, participantName, translate, translateName} from '../words/words';
+import {count, day, language, regionName, TextKey, translate, translateName} from '../words/words';
 
 import {foundId} from './border_check';
-import {showChecked} from './check';
+import {namesByCode, showChecked} from './check';
 import {isUnconnected} from './connection';
 import {loadOfflineCache} from './offline_cache';
 import {checkQrCodeOffline} from './qr_check';
@@ -27,7 +27,6 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
     id: 'number',
     name: 'number',
     value: scanned.number,
-    placeholder: 'BW-0002601',
     autocomplete: 'off',
     autocapitalize: 'characters',
     spellcheck: 'false',
@@ -70,25 +69,25 @@ function checkForm(opening: Promise<Ledger>): HTMLElement {
           offline ? checkQrCodeOffline(cache, code) : null);
     }
   };
+  const submit = (event: Event) => {
+    event.preventDefault();
+    void check();
+  };
   const form =
-      h('form', {
-        class: 'check',
-        submit: (event) => {
-          event.preventDefault();
-          void check();
-        }
-      },
-        h('label', {for: 'number'
-        }, translate('check_label')), input, h('button', {type: 'submit'}, translate('check')));
+      h('form', {class: 'check', submit}, h('label', {'for': 'number'}, translate('check_label')),
+        h('div', {class: 'row'}, input, h('button', {type: 'submit', class: 'primary'}, translate('check'))));
   if (scanned.number) void check();
-  return h('section', {class: 'front'}, h('h1', {}, translate('check_title')), form, verdict);
+  return h(
+      'section', {class: 'card pad stack front'}, h('h1', {}, translate('check_title')), form, verdict,
+      scanned.number ? null : h('p', {class: 'soft'}, translate('check_scan')));
 }
 
 function section(title: HTMLElement, ...content: Child[]): HTMLElement {
-  return h('section', {}, h('h2', {}, title), content);
+  return h('section', {class: 'card'}, h('header', {}, h('h2', {}, title)), content);
 }
-function lines(rows: Row[], line: (row: Row) => Child): HTMLElement {
-  return rows.length === 0 ? h('p', {}, translate('nothing')) : h('ul', {}, rows.map((row) => h('li', {}, line(row))));
+function lines(rows: Row[], empty: TextKey, line: (row: Row) => Child): HTMLElement {
+  return rows.length === 0 ? h('p', {class: 'pad soft'}, translate(empty)) :
+                             h('ul', {class: 'list'}, rows.map((row) => h('li', {}, line(row))));
 }
 
 /// Shows the participants, the latest decisions, and the measures in force.
@@ -97,43 +96,41 @@ async function showLedger(ledger: Ledger, place: HTMLElement): Promise<void> {
     ledger.query('participants'), ledger.query('decisions', {order: '-decided', limit: 5}), ledger.query('measures')
   ]);
   const here = participants.filter((row) => !ledger.hasPassed(row['withdrawn']));
+  const known = namesByCode(participants);
+  const nameOf = (code: Row[string]) => known.get(String(code)) ?? regionName(String(code));
   const names = (rows: Row[]) =>
       h('p', {},
-        rows.map(
-            (row, index) =>
-                [index > 0 ? ' · ' : '',
-                 link(`/participant/${row['code']}`, participantName(String(row['code']), String(row['name'])))]));
+        rows.map(({code}) => ({code, name: nameOf(code)}))
+            .sort((one, other) => one.name.localeCompare(other.name, language))
+            .map(({code, name}, index) => [index > 0 ? ' · ' : '', link(`/participant/${code}`, name)]));
   const unconnected = here.filter(isUnconnected);
+  const others = unconnected.length === 0 ?
+      null :
+      h('details', {id: 'unconnected'},
+        h('summary', {}, translate('roll_unconnected'), ' ', h('span', {class: 'count'}, count(unconnected.length))),
+        names(unconnected));
+  const decision = (row: Row) =>
+      [link(`/record/motion/${row['id']}`, String(row['subject']).replace(':', ' ')),
+       h('small', {}, day(row['decided']))];
+  const measure = (row: Row) =>
+      [link(`/record/measure/${row['id']}`, nameOf(row['target'])),
+       h('small', {}, `${translateName(String(row['kind']))} · ${day(row['from'])}`)];
   replace(
       place,
       section(
-          link(tablePage('participants'), translate('roll')), names(here.filter((row) => !isUnconnected(row))),
-          unconnected.length === 0 ? null :
-                                     h('details', {id: 'unconnected'},
-                                       h('summary', {}, translate('roll_unconnected'), ' ',
-                                         h('span', {class: 'count'}, count(unconnected.length))),
-                                       names(unconnected))),
+          link('/participants', translate('nav_participants')),
+          h('div', {class: 'pad stack'}, names(here.filter((row) => !isUnconnected(row))), others)),
       section(
-          link(tablePage('decisions'), translate('decisions')),
-          lines(
-              decided,
-              (row) =>
-                  [`${day(row['decided'])}: `,
-                   link(`/record/motion/${row['id']}`, String(row['subject']).replace(':', ' '))])),
-      section(
-          link(tablePage('measures'), translate('measures')),
-          lines(
-              measures.filter((row) => !row['to']),
-              (row) =>
-                  [link(`/record/measure/${row['id']}`, `${row['target']}: ${translateName(String(row['kind']))}`),
-                   `, ${day(row['from'])}`])));
+          link('/measures', translate('measures')),
+          lines(measures.filter((row) => !row['to']), 'no_measures', measure)),
+      section(link(tablePage('decisions'), translate('decisions')), lines(decided, 'no_decisions', decision)));
 }
 
 /// Shows the front page. The check form appears at once. The callback `head` adds the page header after the node has
 /// responded.
 export async function showFront(
     opening: Promise<Ledger>, page: HTMLElement, head: (ledger: Ledger) => void = () => {}): Promise<void> {
-  const below = h('div', {class: 'columns'});
+  const below = h('div', {class: 'cols'});
   replace(page, checkForm(opening), below);
   const ledger = await opening.catch((error: Error) => {
     // After a scan, the check form already reports this error.

@@ -141,6 +141,11 @@ export function participantName(code: string, name: string): string {
   return new Intl.DisplayNames(regionalTag(), {type: 'region', fallback: 'none'}).of(code) ?? name;
 }
 
+/// Returns the localised name of a country that need not be a participant, or `code` itself if it names none.
+export function regionName(code: string): string {
+  return /^[A-Z]{2}$/.test(code) && new Intl.DisplayNames(regionalTag(), {type: 'region'}).of(code) || code;
+}
+
 /// Translates an identifier from the schema. Falls back to the identifier with spaces for underscores.
 export function translateName(name: string): string {
   const known = `name_${name.replace(/ /g, '_')}` as TextKey;
