@@ -94,14 +94,14 @@ test('forms that open within a page have no violations', {skip: leftOut}, async 
   writeFileSync(register, 'Certificate number;Destination;Carats;Visa\nIN-0000013;EC;1,5;A. D.');
   await browser.go(`http://${nodes.IN}/new`);
   await browser.type('#register', register);
-  await browser.see('How the columns are read');
+  await browser.see('Column mapping');
   await browser.click('.key summary');
   for (const id of ['passphrase', 'passphrase-again']) await browser.type(`#${id}`, 'seven green parrots');
   assert.deepEqual(await faults(), []);
   await browser.click('.key form button');
   await browser.until(
       'it is kept', () => browser.run('return document.querySelector(".key") && !document.querySelector(".key form")'));
-  await browser.press('Close the key');
+  await browser.press('Sign out');
   await browser.see('Passphrase');
   assert.deepEqual(await faults(), []);
 });

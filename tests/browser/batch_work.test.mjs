@@ -29,28 +29,28 @@ after(() => browser?.close());
 test('ten arrivals take a weight each and three clicks', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
   clicks = 0;
-  await press('Confirm receipt: several at once');
+  await press('Confirm receipt (batch)');
   for (const number of arrivals) await browser.type(`input[name="${number}"]`, '1500');
   await browser.type(`input[name="${arrivals[3]}"]`, '1400');
   await browser.type(`input[name="${arrivals[4]}"]`, 'much');
-  await press('Go on');
+  await press('Continue');
   await browser.see('much');
   assert.doesNotMatch(await browser.text(), /Sign all/, 'a row with an error must prevent signing');
   await browser.type(`input[name="${arrivals[4]}"]`, '1500');
   clicks = 1;
-  await press('Go on');
+  await press('Continue');
   await browser.see('That is 100.00 carats less than declared.');
   await browser.see('together 14,900.00 carats');
   await browser.type('.several td div label input', '82000');
-  await press('Go on');
+  await press('Continue');
   await browser.see('together 14,900.00 carats, 874,000.00 US dollars');
   await press('Sign all (10)');
-  await browser.see('Signed and on the ledger. Certificates: 10.');
+  await browser.see('Signed and recorded. Certificates: 10.');
   assert.ok(clicks <= 15, `${clicks} clicks`);
   assert.deepEqual(
       arrivals.map((number) => record(number).received_carats),
       arrivals.map((_, at) => at === 3 ? '1400.00' : '1500.00'));
-  await press('Print the papers (10)');
+  await press('Print certificates (10)');
   await browser.until(
       'each has a sheet', () => browser.run('return document.querySelectorAll(".sheet").length === 10'));
   const pages = (await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g);
@@ -75,16 +75,16 @@ test('a certificate like the last one takes three fields', async () => {
   issue('BW-0009120', 'IN', {hs: [{hs: '710231', carats: '1500.00', usd: '88000.00'}]});
   await browser.go(`http://${nodes.BW}/new`);
   clicks = 0;
-  await press('Write one like the last for India');
+  await press('Copy last certificate to India');
   await browser.until(
       'the partner is there', () => browser.run('return document.querySelector("[name=importer]")?.value === "IN"'));
   await browser.type('[name=weight_centicarats]', '1480');
   await browser.type('[name=value_cents]', '87000');
   await browser.type('[name=parcels]', '2');
-  await press('Go on');
-  await browser.see('This is what you sign');
+  await press('Continue');
+  await browser.see('Review before signing');
   const focused = await browser.run('return document.activeElement.textContent');
-  assert.equal(focused, 'This is what you sign', 'pressing Enter twice must not sign');
+  assert.equal(focused, 'Review before signing', 'pressing Enter twice must not sign');
   await press('Sign');
   await browser.see('BW-0009121');
   await browser.see('issued');
@@ -99,7 +99,7 @@ test('a certificate is found by its last digits, its seal and its trader', async
       await browser.type('.menu input[type=search]', text);
       return true;
     });
-    await browser.press('Find');
+    await browser.press('Search');
   };
   await look('9121');
   await browser.see('BW-0009121');
@@ -108,7 +108,7 @@ test('a certificate is found by its last digits, its seal and its trader', async
   await look('AE-TRADER-01');
   await browser.see('BW-0009104');
   await look('nobody');
-  await browser.see('There is nothing.');
+  await browser.see('No records found.');
   await browser.go(`http://${nodes.BW}/table/parcels`);
   await browser.find('.filter [name=importer]');
   await browser.choose('importer', 'AE');
@@ -122,8 +122,8 @@ test('an irreversible event needs an extra confirmation', async () => {
   await browser.go(`http://${nodes.BW}/certificate/BW-0009121`);
   await browser.press('Void the certificate');
   await browser.type('[name=cause]', 'a typing error');
-  await browser.press('Go on');
-  await browser.see('No later event takes this back');
+  await browser.press('Continue');
+  await browser.see('I understand that this cannot be undone');
   const disabled = () =>
       browser.run(`return [...document.querySelectorAll('button')].find((one) => one.textContent === 'Sign').disabled`);
   assert.equal(await disabled(), true);
@@ -136,16 +136,16 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   const photograph = `${process.env.HOME_FOLDER}/seal.png`;
   await browser.screenshot(photograph);
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
-  await browser.press('Write a note');
+  await browser.press('Add a note');
   await browser.type('.notes ~ div textarea', 'The invoice <b>is</b> in folder 7');
   await browser.type('#note-picture', photograph);
-  await browser.press('Keep the note');
+  await browser.press('Save note');
   await browser.see('The invoice <b>is</b> in folder 7');
   await browser.find('.notes canvas');
   await browser.click('.steps a');
-  await browser.press('Write a note');
+  await browser.press('Add a note');
   await browser.type('textarea', 'Naledi Tau');
-  await browser.press('Keep the note');
+  await browser.press('Save note');
   await browser.find('.notes li');
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.see('issued BW BW-AUTHORITY · Naledi Tau · 1,500.00 carats');
@@ -154,8 +154,8 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   // An office of another participant cannot see or write notes on this node.
   await browser.signIn(nodes.BW, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
-  await browser.see('What happened');
-  assert.doesNotMatch(await browser.text(), /Write a note|Naledi/);
+  await browser.see('History');
+  assert.doesNotMatch(await browser.text(), /Add a note|Naledi/);
 });
 
 test('a colleague finds a draft on Today and signs it', async () => {
@@ -163,17 +163,17 @@ test('a colleague finds a draft on Today and signs it', async () => {
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.press('Ship the goods');
   await browser.type('[name=seals]', 'S-9120');
-  await browser.press('Go on');
-  await browser.press('Let a colleague sign');
-  await browser.see('Your colleagues find it on their page Today.');
+  await browser.press('Continue');
+  await browser.press('Save draft for a colleague');
+  await browser.see('Your colleagues will find it in their work queue.');
   assert.equal(record('BW-0009120').state, 'issued');
-  await browser.press('Today');
-  await browser.see('Prepared by colleagues');
+  await browser.press('Work queue');
+  await browser.see('Drafts from colleagues');
   await browser.see('Ship the goods BW-0009120');
-  await browser.press('Look at it');
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Review');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   await browser.until('it is shipped', () => record('BW-0009120').state === 'shipped');
-  await browser.until('the draft is gone', async () => !(await browser.text()).includes('Prepared by colleagues'));
+  await browser.until('the draft is gone', async () => !(await browser.text()).includes('Drafts from colleagues'));
 });

@@ -146,9 +146,9 @@ export class Browser {
   async signIn(node, file) {
     await this.go(`http://${node}/today`);
     await this.find('.key');
-    if ((await this.text()).includes('You sign as')) await this.press('Close the key');
+    if ((await this.text()).includes('Signed in as')) await this.press('Sign out');
     await this.type('#key-file', file);
-    await this.see('You sign as');
+    await this.see('Signed in as');
   }
   /// Clicks the button or link whose text starts with `text`. It ignores the page below a step, and prefers the page's
   /// content to its header. An item in a closed menu costs two clicks.

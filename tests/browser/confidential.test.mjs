@@ -61,8 +61,8 @@ async function see(text) {
   return browser.run('return document.querySelector("main").innerText');
 }
 async function preview() {
-  await browser.press('Go on');
-  return see('This is what you sign');
+  await browser.press('Continue');
+  return see('Review before signing');
 }
 async function sign() {
   await browser.click('.preview > .buttons button');
@@ -86,21 +86,21 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
   await fill({exporter_trader: 'BW-TRADER-01', importer_trader: 'IN-TRADER-01'});
   await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
-  assert.doesNotMatch(await see('Go on'), /encrypted value|This node sees/i);
+  assert.doesNotMatch(await see('Continue'), /encrypted value|This node can see/i);
   await preview();
   // This node encrypts a lower price correctly, and claims to have filled it in.
   const request = requests.findLast((body) => body.includes('20524.27')).replaceAll('20524.27', '10524.27');
   const lower = await (await fetch(`http://${network.nodes.BW}/v1/complete`, {method: 'POST', body: request})).json();
   lower.events[0].filled.push('usd', 'hs');
   const otherKey = (body) => body.toString().replace('"importer_serial":1', '"importer_serial":2');
-  await browser.press('Change something');
+  await browser.press('Back');
   for (const [change, refusal] of [
            [() => JSON.stringify(lower), 'does not contain the amounts that you typed'],
            [otherKey, 'not encrypted to the current viewing keys'],
   ]) {
     proxy.change = (path, body) => path === '/v1/complete' ? change(body) : undefined;
-    await browser.press('Go on');
-    assert.doesNotMatch(await see(refusal), /This is what you sign/);
+    await browser.press('Continue');
+    assert.doesNotMatch(await see(refusal), /Review before signing/);
   }
   proxy.change = () => undefined;
 });
@@ -108,7 +108,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
 test('an office reviews the price in plaintext, and signs it encrypted', async () => {
   assert.match(await preview(), /20,524\.27[^]*The value is encrypted/);
   await sign();
-  assert.match(await see('Checked in this browser'), /Value: 20,524\.27 US dollars/);
+  assert.match(await see('Signatures verified in this browser'), /Value: 20,524\.27 US dollars/);
   const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/${number}`)).json();
   assert.equal(Number(record.usd ?? 0), 0);
   assert.equal(record.declared_value.number, number);
@@ -133,11 +133,11 @@ test('another government’s node gets no price before the user accepts the warn
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see('only on its own node'), /20,524/);
   await browser.click('[data-event="receipt.confirm"]');
-  assert.match(await see('This node sees the prices that you type'), /another government \(Botswana\)/);
+  assert.match(await see('This node can see the prices that you enter'), /another government \(Botswana\)/);
   assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
   await browser.press('Use this node');
   await browser.find('[name=value_cents]');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await see('cannot be decrypted here');
 
   const file = join(network.home, 'imports.csv');
@@ -155,15 +155,15 @@ test('an importer confirms in a batch, and records and confirms from a register'
   await signIn('IN', 'IN');
   await open('several/receipt.confirm');
   await browser.type(`input[name="${number}"]`, '330.77');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await see('together 330.77 carats, 20,524.27 US dollars');
   await browser.press('Sign all');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   await open('import');
   await browser.type('#register', join(network.home, 'imports.csv'));
   await see('27,123.45');
   await browser.press('Sign');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   await open('certificate/AO-0000123-IN');
   assert.match(await see('AO-0000123-IN'), /US dollars\s+27,123\.45\s+27,123\.45/);
 });
@@ -172,7 +172,7 @@ test('a third government and an observer see who knows the price, and never a ze
   await signIn('BW', 'WDC', 'observer');
   await catchUp('IN');
   await open(`certificate/${number}`);
-  assert.match(await see('Checked in this browser'), new RegExp(hidden));
+  assert.match(await see('Signatures verified in this browser'), new RegExp(hidden));
   await signIn('BW', 'AE');
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see(hidden), /20,524|\b0\.00/);
@@ -184,8 +184,8 @@ test('a third government and an observer see who knows the price, and never a ze
   assert.match(await see('The value cannot be decrypted'), /Hold the goods and ask for a correction/);
   proxy.change = () => undefined;
   await open('table/parcels');
-  assert.doesNotMatch(await see('no sum in US dollars'), /20,524|27,123|\b0\.00/);
-  await browser.press('Save as CSV');
+  assert.doesNotMatch(await see('no total in US dollars'), /20,524|27,123|\b0\.00/);
+  await browser.press('Download CSV');
   assert.match(readFileSync(await download('parcels.csv'), 'utf8'), /330\.77,Confidential/);
 });
 
@@ -251,9 +251,9 @@ test('findings and a dissent stay in the browser until the report is published',
 test('a thin total is held back, and is proven if the officer overrules that', async () => {
   await open('events/stats.trade/2007Q1');
   await see('Your node fills in the figures');
-  await browser.press('Go on');
-  assert.doesNotMatch(await see('Held back: the figure is not published'), /20,524/);
-  await browser.press('Publish what is held back');
+  await browser.press('Continue');
+  assert.doesNotMatch(await see('Withheld: the figure is not published'), /20,524/);
+  await browser.press('Publish withheld totals');
   await browser.click('.preview details input');
   await see('may work out the price');
   await browser.press('Include the totals');
@@ -262,14 +262,14 @@ test('a thin total is held back, and is proven if the officer overrules that', a
 
   await signIn('BW', 'IN', 'root');
   await open('events/stats.trade/2007Q1');
-  await browser.press('Type the figures instead');
+  await browser.press('Enter the figures manually');
   await fill({'exports.certificates': '1', 'exports.weight_centicarats': '10', 'exports.value_cents': '900'});
   await fill({'imports.certificates': '2', 'imports.weight_centicarats': '630.77'});
-  await see('Typed figures are marked');
+  await see('Figures entered manually are marked');
   await preview();
   await sign();
   await open('table/totals?quarter=2007Q1');
   const totals = await see('Proven: every node has checked that this is the sum of the signed values');
-  for (const row of [/BW\s+export.*20,524\.27\s+proven/, /IN\s+export.*900\.00\s+reported/, /IN\s+import.*held back/])
+  for (const row of [/BW\s+export.*20,524\.27\s+proven/, /IN\s+export.*900\.00\s+reported/, /IN\s+import.*withheld/])
     assert.match(totals, row);
 });

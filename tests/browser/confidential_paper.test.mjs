@@ -80,7 +80,7 @@ test('a party prints the dollars, and a code with the seed', async () => {
   await waitFor(network.nodes.IN, reexport);
   await openPaper(proxy.address, reexport);
   for (const figure of dollars) await browser.see(`US$ ${figure}`);
-  await browser.see('The code reveals the value to anyone who scans it');
+  await browser.see('The QR code reveals the value to anyone who scans it');
   await browser.see('mixed: Angola, Botswana');
   code = await scanPrint();
   assert.match(code.join('.'), new RegExp(`^${reexport}\\.[\\w-]{800,}\\.[\\w-]{43}$`));
@@ -97,7 +97,7 @@ test('the certificate page verifies the dollars, and catches a node that changes
       undefined;
   await show(oneCentMore, 'did not sign (US dollars)');
   await show((path) => path.startsWith('/v1/opening/') ? '{"values": []}' : undefined, 'did not sign (US dollars)');
-  await show(() => undefined, 'Checked in this browser');
+  await show(() => undefined, 'Signatures verified in this browser');
   await browser.see('88,000.00');
 });
 
@@ -110,7 +110,7 @@ test('the longest code can be scanned, and a longer one has only the number', as
       await browser.run('return document.querySelector(".code").viewBox.baseVal.width'), 17 + 4 * 30 + 8, 'version 30');
   await check(await scanPrint(), dollars);
   await openPaper(proxy.address, tooLong);
-  await browser.see('The code contains only the number');
+  await browser.see('The QR code contains only the number');
   await browser.see('US$ 88,000.00');
   assert.ok((await browser.run('return document.querySelector(".code").src')).endsWith(`%23${tooLong}`));
 });
@@ -129,7 +129,7 @@ test('the code of a corrected certificate does not reveal the earlier value', as
       'the correction', async () => (await office.rowsAt(network.nodes.IN, `check?number=${corrected}`))[0].corrected);
   await openPaper(proxy.address, corrected);
   await browser.see('US$ 91,000.00');
-  await browser.see('The code does not reveal this value');
+  await browser.see('The QR code does not include this value');
   assert.deepEqual(await scanPrint(), earlier.slice(0, 2));
   await check(earlier, ['corrected the certificate on', '1,490.00', knownTo, 'the value was US$ 88,000.00']);
 });
@@ -142,7 +142,7 @@ test('a replacement prints the value of the lost certificate', async () => {
   await waitFor(network.nodes.IN, lost, 'replaced');
   await openPaper(proxy.address, replacement);
   for (const figure of dollars) await browser.see(`US$ ${figure}`);
-  await browser.see('The code contains only the number');
+  await browser.see('The QR code contains only the number');
 });
 
 test('a receipt and its code show the value at import', async () => {
@@ -160,27 +160,27 @@ test('a third party prints neither the dollars nor the seed, and its page verifi
   await waitFor(network.nodes.BW, reexport);
   await openPaper(address, reexport);
   await browser.see(knownTo);
-  assert.doesNotMatch(await browser.text(), /US\$|The code reveals/);
+  assert.doesNotMatch(await browser.text(), /US\$|The QR code reveals/);
   assert.deepEqual(await scanPrint(), code.slice(0, 2));
   await browser.go(`${address}/certificate/${reexport}`);
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
 });
 
 test('offline, a code with three lines and four sources shows its value, and a wrong seed is detected', async () => {
   await browser.go(`${proxy.address}/today`);
-  await browser.press('Close the key');
+  await browser.press('Sign out');
   await check(code, ['GENUINE AND VALID', ...dollars]);
   await browser.until('the page is cached', () => browser.runAsync(`
     const done = arguments[0];
     navigator.serviceWorker.getRegistration().then((worker) => done(worker?.active?.state === 'activated'));`));
   await proxy.stop();
 
-  const offline = ['there is no connection to the ledger', 'SIGNED'];
+  const offline = ['the ledger cannot be reached', 'SIGNED'];
   assert.doesNotMatch(await check(code, [...offline, ...dollars, lot(3)]), /Confidential|[0-9a-f]{32}/);
   const [number, envelope, seed] = code;
   for (const [other, message] of [
            [(seed[0] === 'A' ? 'B' : 'A') + seed.slice(1), 'Do not trust the printed value'],
-           [seed.slice(0, 20), 'scan it again'], ['', 'does not reveal the value']])
+           [seed.slice(0, 20), 'Scan it again'], ['', 'does not include the value']])
     assert.doesNotMatch(await check([number, envelope, other], [...offline, message, knownTo]), /US\$|88,000/);
 });
 

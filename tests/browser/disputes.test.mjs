@@ -24,8 +24,8 @@ const duties = async () =>
     (await rowsAt(nodes.BW, `today?participant=BW&about=${number}`)).map(({duty}) => duty).sort();
 
 async function sign() {
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
 }
@@ -33,7 +33,7 @@ async function sign() {
 test('a trader reports a broken seal, and corrects the weight', async () => {
   await signIn('trader-BW-TRADER-01');
   await openCertificate();
-  await browser.press('Confirm that I received it');
+  await browser.press('Confirm delivery');
   await browser.type('[name=weight_centicarats]', '140');
   await browser.choose('seals_intact', 'no');
   await sign();
@@ -49,11 +49,11 @@ test('a trader reports a broken seal, and corrects the weight', async () => {
 
 test('the office sees the report, and is warned before it confirms', async () => {
   await signIn('body-BW-AUTHORITY');
-  await browser.see('The importing trader reports broken seals or another weight.');
+  await browser.see('The importing trader reports broken seals or a different weight.');
   await browser.go(`http://${nodes.BW}/several/receipt.confirm`);
   await browser.type(`input[name="${number}"]`, '1500');
   await browser.find('[name=receipt_day]');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.see(`Read the warnings for these certificates before you sign: ${number}`);
   await browser.see('The importing trader reports 1,400.00 carats, but you are confirming 1,500.00.');
 
@@ -62,8 +62,8 @@ test('the office sees the report, and is warned before it confirms', async () =>
   await browser.press('Confirm receipt');
   await browser.find('[name=late_cause]');
   await browser.choose('receipt_day', today);
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   assert.match(await textOf('.preview'), /seals were broken[^]*reports 1,400\.00 carats, but you are confirming/);
   await browser.press('Sign');
   await browser.see('The importing trader reports 1,400.00 carats, but the office confirmed 1,500.00.');

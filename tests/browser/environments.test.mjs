@@ -26,9 +26,9 @@ for (const aheadMinutes of [20, -20]) {
   test(`pages work with a clock that is ${aheadMinutes} minutes ahead, and report it`, async () => {
     await setClock(aheadMinutes);
     await browser.signIn(nodes.EC, office);
-    await browser.see('To do: European Community');
+    await browser.see('Work queue: European Community');
     await browser.see('differs from the node’s by 20 min');
-    assert.ok(!(await browser.text()).includes('That did not work'));
+    assert.ok(!(await browser.text()).includes('The request failed'));
   });
 }
 
@@ -40,8 +40,8 @@ test('the local console works with a clock that is an hour ahead', async (contex
   const key = await browser.run(
       'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "EC · EC-AUTHORITY").value');
   await browser.choose('desk-key', key);
-  await browser.see('To do: European Community');
-  assert.ok(!(await browser.text()).includes('That did not work'));
+  await browser.see('Work queue: European Community');
+  assert.ok(!(await browser.text()).includes('The request failed'));
 });
 
 test('the clock correction is limited to one day', async () => {
@@ -68,17 +68,17 @@ test('a browser without Ed25519 gets a list of supported browsers', async () => 
       return known(format, key, algorithm, ...rest);
     };`);
   await browser.go(`http://${nodes.EC}/today`);
-  await browser.see('Firefox from 129');
+  await browser.see('Firefox 129');
   await browser.see('kimberlite console');
 });
 
 test('saving a key in a private window shows an error', async () => {
   await first(`IDBFactory.prototype.open = () => { throw new DOMException('A mutation operation was attempted'); };`);
   await browser.signIn(nodes.EC, office);
-  await browser.press('Keep it under a passphrase');
+  await browser.press('Save key with a passphrase');
   await browser.type('#passphrase', 'ten letters and more');
   await browser.type('#passphrase-again', 'ten letters and more');
   await browser.click('details button[type=submit]');
-  await browser.see('as in a private window');
-  await browser.see('You sign as');
+  await browser.see('for example in a private window');
+  await browser.see('Signed in as');
 });

@@ -1,5 +1,5 @@
 // Tests that every event a person can sign is offered on some page: on the page of the record that it acts on, or under
-// "Decide and report". The events come from the schema, so new events are covered automatically.
+// "Reports and decisions". The events come from the schema, so new events are covered automatically.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -22,8 +22,8 @@ test('every event that a person signs has a page', async () => {
   // The European Community is in the Chair.
   for (const key of ['root', 'body-EC-AUTHORITY']) {
     await browser.signIn(nodes.EC, keyFile('EC', key));
-    await browser.press('Decide and report');
-    await browser.see('Choose what you want to sign');
+    await browser.press('Reports and decisions');
+    await browser.see('Choose an action');
     for (const name of await browser.run(
              'return [...document.querySelectorAll(".duties small")].map((one) => one.textContent.trim())'))
       offered.add(name);
@@ -48,7 +48,7 @@ test('an expert can deny an export, and a motion can be supported on its page', 
   await browser.signIn(nodes.EC, keyFile('EC', 'root'));
   await browser.go(`http://${nodes.EC}/record/motion/MO-61`);
   await browser.press('Support a motion');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.press('Sign');
   await browser.see('Supporters');
 });
@@ -62,7 +62,7 @@ test('a mistyped receipt can be withdrawn', async () => {
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
   await browser.press('Withdraw the confirmation');
   await browser.type('[name=cause]', 'A ZERO TOO FEW');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.press('Sign');
   await browser.see('weigh the goods and confirm receipt');
 });

@@ -28,8 +28,8 @@ after(async () => {
   network?.bash('stop_network "$1"');
 });
 
-const unknown = 'the ledger may or may not have this';
-const noResponse = 'The node does not answer';
+const unknown = 'it may or may not be recorded';
+const noResponse = 'The node is not responding';
 const gatewayTimeout = (response) => response.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
 const cutShort = (response, content) => response.writeHead(200).end(content.subarray(0, content.length / 2));
 const receivedCarats = (number) =>
@@ -66,13 +66,13 @@ function partlyReceived() {
 /// Opens the preview of a supplement of 10 carats.
 async function previewSupplement(address, number, {hasDraft = false} = {}) {
   await browser.go(`${address}/certificate/${number}`);
-  await browser.see('Checked in this browser');
-  await browser.press('Record that the rest arrived');
-  if (hasDraft) await browser.press('Go on with it');
+  await browser.see('Signatures verified in this browser');
+  await browser.press('Record the remaining goods');
+  if (hasDraft) await browser.press('Resume');
   for (const [name, value] of Object.entries({weight_centicarats: '10.00', value_cents: '500', parcels: '1'}))
     await browser.type(`[name="${name}"]`, value);
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
 }
 
 async function signAndWait() {
@@ -107,7 +107,7 @@ test('an envelope without an outcome is stored encrypted, sent again after a rel
   assert.ok(stored.includes('unanswered') && !stored.includes(envelopes[0]) && !stored.includes('500.00'), stored);
 
   await previewSupplement(proxy.address, number, {hasDraft: true});
-  await browser.see('You signed this before');
+  await browser.see('You have already signed this');
   await signAndWait();
   assertSentTwiceAndCountedOnce(envelopes, number);
 
@@ -125,7 +125,7 @@ test('a failed request after finality does not offer Sign again', async () => {
   };
   await browser.press('Sign');
   await browser.see(noResponse);
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   assert.equal(await browser.run('return document.querySelector(".preview")'), null);
   assert.equal(receivedCarats(number), '70.00');
 });
@@ -162,7 +162,7 @@ test('a truncated record is reported as a failure, not as an unknown key', async
 
 test('a response that stalls after its headers times out', async () => {
   await browser.go(`${proxy.address}/today`);
-  await browser.see('You sign as');
+  await browser.see('Signed in as');
   // Only the timer of a request is shortened, and only once the headers have come.
   await browser.run(`const [setTimer, fetchReally] = [setTimeout, fetch];
       let expire;
@@ -188,7 +188,7 @@ for (const path of ['/v1/schema', '/genesis']) {
       await browser.see(noResponse);
       second.intercept = () => false;
       office.send('IN', {action: 'receipt.supplement', number, carats: '1.00', usd: '5.00', parcels: 1});
-      await browser.see('Checked in this browser');
+      await browser.see('Signatures verified in this browser');
     });
   });
 }

@@ -73,7 +73,7 @@ test('the CSV download has the selected rows, in carats', async () => {
   await browser.go(`${page}?participant=IN`);
   await browser.see('Exported: ');
   await browser.run(`URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
-  await browser.press('Save as CSV');
+  await browser.press('Download CSV');
   const [head, ...lines] =
       (await browser.until('it is saved', () => browser.run('return window.saved'))).trim().split('\r\n');
   assert.match(head, /^participant,.*,carats,/);
@@ -82,11 +82,11 @@ test('the CSV download has the selected rows, in carats', async () => {
 
 test('anomalies are shown as sentences, with units and a link', async () => {
   await browser.go(`${page}?participant=IN`);
-  await browser.see('Certificate numbers that nobody used: 899,998 (\u2066IN-8000002\u2069 – \u2066IN-8899999\u2069).');
+  await browser.see('Unused certificate numbers: 899,998 (\u2066IN-8000002\u2069 – \u2066IN-8899999\u2069).');
   const [line] = await browser.run(`return [...document.querySelectorAll('.odd li')]
     .filter((line) => line.textContent.includes('899,998')).map((line) => [line.querySelector('.badge').textContent,
                                                                          line.querySelector('a').pathname])`);
-  assert.deepEqual(line, ['worth a question', '/participant/IN']);
+  assert.deepEqual(line, ['investigate', '/participant/IN']);
 });
 
 test('a new network reports no anomalies for earlier periods', async () => {

@@ -20,7 +20,7 @@ const faultOf = (name) =>
 /// Types `typed` into a field, submits the form, and expects `fault` beside that field.
 async function refused(name, typed, fault) {
   await browser.type(`[name="${name}"]`, typed);
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.see(fault);
   assert.match(await faultOf(name), new RegExp(fault.replace(/[?.]/g, '\\$&')));
 }
@@ -28,19 +28,19 @@ async function refused(name, typed, fault) {
 test('each parse error is shown beside its field', async () => {
   await refused('number', 'in-501', 'Did you mean IN-0000501?');
   await browser.type('[name=number]', 'in 0000501');
-  await refused('importer', 'Atlantis', 'Atlantis is no country');
+  await refused('importer', 'Atlantis', 'Atlantis is not a known country');
   await browser.type('[name=importer]', 'Belgium');
   await browser.run('document.activeElement.blur()');
-  await browser.see('Signed for this country (Belgium) by another participant: European Community.');
+  await browser.see('Another participant signs for this country (Belgium): European Community.');
   await browser.type('[name=origin]', 'India');
   await refused('weight_centicarats', '100.005', '100.005 may mean 100005 or 100.005');
   await browser.type('[name=weight_centicarats]', '1 250,50 ct');
   await browser.type('[name=value_cents]', 'US$ 85.272,31');
   await refused('parcels', 'one', 'one is not a whole number');
   await browser.type('[name=parcels]', '1');
-  await browser.press('Go on');
-  await browser.see('“kind of goods (HS)” was left empty');
-  assert.match(await faultOf('hs_lines[0].code'), /left empty/);
+  await browser.press('Continue');
+  await browser.see('Fill in “HS code”');
+  assert.match(await faultOf('hs_lines[0].code'), /Fill in “/);
 });
 
 test('valid input is normalised before it is signed', async () => {
@@ -48,8 +48,8 @@ test('valid input is normalised before it is signed', async () => {
   await browser.type('[name=importer_trader]', 'ec-trader-01');
   await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   await browser.see('ship the goods');
   const {record} = await (await fetch(`http://${nodes.IN}/v1/record/certificate/IN-0000501`)).json();
@@ -62,8 +62,8 @@ test('seals are split at semicolons', async () => {
   await browser.go(`http://${nodes.IN}/certificate/IN-0000501`);
   await browser.press('Ship the goods');
   await browser.type('[name=seals]', 'IN 10234; IN 10235');
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   await browser.until('it is shipped', async () => {
     const {record} = await (await fetch(`http://${nodes.IN}/v1/record/certificate/IN-0000501`)).json();

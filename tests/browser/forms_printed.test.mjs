@@ -72,9 +72,9 @@ async function openOnForm(which) {
 
 test('without a layout, the standard certificate is shown with a notice', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}?form`);
-  await browser.see('this browser keeps no positions');
+  await browser.see('this browser has no layout');
   await browser.find('.sheet');
-  assert.ok(!(await browser.text()).includes('Print on your own form'));
+  assert.ok(!(await browser.text()).includes('Print on a pre-printed form'));
 });
 
 test('fields are printed where they were put by typing, by keys and by the pointer', async () => {
@@ -102,7 +102,7 @@ test('fields are printed where they were put by typing, by keys and by the point
 
   await browser.click('[data-row=parcels] input[type=checkbox]');
   await browser.go(`http://${nodes.IN}/paper/${number}`);
-  await browser.press('Print on your own form');
+  await browser.press('Print on a pre-printed form');
   await browser.find('.own-form');
   const sheet = await printed();
   assertNear(sheet.width, 210, 'width of the sheet');
@@ -127,10 +127,10 @@ test('fields are printed where they were put by typing, by keys and by the point
 
 test('a layout file works in another browser and omits the printer offset', async () => {
   await openSetting();
-  await put('Printer: move right, in mm', 4);
-  await put('Width of the sheet, in mm', 180);
+  await put('Printer offset to the right (mm)', 4);
+  await put('Page width (mm)', 180);
   await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
-  await browser.press('Save the positions');
+  await browser.press('Download layout');
   await browser.until('the file is saved', () => JSON.parse(readFileSync(savedForm)));
   await openOnForm(number);
   assertAt(await printed(), number, 105.5, 33);
@@ -159,11 +159,13 @@ test('a wrong file and a wrong number are refused with their cause, and change n
   const saved = JSON.parse(readFileSync(savedForm));
   const {number: its} = saved.places;
   const wrong = [
-    ['no JSON', 'This file holds no positions'],
-    ['{"action": "cert.issue"}', 'This file holds no positions'],
-    [{...saved, height: 'A4'}, 'height: A4 does not fit. Write a number from 50 to 600'],
-    [{...saved, places: {number: {...its, left: 900}}}, 'number.left: 900 does not fit. Write a number from 0 to 175'],
-    [{...saved, places: {number: its, visa: its}}, 'a field that is not known here: visa'],
+    ['no JSON', 'This is not a layout file'],
+    ['{"action": "cert.issue"}', 'This is not a layout file'],
+    [{...saved, height: 'A4'}, 'height: A4 is not allowed. Enter a number from 50 to 600'],
+    [
+      {...saved, places: {number: {...its, left: 900}}}, 'number.left: 900 is not allowed. Enter a number from 0 to 175'
+    ],
+    [{...saved, places: {number: its, visa: its}}, 'an unknown field: visa'],
   ];
   for (const [content, cause] of wrong) {
     const file = join(folder, 'wrong.json');
@@ -172,9 +174,9 @@ test('a wrong file and a wrong number are refused with their cause, and change n
     await browser.see(cause);
   }
   await put('number: from the left', 'far');
-  await browser.see('number: from the left: far does not fit. Write a number from 0 to 175');
-  await put('name of the officer: width', 1);
-  await browser.see('name of the officer: width: 1 does not fit. Write a number from 5 to 180');
+  await browser.see('number: from the left: far is not allowed. Enter a number from 0 to 175');
+  await put('officer’s name: width', 1);
+  await browser.see('officer’s name: width: 1 is not allowed. Enter a number from 5 to 180');
   const {top, bottom} = await browser.run('return document.querySelector(".error").getBoundingClientRect().toJSON()');
   assert.ok(top >= 0 && bottom <= 1300, 'the error is visible from the last row');
   await openSetting();
@@ -192,7 +194,7 @@ test('a scan is shown behind the fields and is not printed', async () => {
       await browser.run('return getComputedStyle(document.querySelector(".own-form canvas")).display'), 'none');
   await browser.command('Emulation.setEmulatedMedia', {media: ''});
   await browser.type('#form-scan', savedForm);
-  await browser.see('IN.form.json is no picture that this browser can show');
+  await browser.see('IN.form.json is not an image that this browser can show');
   assert.deepEqual((await browser.loggedErrors()).filter((one) => one.includes('Content Security Policy')), []);
 });
 
@@ -201,7 +203,7 @@ test('a phone reads the longest code at the smallest size that the page allows',
       Array.from({length: 20}, (_, i) => ({number: `OPEN-IN-${String(i + 1).padStart(2, '0')}`, carats: '75.00'}));
   issue(long, 'EC', {basis: 'reexport', origin: '', sources});
   await openSetting();
-  await put('code for phones: width', 30);
+  await put('QR code: width', 30);
   await openOnForm(long);
   await browser.until(
       'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
@@ -240,7 +242,7 @@ test('the importing authority prints its confirmation with the officer’s name'
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/paper/${received}`);
   assert.equal(await browser.run('return document.querySelector("[name=officer]")'), null, 'India signs this one');
-  await browser.press('The importing authority’s part');
+  await browser.press('To be completed by the importing authority');
   await browser.see('Receipt of rough diamonds');
   await browser.type('[name=officer]', 'Ana Duarte');
   for (const again of [false, true]) {

@@ -50,9 +50,9 @@ function locked(secret, typed) {
 
 async function unlock(typed) {
   await browser.type('#passphrase', typed);
-  await browser.press('Open with the passphrase');
+  await browser.press('Sign in with passphrase');
 }
-const isClosed = () => browser.until('the key is closed', async () => !(await browser.text()).includes('You sign as'));
+const isClosed = () => browser.until('the key is closed', async () => !(await browser.text()).includes('Signed in as'));
 
 test('a passphrase must be long enough and entered twice', async () => {
   await browser.signIn(nodes.IN, file);
@@ -64,20 +64,20 @@ test('a passphrase must be long enough and entered twice', async () => {
   await browser.type('#passphrase', passphrase);
   await browser.type('#passphrase-again', `${passphrase}s`);
   await browser.click('.key form button');
-  await browser.see('The two passphrases differ');
+  await browser.see('The passphrases do not match');
   await browser.type('#passphrase-again', passphrase);
   await browser.click('.key form button');
   await browser.until('it is kept', () => browser.run('return !document.querySelector(".key form")'));
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
 });
 
 test('the signed-in key survives navigation and is not stored in plain text', async () => {
   await browser.press('Figures');
-  await browser.see('What looks odd');
+  await browser.see('Anomalies');
   await browser.reload();
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
   await browser.go(`http://${nodes.IN}/`);
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
   const stored = await inStore(`
     const all = keys.getAll();
     all.onsuccess = () => {
@@ -96,7 +96,7 @@ test('the signed-in key survives navigation and is not stored in plain text', as
 
 test('closing the browser signs out despite session restore, and the passphrase signs in again', async () => {
   await browser.go(home);
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
   const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
   const contentOf = ({path, name}) => readFileSync(join(path, name));
   // Browsers write page storage to disk a few seconds late, and the driver does not wait for that.
@@ -110,29 +110,29 @@ test('closing the browser signs out despite session restore, and the passphrase 
   }
   browser = await Browser.open({folder, settings});
   await browser.go(home);
-  await browser.see('Your key closed by itself');
+  await browser.see('You were signed out automatically');
   await isClosed();
   await unlock('seven green carrots');
-  await browser.see('This passphrase does not open the key');
+  await browser.see('The passphrase is incorrect. Try again');
   await unlock(passphrase);
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
 });
 
 test('signing out applies to all tabs, including suspended ones', async () => {
   const first = await browser.openWindow();
   await browser.go(`http://${nodes.IN}/figures`);
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
   const second = await browser.call('GET', `${browser.session}/window`);
   await browser.toWindow(first);
   await browser.command('Page.setWebLifecycleState', {state: 'frozen'});
   await browser.toWindow(second);
-  await browser.press('Close the key');
+  await browser.press('Sign out');
   await browser.find('#passphrase');
   await browser.signIn(nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
   await browser.toWindow(first);
   await browser.command('Page.setWebLifecycleState', {state: 'active'});
-  await browser.see('You sign as: IN · IN-TRADER-01');
-  await browser.press('Close the key');
+  await browser.see('Signed in as: IN · IN-TRADER-01');
+  await browser.press('Sign out');
   await browser.find('#passphrase');
   await browser.toWindow(second);
   await browser.find('#passphrase');
@@ -143,7 +143,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   await browser.press('Figures');
   await browser.back();
   await browser.find('#passphrase');
-  assert.ok(!(await browser.text()).includes('closed by itself'));
+  assert.ok(!(await browser.text()).includes('were signed out automatically'));
 });
 
 test('the session expires after 30 idle minutes, and soon after the last tab closes', async () => {
@@ -160,19 +160,19 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
   await passes(29 * 60);
   await browser.click('h1');
   await browser.press('Figures');
-  await browser.see('What looks odd');
+  await browser.see('Anomalies');
   await passes(2 * 60);
-  await browser.press('Today');
+  await browser.press('Work queue');
   await browser.see('Received since yesterday');
   await passes(31 * 60);
-  await browser.see('It does so after 30 minutes without work');
+  await browser.see('This happens after 30 minutes of inactivity');
   await isClosed();
 
   await browser.signIn(proxy.address.slice('http://'.length), file);
   await browser.go(`${proxy.address}/v1/status`);  // not a console page, so the worker has no pages left
   await passes(20);
   await browser.go(`${proxy.address}/today`);
-  await browser.see('Your key closed by itself');
+  await browser.see('You were signed out automatically');
   await isClosed();
 });
 
@@ -183,7 +183,7 @@ test('without shared workers, a reload signs out', async () => {
   await browser.press('New certificate');
   await browser.see('Issue a certificate');
   await browser.reload();
-  await browser.see('Your key closed by itself');
+  await browser.see('You were signed out automatically');
   await isClosed();
   await browser.command('Page.removeScriptToEvaluateOnNewDocument', {identifier});
 });
@@ -197,14 +197,14 @@ test('an encrypted key file needs its passphrase', async () => {
   await browser.type('#key-file', lockedFile);
   await browser.see('Passphrase of locked.key');
   await browser.type('#file-passphrase', 'Überraschung im Mai');
-  await browser.press('Open with the passphrase');
-  await browser.see('This passphrase does not open the file');
+  await browser.press('Sign in with passphrase');
+  await browser.see('The passphrase is incorrect. Enter the one');
   // The same passphrase with decomposed accents (NFD), as some keyboards send it.
   await browser.run(
       'document.querySelector("#file-passphrase").value = arguments[0]', 'Überraschung im März'.normalize('NFD'));
-  await browser.press('Open with the passphrase');
-  await browser.see('You sign as: IN · IN-AUTHORITY');
-  await browser.press('Close the key');
+  await browser.press('Sign in with passphrase');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.press('Sign out');
   await browser.find('#key-file');
   writeFileSync(lockedFile, `kimberlite-key-passphrase-v1 ${form.slice(8)}\n`);
   await browser.type('#key-file', lockedFile);
@@ -227,12 +227,12 @@ test('keys saved by an earlier release still work, and its sessions are deleted'
   await browser.run(`document.cookie = 'kimberlite-session=${'7'.repeat(64)}; path=/; samesite=strict'`);
   await browser.go(home);
   await unlock(passphrase);
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
   assert.deepEqual(await browser.cookies(), []);
   const places = await inStore('keys.getAllKeys().onsuccess = ({target}) => done(target.result);');
   assert.deepEqual(places, [`kept ${chainId} ${publicKey}`]);
-  await browser.press('Close the key');
-  await browser.press('Forget this key here');
+  await browser.press('Sign out');
+  await browser.press('Remove this key from the browser');
   await browser.until('it is forgotten', () => browser.run('return !document.querySelector("#passphrase")'));
 });
 
@@ -253,10 +253,10 @@ test('an unprotected key from an earlier release still works, with a warning', a
      });`,
       chainId, seed, publicKey);
   await browser.go(`http://${nodes.IN}/new`);
-  await browser.see('You sign as: IN · IN-AUTHORITY');
-  await browser.see('An old version of these pages left your key open');
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.see('An earlier version of this site kept your key unprotected');
   await browser.find('[name=importer]');
   await browser.type('#key-file', file);
-  await browser.until('it is protected', async () => !(await browser.text()).includes('An old version'));
-  await browser.see('You sign as: IN · IN-AUTHORITY');
+  await browser.until('it is protected', async () => !(await browser.text()).includes('An earlier version'));
+  await browser.see('Signed in as: IN · IN-AUTHORITY');
 });

@@ -42,7 +42,7 @@ export class LocalConsole {
     const {code} = this;
     await browser.go(this.address);
     await browser.type('#desk-code', code);
-    await browser.press('Go on');
+    await browser.press('Continue');
     await browser.find('#desk-key');
     await this.waitForNewCode(code);
   }

@@ -45,8 +45,8 @@ test('an officer signs without opening a key file', async () => {
   await browser.choose('hs_lines[0].code', '710231');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '10');
   await browser.type('[name="hs_lines[0].value_cents"]', '700');
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   // A printed preview must not be mistaken for a certificate.
   const paper = join(process.env.HOME_FOLDER, 'draft.pdf');
   writeFileSync(paper, await browser.print());

@@ -49,8 +49,8 @@ test('an officer finishes a certificate although the node stops meanwhile', asyn
   await browser.until(
       'another node responds', async () => ![first, undefined].includes((await read('/v1/status')).participant));
 
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   const record =
       await browser.until('it is final', async () => (await read(`/v1/record/certificate/${number}`)).record);

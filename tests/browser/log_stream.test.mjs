@@ -30,16 +30,16 @@ test('a certificate page updates even if its number is split across chunks', asy
   await browser.go(`${proxy.address}/certificate/EC-0000801`);
   const before = proxy.logRequests.length;
   await waitForLogRequests(before + 1);
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
   proxy.splitWithin = 'EC-0000801';
   send('EC', {action: 'cert.ship', number: 'EC-0000801', seals: ['S-1']});
-  await browser.see('under way');
+  await browser.see('in transit');
   proxy.splitWithin = '';
 });
 
 test('after a disconnect the page shows the missed changes', async () => {
   const before = proxy.logRequests.length;
-  await browser.press('Today');
+  await browser.press('Work queue');
   await waitForLogRequests(before + 1);
   issue('EC-0000802', 'IN');
   await browser.see('EC-0000802');
@@ -75,7 +75,7 @@ test('when the node ends the stream the page reconnects with a new token, unless
   issue('EC-0000806', 'IN');
   await browser.see('EC-0000806');
   end('NOT_A_PARTICIPANT');
-  await browser.see('This page no longer follows the ledger');
+  await browser.see('This page has stopped updating');
 });
 
 test('a hidden tab releases its connection', async () => {
@@ -97,12 +97,12 @@ test('all windows update, even if they outnumber the browser’s connections', a
   for (let count = 0; count < 8; count++) {
     if (count > 0) others.push(await browser.openWindow('window'));
     await browser.go(page);
-    await browser.see('Checked in this browser');
+    await browser.see('Signatures verified in this browser');
   }
   send('EC', {action: 'cert.ship', number: 'EC-0000808', seals: ['S-1']});
-  await browser.see('under way');
+  await browser.see('in transit');
   for (const handle of others) {
     await browser.toWindow(handle);
-    await browser.see('under way');
+    await browser.see('in transit');
   }
 });

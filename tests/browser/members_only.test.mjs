@@ -29,7 +29,7 @@ after(async () => {
 });
 
 /// Text that must never appear on a page: raw JSON, reason codes and command-line advice.
-const forPrograms = /\{"|NOT_A_PARTICIPANT|--read-as|access\.readers|undefined|That did not work/;
+const forPrograms = /\{"|NOT_A_PARTICIPANT|--read-as|access\.readers|undefined|The request failed/;
 
 /// Opens `address`, waits until it has loaded, and returns its text and links.
 async function look(address) {
@@ -76,18 +76,18 @@ async function walk(number) {
 /// Returns the kinds of page that contain `text`.
 const saying = (seen, text) => Object.keys(seen).filter((kind) => seen[kind].includes(text)).sort();
 
-/// Clicks "Save as CSV" and returns the file's content.
+/// Clicks "Download CSV" and returns the file's content.
 async function saved() {
   await browser.run(`
     URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
-  await browser.press('Save as CSV');
+  await browser.press('Download CSV');
   return browser.until('it is saved', () => browser.run('return window.saved'));
 }
 
 test('an anonymous user reads public data, and gets an explanation for the rest', async () => {
   const seen = await walk('BW-0000001');
   assert.deepEqual(
-      saying(seen, 'This is for members of the ledger. Open your key to read it.'),
+      saying(seen, 'Only members can view this. Sign in to continue.'),
       ['figures', 'paper', 'scheme', 'table/certificates', 'today']);
   assert.match(seen.certificate, /GENUINE/);
   assert.match(seen['table/participants'], /Botswana/);
@@ -98,8 +98,8 @@ test('an anonymous user reads public data, and gets an explanation for the rest'
 test('with the key of an office every link works, and lists are saved in carats and dollars', async () => {
   await browser.signIn(nodes.BW, office.keyFile('BW', 'body-BW-AUTHORITY'));
   const seen = await walk('BW-0000001');
-  assert.deepEqual(saying(seen, 'does not read this'), []);
-  assert.deepEqual(saying(seen, 'is for members'), []);
+  assert.deepEqual(saying(seen, 'do not have permission to view this'), []);
+  assert.deepEqual(saying(seen, 'Only members can view this'), []);
   for (const kind of ['today', 'new', 'events', 'figures', 'participant', 'table/yearbook', 'table/flows', 'record'])
     assert.ok(kind in seen, `a link leads to ${kind}`);
   assert.match(seen['table/yearbook'], /Exports by destination[^]*India\s+1\s+1,500\.00\s+88,000\.00/);
@@ -108,7 +108,7 @@ test('with the key of an office every link works, and lists are saved in carats 
   await browser.see('88,000.00');
   assert.match(await saved(), /\r\nBW-0000001,shipped,BW,IN,BW-TRADER-01,IN-TRADER-01,1500\.00,88000\.00,2,/);
   await browser.press('BW-0000001');
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
 });
 
 test('an open page resumes after its node restarts', async () => {
@@ -128,15 +128,15 @@ test('a trader reads only the certificates that name the trader', async () => {
   assert.match(seen.paper, /1,500\.00/);
   assert.doesNotMatch(seen['table/certificates'], /IN-0000001/);
   assert.match((await look(`http://${nodes.BW}/certificate/IN-0000001`)).text, /GENUINE/);
-  assert.match((await look(`http://${nodes.BW}/table/motions`)).text, /Your key does not read this/);
+  assert.match((await look(`http://${nodes.BW}/table/motions`)).text, /You do not have permission to view this/);
 });
 
 test('an observer reads everything but the dollars of a certificate', async () => {
   await browser.signIn(nodes.BW, office.keyFile('WDC', 'observer'));
   const seen = await walk('BW-0000001');
-  assert.deepEqual(saying(seen, 'is for members'), []);
+  assert.deepEqual(saying(seen, 'Only members can view this'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
-  assert.match(seen.paper, /Your key does not read this/);
+  assert.match(seen.paper, /You do not have permission to view this/);
   assert.match(seen.certificate, /Observers cannot verify a certificate on this network/);
   await browser.go(`http://${nodes.BW}/scheme`);
   await browser.see('Observers cannot read the log of this network');
@@ -144,8 +144,8 @@ test('an observer reads everything but the dollars of a certificate', async () =
 });
 
 test('the browser caches no authenticated responses', async () => {
-  await browser.press('Close the key');
-  await browser.see('Open your key');
+  await browser.press('Sign out');
+  await browser.see('Sign in');
   await browser.close();
   const kept = readdirSync(profile, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
   const found = kept.map((one) => readFileSync(join(one.path, one.name), 'latin1'))
@@ -167,7 +167,7 @@ test('an applicant opens its duties and its review', async () => {
   const own = await Browser.open();
   try {
     await own.signIn(nodes.BW, key);
-    await own.see('To do: ');
+    await own.see('Work queue: ');
     assert.doesNotMatch(await own.text(), forPrograms);
     await own.go(`http://${nodes.BW}/record/review/RM-KE`);
     await own.see('experts');

@@ -36,14 +36,14 @@ test('Today shows complete counts of duties and issued certificates', async () =
   const all = await sums('certificates', 'exporter=BW');
   await browser.see(`Issued since yesterday: ${shown(all.rows)} (${shown(all.weight_centicarats / 100)}`);
   await browser.press('to ship');
-  await browser.see('More rows');
+  await browser.see('Next page');
 });
 
 test('a trader sees the complete count of sent shipments', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
   await browser.press('My shipments');
   const {rows} = await sums('certificates', 'exporter=BW&exporter_trader=BW-TRADER-01');
-  await browser.see(`Sent by you ${shown(rows)}`);
+  await browser.see(`Outgoing shipments ${shown(rows)}`);
 });
 
 test('charts show the node’s totals', async () => {

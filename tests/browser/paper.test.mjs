@@ -52,7 +52,7 @@ for (const [number, mark, state] of [
 
     await browser.go(address);
     await browser.see(state);
-    await browser.see('What the paper must say');
+    await browser.see('What the printed certificate must show');
     for (const line
              of ['European Community', '1,500.00', '88,000.00', 'IN-AUTHORITY'.replace('IN', number.slice(0, 2)),
                  'EC-TRADER-01'])
@@ -69,7 +69,7 @@ test('the longest QR code can be scanned from a print', async () => {
   const code = readQrCode(await print(number));
   assert.ok(code.length > 890 && code.length < 1000, `${code.length} characters`);
   await browser.go(code);
-  await browser.see('What the paper must say');
+  await browser.see('What the printed certificate must show');
 });
 
 test('a certificate fits one page in every language, with English on it', async () => {

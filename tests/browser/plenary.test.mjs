@@ -31,41 +31,41 @@ async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
 }
 async function sign() {
-  await browser.see('This is what you sign');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
 }
 
 test('a participant proposes a measure to the meeting', async () => {
   await signIn('BW');
-  await browser.press('Decide and report');
-  await browser.see('Propose to all participants');
+  await browser.press('Reports and decisions');
+  await browser.see('Propose a motion');
   await browser.run(`
-    const list = [...document.querySelectorAll('section')].find((one) => /^Propose to all/.test(one.innerText));
+    const list = [...document.querySelectorAll('section')].find((one) => /^Propose a motion/.test(one.innerText));
     [...list.querySelectorAll('li')].find((one) => /measure.impose/.test(one.innerText)).querySelector('button').click();`);
   await browser.find('[name=target]');
   await fill({id: 'M-AE', target: 'AE', imposed_by: 'PLENARY', approvers: 'WDC'});
   await browser.choose('kind', 'monitored_export');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.find('[name=meeting]');
   await fill({id: 'MO-2006-01', meeting: 'PLENARY-2006'});
   await browser.run('document.querySelector("[name=closes_ms]").value = arguments[0]', '2006-11-06T08:30');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.see('M-AE');
   await sign();
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
 });
 
 test('other participants see the motion’s support and its event', async () => {
   await signIn('IN');
   await browser.go(`http://${node}/scheme`);
-  await browser.see('supported by 0, needed: 2');
+  await browser.see('0 of 2 required supporters');
   await browser.see('PLENARY-2006');
   await browser.press('MO-2006-01');
   await browser.see('What the motion allows');
   await browser.see('WDC');
   await browser.press('Support a motion');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await sign();
   office.kimberlite('motion', 'support', 'MO-2006-01', '--as', 'BW');
 });

@@ -91,11 +91,11 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.find('.code');
   const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
   [, sealed] = code.split(`#${number}.`);
-  await visit('Who takes part');
+  await visit('Participants');
   await proxy.stop();
 
   await scan(sealed);
-  await browser.see('there is no connection to the ledger');
+  await browser.see('the ledger cannot be reached');
   await browser.see('SIGNED');
   await browser.see('The authority (India) signed');
   await browser.see('1,500.00');
@@ -120,10 +120,10 @@ test('offline, the page verifies who signed a QR code', async () => {
   };
   await scan(signedBy(privateKey(keyFile('IN', 'body-IN-AUTHORITY')), sealed, hundredDaysAgo));
   await browser.see('EXPIRED');
-  await browser.see('Goods that were shipped before may still arrive');
+  await browser.see('Goods shipped before expiry may still arrive');
 
   await scan(signedBy(revoked.key, sealed));
-  await browser.see('a key that ended on');
+  await browser.see('a key that is invalid since');
 
   await scan(signedBy(generateKeyPairSync('ed25519').privateKey, sealed));
   await browser.see('signed with a key that this browser did not know');
@@ -143,10 +143,10 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.see('belongs to another certificate');
   // Mail programs truncate long URLs.
   await scan(sealed.slice(0, 200));
-  await browser.see('scan it again');
+  await browser.see('Scan it again');
   assert.ok(!(await browser.text()).includes('FORGED'));
   await scan('');
-  await browser.see('a number alone cannot be checked');
+  await browser.see('a number cannot be verified');
   assert.ok(!(await browser.text()).includes('SIGNED'));
 });
 
@@ -154,7 +154,7 @@ test('back online, the ledger’s verdict replaces the offline result', async ()
   await proxy.start();
   await scan(sealed);
   await browser.see('GENUINE');
-  await browser.see('What the paper must say');
+  await browser.see('What the printed certificate must show');
   assert.ok(!(await browser.text()).includes('SIGNED'));
 });
 
@@ -171,10 +171,10 @@ test('offline, the page uses the selected language', async () => {
 });
 
 test('gateway errors count as being offline', async () => {
-  await visit('Who takes part');
+  await visit('Participants');
   for (proxy.gatewayStatus of [502, 503, 504]) {
     await scan(sealed);
-    await browser.see('there is no connection to the ledger');
+    await browser.see('the ledger cannot be reached');
     await browser.see('SIGNED');
   }
   proxy.gatewayStatus = 0;
@@ -183,7 +183,7 @@ test('gateway errors count as being offline', async () => {
 test('a new release replaces the cached files', async () => {
   const script = (await kept()).find((file) => file.startsWith('/public.js'));
   proxy.change = (path, content) => path === '/' ? content.toString().replace(script, '/public.js?next') : undefined;
-  await visit('Who takes part');
+  await visit('Participants');
   await browser.until('the new script is kept', async () => (await kept()).includes('/public.js?next'));
   await browser.until('the old one is gone', async () => !(await kept()).includes(script));
   await proxy.stop();

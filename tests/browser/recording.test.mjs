@@ -45,8 +45,8 @@ async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`main [name="${name}"]`, value);
 }
 async function preview() {
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   return textOf('.preview');
 }
 /// Returns the suggestions of a field, each as "value label".
@@ -87,7 +87,7 @@ test('an importing officer goes from the check to the record, and on to the rece
   assert.match(await preview(), /Confirm receipt → received and confirmed/);
   await browser.press('Sign');
   await browser.see('The importer vouches for the receipt.');
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
   assert.match(await textOf('#vouching'), /Only the importer vouches for this certificate/);
   assert.match(await textOf('.steps li'), /on behalf of another participant \(Angola\)/);
   assert.match(await browser.text(), /mixed: Angola, Namibia/);
@@ -96,13 +96,13 @@ test('an importing officer goes from the check to the record, and on to the rece
 test('the printed number finds the record, of which only the receipt can be printed', async () => {
   await open(`certificate/${number}`);
   await browser.see(ours);
-  await browser.press('The importing authority’s part');
+  await browser.press('To be completed by the importing authority');
   assert.equal(await textOf('.sheet .number-large'), number);
   await open(`paper/${ours}`);
   await browser.see('This certificate cannot be printed');
   assert.equal(await browser.run('return document.querySelector(".sheet")'), null);
   await browser.type('[role=search] input', 'ao 0000123 in');
-  await browser.press('Find');
+  await browser.press('Search');
   await browser.see(`Recorded from the printed certificate ${number}.`);
 });
 
@@ -114,8 +114,8 @@ test('a second record of the number is held, and its receipt needs a cause', asy
   await browser.press('Sign');
   assert.match(await textOf('#presented-twice'), new RegExp(`${ours}[^]*${theirs}`));
   await browser.press('Confirm receipt');
-  await browser.press('Go on');
-  await browser.see('“cause” was left empty.');
+  await browser.press('Continue');
+  await browser.see('Fill in “reason”.');
   await fill({cause: 'Angola says that ours is genuine'});
   assert.match(await preview(), /received and confirmed/);
   await open(`certificate/${number}`);
@@ -124,7 +124,7 @@ test('a second record of the number is held, and its receipt needs a cause', asy
   await browser.press(theirs);
   await browser.press('Correct the record');
   await fill({weight_centicarats: '301', cause: 'misread'});
-  assert.match(await preview(), /not industrial · 301\.00 carats/);
+  assert.match(await preview(), /non-industrial · 301\.00 carats/);
   await browser.press('Void the record');
   await fill({cause: 'a typing error'});
   await preview();
@@ -150,7 +150,7 @@ test('a register records and confirms, but never confirms goods on hold', async 
   assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
   assert.equal((await certificate('NA-0000002-IN')).state, 'held');
   await browser.type('#register', file);
-  await browser.see('On the ledger already: 1.');
+  await browser.see('Already recorded: 1.');
   assert.doesNotMatch(await browser.text(), /Sign the certificates/);
 });
 
@@ -183,9 +183,9 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await open('events/ban.impose/AO');
   await fill({instrument: 'Regulation 7', hs_codes: '7102.31'});
   await browser.click('[name=covers_exports]');
-  assert.match(await preview(), /7102\.31 not industrial\s+Also its exports\s+yes/);
+  assert.match(await preview(), /7102\.31 non-industrial\s+Includes its exports\s+yes/);
   await browser.press('Sign');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   await signIn('IN');
   await open('new');
   await fill({importer: 'EC', weight_centicarats: '100', value_cents: '9000', parcels: '1'});
@@ -203,7 +203,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   const shares = await textOf('#shares');
   assert.match(shares, /in proportion to weight[^]*Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00/);
   assert.match(shares, /importer only\s+75\.00[^]*opening stock\s+25\.00/);
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
 });
 
 test('the exporter records what an unconnected importer did', async () => {
@@ -253,7 +253,7 @@ test('the neutral verdict does not hide a forged QR code', async () => {
     return payload;
   };
   await open(`#AO-0000999.${signedBy(generateKeyPairSync('ed25519').privateKey, code.split('.').pop(), renumber)}`);
-  assert.match(await textOf('.verdict.red'), /FORGED[^]*never took the certificate/);
+  assert.match(await textOf('.verdict.red'), /FORGED[^]*was never recorded/);
 });
 
 test('production is traced back to the licence', async () => {
@@ -281,7 +281,7 @@ test('production is traced back to the licence', async () => {
 test('totals of an unconnected participant are partial, and roles need a connected one', async () => {
   await open('figures?participant=AO');
   await browser.see('Exported: 300 carats (partial)');
-  await browser.see('Imported: not known');
+  await browser.see('Imported: not reported');
   await signIn('EC', 'root');
   await open('events/indication.raise');
   assert.deepEqual((await suggestions('about')).map((one) => one.slice(0, 2)), ['AE', 'BW', 'EC', 'GH', 'IN']);
@@ -289,7 +289,7 @@ test('totals of an unconnected participant are partial, and roles need a connect
 
 test('a participant proposes to list one that is not connected', async () => {
   await browser.run(`
-    const list = [...document.querySelectorAll('section')].find((one) => /^Propose to all/.test(one.innerText));
+    const list = [...document.querySelectorAll('section')].find((one) => /^Propose a motion/.test(one.innerText));
     [...list.querySelectorAll('li')].find((one) => /add_unconnected/.test(one.innerText)).firstChild.click();`);
   const entry = (name) => `participants[0].${name}`;
   await fill({
@@ -300,7 +300,7 @@ test('a participant proposes to list one that is not connected', async () => {
     decision: 'D-2'
   });
   await browser.choose(entry('role'), 'both');
-  await browser.press('Go on');
+  await browser.press('Continue');
   await fill({id: 'MO-2'});
   assert.match(await preview(), /ZA · South Africa · 1 · both · EU/);
 });
@@ -328,7 +328,7 @@ test('an exporter that has connected contests a record, and later attests it', a
   await preview();
   await browser.press('Sign');
   await browser.see('The importer responded on');
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
   await open('new');
   await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');

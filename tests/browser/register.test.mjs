@@ -60,7 +60,7 @@ test('a misplaced decimal point is detected in an office’s first register', as
   const rows =
       ['1', '2', '3', '4', '5'].map((digit) => row(`IN-000029${digit}`, digit === '3' ? '12452.00' : '124.52'));
   await drop('first.csv', [names, ...rows].join('\n'));
-  await browser.see('This price is 0.84 US dollars a carat');
+  await browser.see('This price is 0.84 US dollars per carat');
 });
 
 test('a register in French is read, shown with its sums, and signed', async () => {
@@ -75,13 +75,13 @@ test('a register in French is read, shown with its sums, and signed', async () =
   await drop('registre.csv', Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(french, 'utf16le')]));
   await browser.see('registre.csv');
   await browser.see('The column “Visa” would not be imported. It has cells such as “A. D.”.');
-  await answer('not read');
+  await answer('not imported');
   await browser.see('Columns that are not imported: Visa');
   await browser.see('Text that is not imported: Registre des exportations');
   await browser.see(
-      'Certificates in the file: 2 (11,250.75 carats, 1,176,000.00 US dollars). ✓ Its own total is the same.');
+      'Certificates in the file: 2 (11,250.75 carats, 1,176,000.00 US dollars). ✓ This matches the total in the file.');
   await browser.press('Sign the certificates (2)');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   const {carats, usd, importer, hs} = await certificate('IN-0000302');
   assert.deepEqual([carats, usd, importer, hs[0].hs], ['10000.25', '1088000.00', 'EC', '710210']);
   // Each certificate has its own envelope, for its QR code.
@@ -95,12 +95,12 @@ test('answers are remembered, even if a later register has an extra column', asy
   await drop('euros.csv', [euros, cells('IN-0000311')].join('\n'));
   await browser.see('“Value (€)” is in EUR');
   await answer('value in US dollars', 'Belgium');
-  await browser.see('No column has this: origin');
+  await browser.see('The file has no column for this field: origin');
   await answer('India');
   await browser.see('Sign the certificates (1)');
   await drop('euros-2.csv', [`${euros},Visa`, `${cells('IN-0000312')},A. D.`].join('\n'));
   await browser.press('Sign the certificates (1)');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   assert.equal((await certificate('IN-0000312')).importer, 'EC');
 });
 
@@ -109,23 +109,23 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
     row('IN-0000321'), row('IN-0000322', '12452.00'), row('IN-0000323').replace('EC', 'Atlantis'), row('IN-0000324')
   ];
   await drop('faults.csv', [names, ...rows].join('\n'));
-  await browser.see('Please check the decimal points.');
-  await browser.see('Cannot be signed: 1');
+  await browser.see('Check the decimal points.');
+  await browser.see('Rows with errors: 1');
   await browser.see('Atlantis');
   // A colleague issues one of the certificates first.
   await browser.find('.rows');
   issue('IN-0000321', 'EC');
   await browser.press('Sign the certificates (3)');
   await browser.see('Certificates: 2.');
-  await browser.see('Cannot be signed: 2');
+  await browser.see('Rows with errors: 2');
   await watchFiles();
-  await browser.press('Save them to correct');
+  await browser.press('Download rows with errors');
   const saved = await savedFile();
   assert.match(saved, /IN-0000321[^]*has already been used[^]*IN-0000323/);
   assert.doesNotMatch(saved, /IN-0000322/);
 
   await drop('again.csv', [names, ...rows].join('\n'));
-  await browser.see('On the ledger already: 2');
+  await browser.see('Already recorded: 2');
 });
 
 test('after a lost connection, a retry resends the same envelopes', async () => {
@@ -140,7 +140,7 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
       throw new TypeError('the line is lost');
     };`);
   await browser.press('Sign the certificates (2)');
-  await browser.see('the ledger may or may not have this');
+  await browser.see('it may or may not be recorded');
   await browser.press('Sign the certificates (2)');
   await browser.see('Certificates: 2.');
 });
@@ -160,10 +160,10 @@ test('the console and the command line ask the same questions', async () => {
   const printed = [...stderr.matchAll(/^  \[\w+\] "(.*?)" = /gm)].map(([, name]) => name);
   assert.deepEqual(printed, ['Northern sorting house', 'Currency', 'Status', 'Carats']);
   assert.deepEqual(shown.map((question) => /“(.*?)”/.exec(question)[1]), printed);
-  await answer('Ignore it', 'the unit of each row', 'says which rows', 'Round down');
-  await browser.see('Cannot be signed: 1');
+  await answer('Ignore it', 'the unit of each row', 'marks cancelled rows', 'Round down');
+  await browser.see('Rows with errors: 1');
   await browser.press('Sign the certificates (1)');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   assert.equal((await certificate('IN-0000351')).carats, '124.52');
 });
 
@@ -175,7 +175,7 @@ test('a column that was ignored because it was constant is asked about when it c
   await browser.see('Sign the certificates (2)');
   await drop('february.csv', month('Shipped', 'Shipped'));
   await browser.see('The column “Stage” was ignored until now, but it has changed.');
-  await answer('not read');
+  await answer('not imported');
   await browser.see('Sign the certificates (2)');
   await drop('march.csv', month('Issued', 'Packed'));
   await browser.see('Sign the certificates (2)');
@@ -194,7 +194,7 @@ test('statistics are signed with the root key', async () => {
     await ministry.see('The table has imports, but no exports.');
     await ministry.run(`document.querySelector('form.asked select').selectedIndex = 1`);
     await ministry.click('form.asked button');
-    await ministry.see('Lines that are joined: 3+4');
+    await ministry.see('Merged lines: 3+4');
     await ministry.see('150,000.25');
     await ministry.press('Sign the statistics (2)');
     await ministry.see('Periods: 2.');
@@ -209,13 +209,13 @@ test('a template can be downloaded, and only one dropped file is read', async ()
   await browser.go(`http://${nodes.IN}/new`);
   await browser.find('#register');
   await watchFiles();
-  await browser.press('Save an empty register');
+  await browser.press('Download template');
   assert.match(await savedFile(), /Certificate number,/);
   await browser.run(`
     const files = new DataTransfer();
     for (const name of ['one.csv', 'two.csv']) files.items.add(new File(['no table'], name));
     document.querySelector('.drop').dispatchEvent(new DragEvent('drop', {dataTransfer: files, bubbles: true}));`);
-  await browser.see('One file at a time: one.csv is read');
+  await browser.see('Only one.csv was opened');
 });
 
 /// Writes an .xlsx file and returns its path. `sheets` maps each sheet's name to rows of text cells.
@@ -255,7 +255,7 @@ test('the local console reads the selected sheet of a workbook', async () => {
     await answer('February');
     await browser.press('Sign the certificates (1)');
     await browser.see('IN-0000342');
-    await browser.see('Signed and on the ledger');
+    await browser.see('Signed and recorded');
   } finally {
     await localConsole.end();
   }
@@ -271,7 +271,7 @@ test('an office that only imports confirms its arrivals from its own list', asyn
     writeFileSync(path('arrivals.csv'), `Certificate,Exporting country,Carats received\n${number},India,1499.50\n`);
     await port.type('#register', path('arrivals.csv'));
     await port.press('Sign the certificates (1)');
-    await port.see('Signed and on the ledger');
+    await port.see('Signed and recorded');
   } finally {
     await port.close();
   }

@@ -37,13 +37,13 @@ test('unsigned input is restored, even after a lost connection', async () => {
   await browser.choose('hs_lines[0].code', '710231');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '12.50');
   await proxy.stop();
-  await browser.press('Go on');
-  await browser.see('The node does not answer. Nothing was lost');
+  await browser.press('Continue');
+  await browser.see('The node is not responding. Nothing was lost');
   await proxy.start();
 
   await openForm();
-  await browser.see('You began this on');
-  await browser.press('Go on with it');
+  await browser.see('You started this form on');
+  await browser.press('Resume');
   await browser.find('[name=importer]');
   const kept = ['importer', 'weight_centicarats', 'basis', 'hs_lines[0].code', 'hs_lines[0].weight_centicarats'];
   assert.deepEqual(await Promise.all(kept.map(value)), ['EC', '12,5', 'production', '710231', '12.50']);
@@ -51,7 +51,7 @@ test('unsigned input is restored, even after a lost connection', async () => {
   await browser.type('[name="hs_lines[0].value_cents"]', '500');
   await browser.type('[name=importer_trader]', 'EC-TRADER-01');
   await openForm();
-  await browser.press('Go on with it');
+  await browser.press('Resume');
   assert.equal(await value('importer'), 'EC');
   assert.equal(await value('hs_lines[0].value_cents'), '500');
 });
@@ -76,8 +76,8 @@ test('saved input is encrypted with a secret derived from the key', async () => 
 });
 
 test('saved input is deleted after signing', async () => {
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   await browser.press('Sign');
   await browser.see('ship the goods');
   await openForm();
@@ -93,7 +93,7 @@ test('saved input belongs to one key, and can be discarded', async () => {
   assert.equal(await value('importer'), '');
   await browser.signIn(proxy.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
   await openForm();
-  await browser.press('Begin anew');
+  await browser.press('Start again');
   await browser.find('[name=importer]');
   assert.equal(await value('importer'), '');
   await openForm();
@@ -115,7 +115,7 @@ test('plain-text input from an earlier release is encrypted when its owner signs
   await browser.signIn(proxy.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.until('it is encrypted', async () => !(await stored())[0][1].includes('importer'));
   await openForm();
-  await browser.press('Go on with it');
+  await browser.press('Resume');
   await browser.find('[name=importer]');
   assert.equal(await value('importer'), 'AE');
 });

@@ -88,7 +88,7 @@ test('an altered weight is detected without a QR code', async () => {
     await browser.press('Compare');
   };
   await compare('1500.00');
-  await browser.see('The ledger has the same weight');
+  await browser.see('The weight matches the official record');
   await browser.see('GENUINE AND VALID');
   await compare('1900.00');
   await browser.see('ALTERED');
@@ -122,7 +122,7 @@ test('an answered report of a duplicate is a warning, which does not hide a forg
   const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
   await browser.go('about:blank');
   await browser.go(code.replace(other, number));
-  await browser.see(`The code belongs to another certificate, ${other}.`);
+  await browser.see(`The QR code belongs to another certificate, ${other}.`);
   assert.equal(await verdictShown(), 'verdict red');
 });
 

@@ -23,8 +23,8 @@ async function fill(fields) {
 }
 
 async function sign(seen) {
-  await browser.press('Go on');
-  await browser.see('This is what you sign');
+  await browser.press('Continue');
+  await browser.see('Review before signing');
   if (seen) await browser.see(seen);
   await browser.press('Sign');
   await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
@@ -47,9 +47,9 @@ test('an officer in Gaborone issues a certificate and ships the goods', async ()
   await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
   await fill({'hs_lines[0].weight_centicarats': '1250.50', 'hs_lines[0].value_cents': '87000'});
-  await browser.press('Go on');
+  await browser.press('Continue');
   // The sum is wrong, and the dry run reports that beside the lines before anything is signed.
-  await browser.see('their sums must be the weight and the value');
+  await browser.see('must add up to the certificate’s total weight and value');
   await fill({'hs_lines[0].value_cents': '88000'});
   await sign('1,250.50');
   await browser.see('ship the goods');
@@ -58,7 +58,7 @@ test('an officer in Gaborone issues a certificate and ships the goods', async ()
   await browser.press('Ship the goods');
   await fill({seals: 'S-1, <img src=x onerror=alert(1)>'});
   await sign();
-  await browser.see('under way');
+  await browser.see('in transit');
 });
 
 test('a misplaced decimal point causes a warning before signing', async () => {
@@ -76,9 +76,9 @@ test('a misplaced decimal point causes a warning before signing', async () => {
   await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
   await fill({'hs_lines[0].weight_centicarats': '12.50', 'hs_lines[0].value_cents': '88000'});
-  await browser.press('Go on');
-  await browser.see('Please check the decimal points.');
-  await browser.press('Change something');
+  await browser.press('Continue');
+  await browser.see('Check the decimal points.');
+  await browser.press('Back');
   await browser.find('[name=importer]');
 });
 
@@ -97,16 +97,16 @@ test('a register shows its errors, and its valid rows are signed', async () => {
   await browser.see(`the number ${number} has already been used`);
   await browser.see('could mean 2007-02-01 or 2007-01-02');
   await browser.press('Sign the certificates (2)');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
 });
 
 test('an importing trader acknowledges a shipment', async () => {
   await signIn('IN', 'trader-IN-TRADER-01');
   await browser.press('My shipments');
   await browser.press(number);
-  await browser.press('Confirm that I received it');
-  await browser.press('Go on');
-  await browser.see('Choose yes or no');
+  await browser.press('Confirm delivery');
+  await browser.press('Continue');
+  await browser.see('Select yes or no');
   await browser.choose('seals_intact', 'yes');
   await sign();
   await browser.see('received by the importer');
@@ -125,8 +125,8 @@ test('a buyer signs a purchase note', async () => {
   assert.throws(resold, /has not signed the purchase note AE-B-1/);
   await signIn('AE', 'trader-AE-TRADER-01');
   await browser.press('My shipments');
-  await browser.see('your signature is missing');
-  await browser.press('Confirm that I bought this');
+  await browser.see('awaiting your signature');
+  await browser.press('Confirm purchase');
   await sign('AE-B-1');
   await browser.until(
       'one is left',
@@ -137,8 +137,8 @@ test('a buyer signs a purchase note', async () => {
 
 test('an officer in Mumbai finds it among today’s work, weighs it and confirms less than declared', async () => {
   await signIn('IN', 'body-IN-AUTHORITY');
-  await browser.press('Today');
-  await browser.see('to arrive');
+  await browser.press('Work queue');
+  await browser.see('awaiting arrival');
   await browser.press(number);
   await browser.press('Record the arrival');
   await sign();
@@ -147,7 +147,7 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
   await fill({weight_centicarats: '1,000.35', parcels: '1'});
   await sign('250.15 carats less than declared');
   await browser.see('received, less than declared');
-  await browser.press('Today');
+  await browser.press('Work queue');
   await browser.see('Received since yesterday: 1 (1,000.35 carats)');
   await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);
   await browser.see('Receipt of rough diamonds');
@@ -176,7 +176,7 @@ test('the QR code shows the signed values, and a modified code is reported as fo
   assert.match((await codeOf('BW-0000103'))[1], /^BW-0000103\../);
   const [node, sealed] = await codeOf(number);
   await browser.go(`${node}/#${sealed}`);
-  await browser.see('What the paper must say');
+  await browser.see('What the printed certificate must show');
   await browser.see('1,250.50');
   const middle = Math.floor(sealed.length / 2);
   const changed = sealed.slice(0, middle) + (sealed[middle] === 'A' ? 'B' : 'A') + sealed.slice(middle + 1);
@@ -199,7 +199,7 @@ test('the console supports six languages, including right-to-left Arabic', async
 
 test('the status page shows a healthy network', async () => {
   await browser.go(`http://${nodes.AE}/node`);
-  await browser.see('the network advances');
+  await browser.see('Network healthy');
   assert.equal((await browser.text()).match(/connected/g).length, 3);
 });
 
@@ -214,32 +214,32 @@ test('a page warns when the node’s data differs from the proof', async (contex
       undefined;
   context.after(() => proxy.stop());
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
-  await browser.see('Checked in this browser');
+  await browser.see('Signatures verified in this browser');
   await browser.go(`${proxy.address}/certificate/${number}`);
   await browser.see('DO NOT TRUST THIS PAGE');
 });
 
 test('a participant opens a motion, and another objects to it', async () => {
   await signIn('BW', 'root');
-  await browser.press('Decide and report');
+  await browser.press('Reports and decisions');
   await browser.press('Open a motion for all participants to decide');
   await fill({id: 'M-1', subject: 'the laws of Liberia'});
   const inAMonth = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 16);
   await browser.run('document.querySelector("[name=closes_ms]").value = arguments[0]', inAMonth);
   await sign('M-1');
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   await signIn('EC', 'root');
   await browser.go(`http://${nodes.EC}/today`);
   await browser.see('motions');
   await browser.press('M-1');
-  await browser.see('This record is on the ledger: signed by the participants’ nodes');
-  await browser.press('Decide and report');
+  await browser.see('this record was signed by the participants’ nodes');
+  await browser.press('Reports and decisions');
   await browser.press('Object to a motion');
   await fill({id: 'M-1', cause: 'its laws are not in force'});
   await sign();
-  await browser.see('Signed and on the ledger');
+  await browser.see('Signed and recorded');
   await browser.go(`http://${nodes.EC}/record/motion/M-1`);
-  await browser.see('This record is on the ledger: signed by the participants’ nodes');
+  await browser.see('this record was signed by the participants’ nodes');
   await browser.see('its laws are not in force');
 });
 
@@ -251,6 +251,6 @@ test('a report that is due leads to its form', async () => {
       () => browser.run('return document.querySelector("[name=period]")?.value === "2007Q1"'));
   for (const [name, value] of Object.entries({certificates: '2', weight_centicarats: '10', value_cents: '900'}))
     for (const flow of ['exports', 'imports']) await browser.type(`[name="${flow}.${name}"]`, value);
-  await browser.press('Go on');
+  await browser.press('Continue');
   await browser.see('2 · 10.00 carats · US$ 900.00');
 });

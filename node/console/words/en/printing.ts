@@ -1,0 +1,80 @@
+// The English texts of printed certificates, receipts and pre-printed forms.
+export const printingTexts = {
+  print: 'Print',
+  paper: 'Print certificate',
+  papers_print: 'Print certificates ({count})',
+  paper_exporter: 'Exporter',
+  paper_importer: 'Importer',
+  paper_title: 'Kimberley Process Certificate',
+  paper_origin: 'Country of origin',
+  paper_mixed: 'mixed',
+  paper_issued: 'Date of issue',
+  paper_expiry: 'Date of expiry',
+  paper_authority: 'Issuing authority',
+  paper_total: 'Total',
+  paper_text:
+      'The rough diamonds in this shipment have been handled in accordance with the provisions of the Kimberley ' +
+      'Process Certification Scheme for rough diamonds.',
+  paper_check:
+      'Scan the QR code or open {address} to verify this certificate and see its current status. Printed {time}.',
+  paper_printed: 'Printed {time}.',
+  paper_no_address:
+      'There is no QR code, because this node has no public address. Verify the number on another participant’s site.',
+  paper_confidential: 'confidential',
+  paper_code_reveals:
+      'The QR code reveals the value to anyone who scans it. If you cover the printed value, cover the QR code too.',
+  paper_code_no_value: 'The QR code does not include this value, so a scan cannot confirm it.',
+  paper_code_number_only: 'The QR code contains only the number, so it cannot be verified offline.',
+  paper_value_missing:
+      'This printout omits the value, because this node cannot decrypt it for you. To print the value, sign in at ' +
+      'the exporter’s or importer’s node with a key of that participant.',
+  paper_received: 'Received',
+  paper_confirmed_by: 'Confirmed by',
+  receipt_title: 'Receipt of rough diamonds',
+  receipt_declared: 'Declared on the certificate',
+  receipt_day: 'Date of receipt',
+  receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
+  receipt_recorded:
+      'The exporter issued that certificate outside this ledger. The importing authority recorded it as {id}.',
+  paper_recorded:
+      'This certificate cannot be printed, because the exporter issued it outside this ledger. Use the original. ' +
+      'You can print the receipt after it is confirmed.',
+  paper_recorded_receipt:
+      'This receipt cannot be printed, because the importer issued it outside this ledger. Use the original.',
+  paper_stamp: 'Stamp',
+  paper_part: 'To be completed by the importing authority',
+  officer: 'Your name (printed below the signature line)',
+  form_title: 'Set up a pre-printed form',
+  form_paper: 'Print on a pre-printed form',
+  form_unset:
+      'The standard layout is shown, because this browser has no layout for this participant’s pre-printed form. ' +
+      'Set one up below, or open a colleague’s layout file.',
+  form_text:
+      'Position each field to match your form: drag it, use the arrow keys, or enter millimetres. This browser ' +
+      'saves the layout for your participant. Download it to share it with colleagues.',
+  form_scan: 'Use a scan of the form as background',
+  form_scan_text: 'The scan stays in this browser and is not uploaded.',
+  form_scan_wrong: '{name} is not an image that this browser can show. Save the scan as PNG or JPEG.',
+  form_trial: 'Print a test page',
+  form_trial_text: 'Lay the test page on your form and hold both up to the light to check the alignment.',
+  form_print_text: 'In the print dialog, choose 100% scale and no margins.',
+  form_save: 'Download layout',
+  form_open: 'Open a layout file',
+  form_file_other: 'This is not a layout file. Choose a file downloaded from this page, whose name ends in .form.json.',
+  form_file_field:
+      'The file contains an unknown field: {field}. It was saved by a newer version. Ask for this node to be ' +
+      'updated, or set up the layout here.',
+  form_number: '{what}: {value} is not allowed. Enter a number from {min} to {max}.',
+  form_width: 'Page width (mm)',
+  form_height: 'Page height (mm)',
+  form_points: 'Font size (points)',
+  form_right: 'Printer offset to the right (mm)',
+  form_down: 'Printer offset downwards (mm)',
+  form_field: 'field',
+  form_left: 'from the left',
+  form_top: 'from the top',
+  form_box: 'width',
+  form_code: 'QR code',
+  form_officer: 'officer’s name',
+  draft_mark: 'DRAFT',
+};

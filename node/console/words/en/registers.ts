@@ -1,0 +1,160 @@
+// The English texts of the spreadsheet import.
+export const registerTexts = {
+  register_title: 'Import from a spreadsheet',
+  register_text:
+      'Drop an Excel or CSV file here, with one row for each certificate. Nothing is recorded until you sign.',
+  register_text_statistics:
+      'Drop an Excel or CSV file of production or trade statistics here. Nothing is recorded until you sign.',
+  register_open: 'Choose a file',
+  register_empty: 'Download template',
+  register_one: 'You can import one file at a time. Only {name} was opened.',
+  register_reading: 'Reading the file…',
+  register_sheet: 'Sheet',
+  register_asks: 'Before you sign',
+  why_missing_field: 'The file has no column for this field: {field}. Which value applies to all rows?',
+  register_read: 'Column mapping',
+  register_unread: 'not imported',
+  register_defaults: 'Default values for empty cells',
+  register_judging: 'Checking the rows ({count})…',
+  register_found: 'Certificates in the file: {count} ({carats} carats, {usd} US dollars).',
+  register_agrees: '✓ This matches the total in the file.',
+  register_left_out: 'Rows skipped: {count}',
+  register_known: 'Already recorded: {count}.',
+  register_on_ledger: 'already recorded',
+  register_records: 'Not recorded yet. This row first records the printed certificate.',
+  register_held: 'The certificate is recorded, but the goods are held. Open the certificate to decide. Reason: {cause}',
+  register_voided: 'The record {id} had the same details and was voided. Correct or remove the row.',
+  register_contradicts: 'The issue date or the origins differ from the record {id}. Correct the row or the record.',
+  register_faults: 'Rows with errors: {count}.',
+  register_correct: 'Download rows with errors',
+  register_actor: 'This row must be signed by another participant: {who}.',
+  register_line: 'Line {line}:',
+  register_all: 'Show all ({count})',
+  register_certificates: 'certificates',
+  register_days: 'issued',
+  register_sign: 'Sign the certificates ({count})',
+  register_signed: 'Certificates: {count}.',
+  register_signing: 'Signing and sending…',
+  why_two_columns: 'Several columns could contain this field: {field}. Is it “{name}”?',
+  why_other_unit: 'The column “{name}” is in {unit}, which certificates do not use. What does it contain?',
+  why_unread_days: 'The column “{name}” contains dates. Which dates are they?',
+  why_unread_amounts: 'The column “{name}” contains amounts. Which amounts are they?',
+  why_unread_countries: 'The column “{name}” contains countries. Which field are they for?',
+  why_unread_cancelled: 'The column “{name}” marks some rows as cancelled. What does it contain?',
+  why_either_day: 'The column “{name}” has dates such as {text}. How would 31 December be written in this file?',
+  why_either_amount: 'The column “{name}” has amounts such as {text}. Which number format does it use?',
+  why_turned_days:
+      'In the column “{column}”, the spreadsheet may have swapped day and month. It stores {stored}, where ' +
+      '{swapped} may have been meant. Are this file’s dates correct?',
+  why_empty_cells: 'The column “{name}” has empty cells. What do they mean?',
+  why_unknown_country: 'Which country is “{name}”?',
+  why_unknown_code: 'Which code does “{name}” stand for ({field})?',
+  why_total_differs:
+      'Line {line} shows a total of {total}, but the rows above it add up to {sum} ({field}). Is a row missing or ' +
+      'wrong?',
+  why_several_sheets: 'Several sheets contain tables. Which one do you want to import?',
+  choice_above: 'the same as the row above',
+  choice_none: 'no value',
+  choice_differs: 'No, the total is wrong',
+  choice_cancelled: 'marks cancelled rows',
+  left_cancelled: 'cancelled',
+  left_heading: 'column headings',
+  left_note: 'notes',
+  left_number: 'only a number',
+  left_total: 'totals',
+  register_joined: 'Merged lines:',
+  register_ignored_columns: 'Columns that are not imported:',
+  register_ignored_texts: 'Text that is not imported:',
+  register_sign_reports: 'Sign the statistics ({count})',
+  register_signed_reports: 'Periods: {count}.',
+  why_unread_column: 'The column “{name}” would not be imported. It has cells such as “{text}”. What does it contain?',
+  why_changed_column:
+      'The column “{name}” was ignored until now, but it has changed. It has cells such as “{text}”. What does it ' +
+      'contain?',
+  why_unread_unit:
+      'The column “{name}” names the unit “{text}”, but amounts are read as carats and US dollars. What does it ' +
+      'contain?',
+  why_received_weight:
+      'Several columns contain weights. Is “{name}” the weight measured on arrival? Choose carats for one column ' +
+      'only.',
+  why_long_amount:
+      'The column “{name}” has amounts with more than two decimals, such as {text} on line {line}. What should ' +
+      'happen to them?',
+  why_no_prefix:
+      'The number {digits} in the column “{name}” has no prefix. Which two letters precede such numbers, as in ' +
+      'BW-{digits}?',
+  why_unknown_status: 'Line {line} has “{text}” in the column “{column}”. What should happen to such rows?',
+  why_struck_rows: 'Text on line {line} is struck through. What should happen to rows with such text?',
+  why_row_without_number: 'Line {line} looks like a certificate, but has no number. What should happen to such rows?',
+  why_note:
+      'The text “{name}” on line {line} would not be imported. If it changes what the rows mean, correct the file.',
+  why_comment:
+      'The cell comment “{name}” on line {line} would not be imported. If it changes what the row means, correct ' +
+      'the file.',
+  why_note_unit:
+      'The text “{name}” mentions another unit ({unit}), but amounts are read as carats and US dollars. If they ' +
+      'are in other units, convert them in the file.',
+  why_note_cancelled:
+      'The text “{name}” mentions a cancellation. If it refers to single rows, remove them from the file.',
+  why_note_flow:
+      'The text “{name}” suggests another flow, but all rows are read as this one: {field}. If that is wrong, add ' +
+      'a column “Flow” to the file.',
+  why_second_table:
+      'Line {line} has other column headings than the table above it. To import the rows below it, move them to a ' +
+      'sheet of their own. Ignore the line only if their columns and units are those of the first table.',
+  why_other_sheet:
+      'The sheet “{name}” has content, but it would not be imported. If it changes what the rows mean, correct the ' +
+      'file.',
+  why_several_events: 'The table has both production and trade. Which do you want to import now?',
+  why_yearly_trade:
+      'The table has production and yearly trade. Trade can be imported only by quarter. Do you want to import ' +
+      'only the production?',
+  why_reporter_or_partner: 'Which country does the column “{name}” name?',
+  why_note_country:
+      'The text “{name}” names a country, but all rows are read as your own report. If that is wrong, add a column ' +
+      '“Participant” or “Partner” to the file.',
+  why_row_is_sum:
+      'Line {line} equals the sum of the other rows of {period}. If it is their total, remove it from the file.',
+  why_no_flow: 'What are the figures in this table?',
+  why_no_figure: 'The file has no column for this field: {field}. Assign or add a column, or choose 0 to report zero.',
+  why_halves_or_quarters:
+      'Production is reported by half-year. What do the numbers 1 and 2 in the column “{name}” count?',
+  why_repeated_period:
+      'Line {line} has further figures for {period}, and nothing distinguishes it from an earlier row. What should ' +
+      'happen to such rows?',
+  why_empty_figures: 'The column “{name}” has empty cells. Should they be reported as zero?',
+  why_no_imports: 'The table has exports, but no imports. Add them to the file, or confirm that there were none.',
+  why_no_exports: 'The table has imports, but no exports. Add them to the file, or confirm that there were none.',
+  choice_unit: 'the unit of each row: reject rows in other units',
+  choice_ignore: 'Ignore it',
+  choice_skip_below: 'Skip all rows below it',
+  choice_skip: 'Skip them as cancelled',
+  choice_import: 'Import them',
+  choice_join: 'Add them to the earlier row',
+  choice_reject: 'Reject these rows',
+  choice_zero: 'There were none',
+  choice_nearest: 'Round to the nearest hundredth',
+  choice_down: 'Round down',
+  choice_correct: 'Yes, keep them',
+  choice_swapped: 'No, swap day and month',
+  choice_half_years: 'half-years',
+  choice_quarters: 'quarters',
+  choice_production: 'production',
+  choice_exports: 'exports',
+  choice_imports: 'imports',
+  choice_stats_production: 'production',
+  choice_stats_trade: 'trade',
+  choice_actor: 'the reporting country',
+  choice_partner: 'the trading partner',
+  choice_half_year: 'half-year',
+  choice_category: 'type of production',
+  choice_certs: 'number of certificates',
+  choice_declared_carats: 'carats on the certificate',
+  choice_declared_usd: 'US dollars on the certificate',
+  choice_declared_parcels: 'parcels on the certificate',
+  left_no_receipt: 'without a date of receipt',
+  left_section: 'below a heading or note that excludes them',
+  left_no_figures: 'without figures',
+  left_other_event: 'statistics that you did not choose',
+  left_other_party: 'belonging to other countries',
+};

@@ -1,0 +1,65 @@
+// The English texts of input, drafts, batches and signing.
+export const signingTexts = {
+  several_begin: '{what} (batch)',
+  several_receive: 'Weigh each parcel and enter its weight in carats. Empty rows are skipped.',
+  several_ship: 'Enter the seal numbers of each parcel. Empty rows are skipped.',
+  several_none: 'Fill in at least one row.',
+  several_warned: 'Read the warnings for these certificates before you sign:',
+  several_sign: 'Sign all ({count})',
+  preview_final: 'I understand that this cannot be undone.',
+  new_like: 'Copy last certificate to {what}',
+  stock_title: 'Stock available for re-export',
+  stock_take: 'Select',
+  drafts_title: 'Drafts from colleagues',
+  draft_look: 'Review',
+  draft_shared: 'The draft is saved. Your colleagues will find it in their work queue.',
+  on_behalf_notice: 'You are recording what another participant ({who}) did on paper. Only your office vouches for it.',
+  amend_notice: 'If the receipt is already confirmed, you must confirm it again after this correction.',
+  twice_cause: 'This number was presented more than once. Enter your reason for accepting these goods.',
+  preview: 'Review before signing',
+  preview_text: 'What you sign is recorded permanently. It can be corrected later, but never deleted.',
+  preview_accepted: 'All checks passed.',
+  draft_save: 'Save draft for a colleague',
+  draft_open: 'Open a draft file',
+  draft_bad: 'This file does not contain a draft to sign.',
+  back: 'Back',
+  add: 'Add a line',
+  remove: 'Remove',
+  optional: 'optional',
+  help_default: '{help} (default: {value})',
+  yes_or_no: 'Select yes or no.',
+  preview_unanswered:
+      'You have already signed this, but the node did not confirm it. It will be resent, and cannot be recorded ' +
+      'twice.',
+  sent: 'Signed and recorded.',
+  amount_unclear: '{text} is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
+  amount_either: '{text} could mean {one} or {other}. Enter it with two decimal places.',
+  amount_decimals: '{text} has {count} decimal places. Enter at most two.',
+  count_unclear: '{text} is not a whole number. Use only digits, such as 12.',
+  country_unknown: '{text} is not a known country. Enter its two-letter code, such as IN.',
+  country_signs: 'Another participant signs for this country ({country}): {who}.',
+  country_unconnected: '{who}: not connected',
+  importer_unconnected:
+      'This importer ({who}) does not use the ledger. Leave the importing trader empty, or give a pseudonym, never ' +
+      'the company’s name. You will record the import confirmation yourself.',
+  left_empty: 'Fill in “{field}”.',
+  sum: 'Total: {carats} carats, {usd} US dollars',
+  sum_carats: 'Total: {carats} carats',
+  typed_found: 'You started this form on {time}, but did not sign it.',
+  typed_go_on: 'Resume',
+  typed_drop: 'Start again',
+  list_unclear:
+      '{text} could be one number or several. Remove the commas, and separate several numbers with semicolons.',
+  list_cut:
+      '{text} is a long number that the spreadsheet has shortened. Format the column as text, and enter all the ' +
+      'digits.',
+  number_meant: 'Did you mean {number}?',
+  go_on: 'Continue',
+  new_title: 'New certificate',
+  import_title: 'Record an import with a printed certificate',
+  import_text:
+      'Use this form if the exporter does not use this ledger. Copy the details from the printed certificate. You ' +
+      'confirm the receipt in the next step.',
+  import_key_wanted: 'Only an importing office can record a certificate. Sign in with its key.',
+  import_unsupported: 'This network cannot record printed certificates. It must first adopt rules version 4.',
+};
