@@ -6,7 +6,7 @@ import {vouchingNotes} from '../parts/vouching';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, facts} from '../ui/layout';
-import {carats, day, dollars, translate, translateName} from '../words/words';
+import {capitalized, carats, day, dollars, translate, translateName} from '../words/words';
 
 import {Contents} from './contents';
 
@@ -40,7 +40,7 @@ export function detailsCard(contents: Contents): HTMLElement {
     facts([
       [translate('details_exporter'), party(contents, 'exporter')],
       [translate('details_importer'), party(contents, 'importer')],
-      [translate('details_type'), translateName(String(certificate['basis']))],
+      [translate('details_type'), capitalized(translateName(String(certificate['basis'])))],
       [translate('details_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
       [translate('details_goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
       [

@@ -3,7 +3,7 @@ import {Row} from '../api/ledger';
 import {territoryName} from '../parts/origins';
 import {Child, h, link} from '../ui/dom';
 import {card} from '../ui/layout';
-import {carats, historyLabel, moment, translate} from '../words/words';
+import {capitalized, carats, historyLabel, moment, translate} from '../words/words';
 
 import {Contents} from './contents';
 
@@ -22,8 +22,9 @@ function signer({participants, officers, companies, certificate}: Contents, step
 function entry(contents: Contents, step: Row): HTMLElement {
   const {centicarats, cause, on_behalf_of: other, holder = ''} = step;
   return h(
-      'li', {}, h('b', {}, historyLabel(String(step['event']))), centicarats ? h('p', {}, carats(centicarats)) : null,
-      cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null, h('small', {}, signer(contents, step)),
+      'li', {}, h('b', {}, capitalized(historyLabel(String(step['event'])))),
+      centicarats ? h('p', {}, carats(centicarats)) : null, cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null,
+      h('small', {}, signer(contents, step)),
       other ? h('small', {},
                 translate(
                     'history_on_behalf', {who: territoryName(String(other), contents.participants), office: holder})) :

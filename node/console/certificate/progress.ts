@@ -3,7 +3,7 @@ import {Ledger, Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {tag} from '../ui/status';
-import {day, dutyInstruction, translate, translateName} from '../words/words';
+import {capitalized, day, dutyInstruction, translate, translateName} from '../words/words';
 
 import {Contents} from './contents';
 
@@ -34,7 +34,7 @@ function stagesOf({certificate, steps}: Contents): Stage[] {
   if (usualStates.includes(state)) return stages;
   return [
     ...stages.filter(({status}) => status === 'done'),
-    {label: translateName(state), date: steps[steps.length - 1]?.['at'], status: 'stopped'},
+    {label: capitalized(translateName(state)), date: steps[steps.length - 1]?.['at'], status: 'stopped'},
     ...stages.filter(({status}) => status === 'ahead' && pausedStates.includes(state))
   ];
 }

@@ -35,6 +35,9 @@ function presets(on: string, action: Action): Presets {
   return {...action, hidden: [...named, 'body', 'exporter', ...action.hidden ?? []]};
 }
 
+/// A seizure can be lifted, but the menu must not show it among routine steps.
+const isDestructive = (event: string) => isIrreversible(event) || event === 'cert.seize';
+
 /// Further links and buttons for a record's menu, and replacements for its generated forms.
 export interface ActionOptions {
   others?: Child[];
@@ -50,8 +53,7 @@ export async function actionButtons(
   const control = (action: Action, style?: string): HTMLElement => {
     const {event, values, decided} = action;
     const kind = events.find(({name}) => name === event);
-    const label =
-        [isIrreversible(event) ? icon('stop') : null, action.label ?? actionLabel(event, kind?.help ?? event)];
+    const label = [isDestructive(event) ? icon('stop') : null, action.label ?? actionLabel(event, kind?.help ?? event)];
     const address = addresses[event];
     if (address) return h('a', {href: address, class: style, 'data-event': event}, label);
     const click = () => void (
@@ -60,15 +62,15 @@ export async function actionButtons(
     return h('button', {type: 'button', class: style, 'data-event': event, click}, label);
   };
   const isNext = ({event, decided}: Action) =>
-      decided || (!isIrreversible(event) && next.some((step) => step.event === event));
+      decided || (!isDestructive(event) && next.some((step) => step.event === event));
   const [primary, ...alsoNext] = actions.filter(isNext);
   const rest = actions.filter((action) => !isNext(action));
-  const inMenu = (irreversible: boolean) =>
-      rest.filter(({event}) => isIrreversible(event) === irreversible).map((action) => control(action));
+  const inMenu = (destructive: boolean) =>
+      rest.filter(({event}) => isDestructive(event) === destructive).map((action) => control(action));
   return [
     primary ? control(primary, 'btn primary') : null, alsoNext.map((action) => control(action, 'btn')),
     menu(
         translate(primary ? 'more_actions' : 'actions'), [...inMenu(false), ...others],
-        {heading: translate('cannot_be_undone'), items: inMenu(true)})
+        {heading: translate('destructive_actions'), items: inMenu(true)})
   ];
 }

@@ -1,4 +1,6 @@
 // Status tags and alerts. Each has an icon and words, so that its meaning never depends on colour.
+import {capitalized} from '../words/words';
+
 import {Child, h} from './dom';
 import {icon, IconName} from './icons';
 
@@ -14,7 +16,7 @@ const icons: Record<Tone, IconName> = {
 };
 
 export function tag(tone: Tone, text: Child, iconName = icons[tone]): HTMLElement {
-  return h('span', {class: `tag ${tone}`}, icon(iconName), text);
+  return h('span', {class: `tag ${tone}`}, icon(iconName), typeof text === 'string' ? capitalized(text) : text);
 }
 
 /// Renders a message in a coloured box. The tone "progress" suits neutral information.

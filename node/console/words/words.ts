@@ -152,6 +152,11 @@ export function translateName(name: string): string {
   return known in english ? translate(known) : translateSchemaText(name.replace(/_/g, ' '));
 }
 
+/// Returns a name with an initial capital, for a tag, heading or cell. Names are stored as they appear in a sentence.
+export function capitalized(text: string): string {
+  return text.replace(/^./u, (first) => first.toLocaleUpperCase(language));
+}
+
 /// Returns a duty's name as a list heading.
 export function dutyHeading(duty: string): string {
   const known = `duty_${duty.replace(/ /g, '_')}` as TextKey;

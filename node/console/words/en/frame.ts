@@ -16,7 +16,7 @@ export const frameTexts = {
   actions: 'Actions',
   route: '{exporter} → {importer}',
   more_actions: 'More actions',
-  cannot_be_undone: 'Cannot be undone',
+  destructive_actions: 'Use with care',
   not_reported: 'Not reported',
   carats_amount: '{amount} ct',
   dollars_amount: 'US${amount}',
