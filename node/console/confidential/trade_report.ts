@@ -3,7 +3,7 @@
 import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../parts/check';
 import {eventTable} from '../parts/event_table';
-import {showPreview, startEvent} from '../parts/event_workflow';
+import {reviewExactEvents, startEvent} from '../parts/event_workflow';
 import {eventForm} from '../parts/form';
 import {Status, statusBadge, statusLegend} from '../parts/table_cells';
 import {isUnset, withoutPrices} from '../proof/prices';
@@ -75,12 +75,13 @@ async function fetchDraft(ledger: Ledger, period: string, discloses: boolean): P
 export async function startTradeReport(
     ledger: Ledger, place: HTMLElement, kind: EventKind, values: Fields, done: () => void): Promise<void> {
   const schema = await ledger.schema();
-  const title = h('h2', {}, actionLabel(kind.name, kind.help));
+  const action = actionLabel(kind.name, kind.help);
+  const title = h('h2', {}, action);
   const preview = async({period, cause}: Fields, discloses: boolean): Promise<void> => {
     const draft = await fetchDraft(ledger, String(period), discloses);
     const events =
         draft.events.map((one) => withoutPrices(schema, one['action'] === kind.name && cause ? {...one, cause} : one));
-    const [known, {records}] = await Promise.all([localizedNames(ledger), ledger.dryRun(events)]);
+    const known = await localizedNames(ledger);
     const report = events.find(({action}) => action === kind.name);
     const isHeldBack = draft.flows.some(({status}) => status === 'held_back');
     const content: Child = [
@@ -89,10 +90,8 @@ export async function startTradeReport(
       report && eventTable(schema, kind, withoutZeros(report), known)
     ];
     const warnings = discloses ? [translate('trade_disclose_warning')] : [];
-    const event = {action: kind.name, events};
-    showPreview(
-        ledger, {kind, event, signed: events, content, records, warnings, hasNoDraft: true}, place, title, form.element,
-        done);
+    await reviewExactEvents(
+        ledger, events, {content, warnings, hidesFields: true, hasNoDraft: true, isWide: true, action, done});
   };
   const hidden = [...flowFields, 'exports_to', 'imports_from'];
   const presets = {values, hidden, info: translate('trade_drafted')};

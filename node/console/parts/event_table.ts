@@ -10,10 +10,13 @@ function eventWithin(schema: Schema, event: Fields, names: Map<string, string>):
 }
 
 /// Renders an event's fields as a table. `names` maps participant codes to names.
-export function eventTable(schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>): HTMLElement {
+export function eventTable(
+    schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>,
+    companyOf = (trader: string) => trader): HTMLElement {
   const one = (field: Field, value: Json): Child => {
     if (field.form === 'event') return eventWithin(schema, value as Fields, names);
     const text = String(value);
+    if (field.form === 'holder' && field.json.endsWith('trader')) return companyOf(text);
     switch (field.kind) {
       case 'message':
         return rows(field.message ?? '', value as Fields)
@@ -45,7 +48,7 @@ export function eventTable(schema: Schema, kind: EventKind, event: Fields, names
         return [[field, h('ul', {}, value.map((entry) => h('li', {}, one(field, entry))))]];
       });
   return h(
-      'table', {},
+      'table', {class: 'fields'},
       rows(kind.message, event)
           .map(
               ([field, shown]) => h('tr', {}, h('th', {scope: 'row'}, translateName(field.json)), h('td', {}, shown))));

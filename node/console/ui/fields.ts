@@ -11,6 +11,7 @@ type Control = HTMLInputElement|HTMLSelectElement|HTMLTextAreaElement;
 export interface FieldError {
   control?: HTMLElement|undefined;
   message: string;
+  detail?: string;  ///< the node's own words, which only the summary shows
 }
 
 let idsGiven = 0;
@@ -54,9 +55,10 @@ function focusOn(control: HTMLElement): void {
 }
 
 function errorSummary(errors: FieldError[]): HTMLElement {
-  const item = ({control, message}: FieldError) =>
+  const item = ({control, message, detail}: FieldError) =>
       h('li', {},
-        control ? h('button', {type: 'button', class: 'link', click: () => focusOn(control)}, message) : message);
+        control ? h('button', {type: 'button', class: 'link', click: () => focusOn(control)}, message) : message,
+        detail ? h('small', {}, h('bdi', {}, detail)) : null);
   const title =
       errors.every(({control}) => control) ? translateCount('errors_title', errors.length) : translate('errors_other');
   return h(

@@ -92,6 +92,11 @@ export function translate(text: TextKey, values: Record<string, string|number> =
   return (words[text] ?? english[text] ?? text).replace(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ''));
 }
 
+/// Like translate(), for a key that is computed. Returns undefined if there is no such text.
+export function optionalText(key: string): string|undefined {
+  return key in english ? translate(key as TextKey) : undefined;
+}
+
 /// Like translate(), with `counted` as the placeholder {count}. If it is 1, uses the key with the suffix "_one".
 /// Languages with more plural forms word the other text so that it fits every number.
 export function translateCount(text: CountedKey, counted: number, values: Record<string, string|number> = {}): string {

@@ -83,7 +83,7 @@ add_layers(
 PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
-SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts"}
+SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts", "forms"}
 TASK_FOLDERS = {"certificate", "enrolment", "governance", "issuing", "queue", "trader"}
 MAY_IMPORT = {
     "words": {"words/en"},
@@ -93,8 +93,9 @@ MAY_IMPORT = {
     "keys": {"words", "proof"},
     "api": {"words", "proof", "keys"},
     "parts": SHARED_LAYERS,
+    "forms": SHARED_LAYERS,
     "printing": {"words", "formats", "ui", "api", "parts"},
-    "bulk": {"words", "proof", "formats", "ui", "api", "parts"},
+    "bulk": {"words", "proof", "formats", "ui", "api", "parts", "forms"},
     "charts": {"words", "formats", "ui", "api", "parts"},
     "confidential": {"words", "proof", "ui", "api", "parts"},
     **{folder: SHARED_LAYERS | {"bulk", "charts", "confidential"} for folder in TASK_FOLDERS},

@@ -1,2 +1,43 @@
 // The English texts of generated forms and the review before signing.
-export const formsTexts = {};
+export const formsTexts = {
+  check_title: 'Check before you sign',
+  nothing_recorded_yet: 'Nothing has been recorded yet.',
+  warnings_title: 'Read these {count} warnings before you sign',
+  warnings_title_one: 'Read this warning before you sign',
+  status_after_signing: 'New status',
+  sign_as: 'Sign as {office}',
+  sign_for: 'Sign for your participant: {who}',
+  signature_is_permanent: 'What you sign stays on the ledger permanently.',
+  reason_required: 'Enter a reason, because this cannot be undone.',
+  sign_with_space: 'The Enter key does not sign. Press the space bar, or click the button.',
+  sending: 'Signing and sending…',
+  sending_progress: 'Sent {done} of {total}',
+  nothing_recorded: 'Nothing was recorded',
+  maybe_recorded: 'This may already be recorded. It is safe to sign again.',
+
+  // The Sign button of an event is `sign_EVENT`, or else `sign_action`. `meaning_EVENT` stands above it.
+  sign_action: 'Sign: {action}',
+  sign_cert_issue: 'Sign certificate',
+  sign_cert_ship: 'Sign shipment',
+  sign_cert_arrive: 'Sign arrival',
+  sign_cert_correct: 'Sign correction',
+  sign_cert_replace: 'Sign replacement certificate',
+  sign_cert_void: 'Sign and void certificate',
+  sign_cert_seize: 'Sign and seize goods',
+  sign_cert_record: 'Sign and record certificate',
+  sign_receipt_acknowledge: 'Sign confirmation',
+  sign_receipt_confirm: 'Sign receipt',
+  sign_receipt_hold: 'Sign and hold goods',
+  sign_receipt_refuse: 'Sign and refuse goods',
+  sign_receipt_dispute: 'Sign dispute',
+  sign_motion_open: 'Sign motion',
+  meaning_cert_issue:
+      'By signing, you certify that these rough diamonds meet the requirements of the Kimberley Process.',
+  meaning_cert_ship: 'By signing, you confirm that the sealed shipment has left.',
+  meaning_cert_void: 'After you sign, nobody can ship goods under this certificate.',
+  meaning_receipt_acknowledge: 'By signing, you confirm that you received these goods as shown.',
+  meaning_receipt_confirm:
+      'By signing, you confirm that this shipment was imported with the weight shown. The exporting authority will see your confirmation.',
+  meaning_receipt_hold: 'After you sign, the goods stay on hold until your office confirms or refuses them.',
+  meaning_receipt_refuse: 'After you sign, the goods must be returned to the exporter.',
+};

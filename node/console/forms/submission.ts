@@ -4,8 +4,8 @@
 import {Ledger, refusalFrom} from '../api/ledger';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
-import {signWithoutPrices} from './encryption';
-import {SavedInput} from './saved_input';
+import {signWithoutPrices} from '../parts/encryption';
+import {SavedInput} from '../parts/saved_input';
 
 /// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.
 const unansweredMax = 20;

@@ -1,0 +1,194 @@
+// Prepares typed events for the review step, and signs them in one envelope.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger, Refusal} from '../api/ledger';
+import {stateTag} from '../parts/certificate_link';
+import {localizedNames} from '../parts/check';
+import {complete} from '../parts/completion';
+import {isConfidential} from '../parts/confidentiality';
+import {shareDraft} from '../parts/drafts';
+import {EncryptionCheck} from '../parts/encryption';
+import {eventTable} from '../parts/event_table';
+import {isIrreversible} from '../parts/irreversible';
+import {showReview} from '../parts/review';
+import {PrivateText, savePrivateText, withoutPrivateText} from '../parts/review_texts';
+import {kindOf, valueField, withoutPrices} from '../proof/prices';
+import {EventKind, Fields, Json, Schema} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {card} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {closeStep, openStep, showNotice} from '../ui/step';
+import {actionLabel, optionalText, translate} from '../words/words';
+
+import {jsonPath} from './refusals';
+import {Submission} from './submission';
+
+export interface ReviewOptions {
+  /// Called once the events are on the ledger, with the first event as the node completed it. The review has closed and
+  /// a notice is shown by then; the callback may show its own.
+  done: (event: Fields) => void;
+  title?: string;
+  action?: string|undefined;  ///< replaces the event's usual name
+  signLabel?: string;
+  meaning?: Child;        ///< what the user states by signing
+  content?: Child;        ///< cards to show above the events' fields
+  hidesFields?: boolean;  ///< true if `content` already shows all that is signed
+  warnings?: Child[];     ///< shown before the node's own warnings
+  /// Runs after each click on Sign. If it throws, nothing is signed.
+  beforeSigning?: () => Promise<void>;
+  hasNoDraft?: boolean;  ///< true if a colleague cannot sign in the user's place
+  draftFields?: Fields;  ///< further keys to store with a draft
+  isWide?: boolean;
+}
+
+/// An event that is ready to be signed.
+interface Prepared {
+  kind: EventKind;
+  event: Fields;   ///< the event in plaintext
+  signed: Fields;  ///< the event as it goes into the envelope
+  shown?: Fields;  ///< the fields to show, if they differ from `event`
+  warnings: string[];
+  text?: PrivateText|undefined;  ///< a text that is saved as a file when the user signs
+}
+
+function eventKind(schema: Schema, event: Fields): EventKind {
+  const kind = kindOf(schema, event);
+  if (!kind) throw new Error(translate('draft_bad'));
+  return kind;
+}
+
+/// Throws Refusal if an irreversible event has a field for a reason, and that field is empty.
+function checkReason(schema: Schema, event: Fields): void {
+  const {name, message} = eventKind(schema, event);
+  if (isIrreversible(name) && !event['cause'] && schema.messages[message]?.some(({json}) => json === 'cause'))
+    throw new Refusal('MISSING_FIELD', 'cause', translate('reason_required'));
+}
+
+/// Completes typed events, and encrypts their prices if the network requires that. Throws Refusal.
+async function prepare(ledger: Ledger, schema: Schema, typed: Fields[]): Promise<Prepared[]> {
+  for (const event of typed) checkReason(schema, event);
+  const sent = await Promise.all(typed.map((event) => withoutPrivateText(ledger, event)));
+  const all = await complete(ledger, sent.map(({event}) => event));
+  if (all.length !== typed.length) throw new Refusal('UNAVAILABLE', '', translate('no_answer'));
+  const check = new EncryptionCheck(ledger);
+  return Promise.all(all.map(async(completed, at): Promise<Prepared> => {
+    const signed = await check.eventToSign(completed);
+    const dropsPrices = isConfidential(ledger) && !(valueField in signed);
+    const plain = dropsPrices ? withoutPrices(schema, completed.event) : completed.event;
+    const text = sent[at]?.text;
+    // A draft must have the text and not its digest, because the colleague's page chooses another salt.
+    const event = text ? typed[at] as Fields : plain;
+    return {
+      kind: eventKind(schema, event),
+      event,
+      signed,
+      shown: {...plain, ...text?.fields},
+      warnings: completed.warnings,
+      text
+    };
+  }));
+}
+
+/// Returns the state of the event's certificate in the `records` of a dry run. The id of a newly recorded certificate
+/// is the last entry in the list of its number's records.
+function stateAfter({action, number}: Fields, records: Record<string, Fields>): Json|undefined {
+  const entries = (action === 'cert.record' && records[`recordings/${number}`]?.['entries'] || []) as Fields[];
+  return records[`certificate/${entries[entries.length - 1]?.['id'] ?? number}`]?.['state'];
+}
+
+/// Dry-runs the events, and renders a card with the fields of each. Throws Refusal.
+async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}: ReviewOptions): Promise<Child> {
+  const [schema, known, companies, {records}] = await Promise.all([
+    ledger.schema(), localizedNames(ledger), loadCompanyNames(ledger), ledger.dryRun(all.map(({signed}) => signed))
+  ]);
+  return all.map(({kind, event, signed, shown = event}) => {
+    const state = stateAfter(event, records);
+    const table = eventTable(schema, kind, shown, known, (trader) => companies.ofTrader(trader));
+    const after =
+        state ? [h('span', {class: 'soft'}, translate('status_after_signing')), stateTag(String(state))] : null;
+    return [
+      hidesFields ? null : card(action ?? actionLabel(kind.name, kind.help), table, after),
+      valueField in signed ? alertBox('done', h('p', {class: 'checked'}, translate('encryption_checked'))) : null
+    ];
+  });
+}
+
+/// Returns the submission of the events. Its identity must stay the same when the user prepares them again.
+function submissionOf(ledger: Ledger, all: Prepared[]): Submission {
+  // A private text has a new salt each time, so an earlier envelope would not match the file that is saved now.
+  const events = all.map(({event, signed, text}) => text ? signed : event);
+  return new Submission(ledger, events.length === 1 ? events[0] as Fields : {events}, all.map(({signed}) => signed));
+}
+
+/// Dry-runs prepared events and shows their review in `place`, or else in a new step. Throws Refusal.
+async function reviewPrepared(
+    ledger: Ledger, all: Prepared[], options: ReviewOptions, place?: HTMLElement): Promise<void> {
+  const [first] = all;
+  if (!first) return;
+  const submission = submissionOf(ledger, all);
+  const [cards, isUnanswered] = await Promise.all([eventCards(ledger, all, options), submission.isUnanswered()]);
+  const texts = all.flatMap(({text}) => text ?? []);
+  const step = place ?? openStep();
+  const leave = (notice: string) => {
+    closeStep(step);
+    replace(step);
+    showNotice(notice);
+  };
+  const send = async () => {
+    await options.beforeSigning?.();
+    texts.forEach(savePrivateText);
+    await submission.send();
+    // The notice comes first. If the callback's redraw fails, the user still sees that the event is on the ledger.
+    leave(translate('sent'));
+    options.done(first.event);
+  };
+  const saveDraft = async () => {
+    if (await shareDraft(ledger, {...first.event, ...options.draftFields})) leave(translate('draft_shared'));
+  };
+  const key = first.kind.name.replace('.', '_');
+  const action = options.action ?? actionLabel(first.kind.name, first.kind.help);
+  showReview(ledger, step, {
+    title: options.title,
+    warnings: [
+      ...options.warnings ?? [], ...all.flatMap(({warnings}) => warnings),
+      ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName})),
+      ...isUnanswered ? [translate('preview_unanswered')] : []
+    ],
+    content: [options.content, cards],
+    isNarrow: !options.isWide,
+    signing: {
+      label: options.signLabel ?? optionalText(`sign_${key}`) ?? translate('sign_action', {action}),
+      meaning: options.meaning ?? optionalText(`meaning_${key}`),
+      isIrreversible: all.some(({kind}) => isIrreversible(kind.name)),
+      send,
+      mayBeRecorded: () => submission.isUnanswered(),
+      saveDraft: all.length > 1 || options.hasNoDraft || ledger.key?.kind === 'trader' ? undefined : saveDraft,
+    },
+  });
+}
+
+/// Completes, encrypts and dry-runs typed events, and opens their review as a further step. They are signed in one
+/// envelope, so the ledger accepts all or none. Throws Refusal, whose field is a path for fieldErrorOf().
+export async function reviewEvents(ledger: Ledger, typed: Fields[], options: ReviewOptions): Promise<void> {
+  const schema = await ledger.schema();
+  try {
+    await reviewPrepared(ledger, await prepare(ledger, schema, typed), options);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    const event = typed[Number(/^events\[(\d+)\]/.exec(error.field)?.[1] ?? 0)];
+    throw event ? new Refusal(error.reason, jsonPath(schema, eventKind(schema, event), error.field), error.message) :
+                  error;
+  }
+}
+
+/// Like reviewEvents(), for one event.
+export function reviewEvent(ledger: Ledger, typed: Fields, options: ReviewOptions): Promise<void> {
+  return reviewEvents(ledger, [typed], options);
+}
+
+/// Shows the review of events that are signed exactly as given, in `place` or else in a new step. Throws Refusal.
+export async function reviewExactEvents(
+    ledger: Ledger, events: Fields[], options: ReviewOptions, place?: HTMLElement): Promise<void> {
+  const schema = await ledger.schema();
+  const all = events.map((event) => ({kind: eventKind(schema, event), event, signed: event, warnings: []}));
+  await reviewPrepared(ledger, all, options, place);
+}

@@ -1,0 +1,26 @@
+// Places the ledger's refusal of an event at the form field that caused it.
+import {Refusal} from '../api/ledger';
+import {EventKind, Schema} from '../proof/wire';
+import {FieldError, messageOf} from '../ui/fields';
+
+/// Converts a refusal's field to a path of JSON names. The node uses the path in the envelope, so that
+/// "events[0].certificate_issue.hs_lines[0].weight_centicarats" becomes "hs[0].carats".
+export function jsonPath(schema: Schema, kind: EventKind, path: string): string {
+  let message = kind.message;
+  const rename = (part: string) => {
+    const field = schema.messages[message]?.find(({name, json}) => name === part || json === part);
+    message = field?.message ?? '';
+    return field?.json ?? part;
+  };
+  return path.replace(/^events\[\d+\]\.\w+\.?/, '').replace(/[a-z_]\w*/g, rename);
+}
+
+/// Converts an error from reviewEvent() to an error of a form. `controls` has the form's controls by the JSON name of
+/// their field, such as "carats". An error at "hs[0].carats" goes to that key, or else to "hs[0]", or else to "hs".
+export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElement|undefined>): FieldError {
+  // A refusal has the localised advice on its first line, and the node's own English message below it.
+  const [message = '', ...detail] = messageOf(error).split('\n');
+  const path = error instanceof Refusal ? error.field : '';
+  const control = controls[path] ?? controls[path.replace(/\..*/, '')] ?? controls[path.replace(/[[.].*/, '')];
+  return {control, message, detail: detail.join(' ')};
+}

@@ -1,0 +1,157 @@
+// The review step that precedes every signature. It always shows the omitted rows first, then the warnings, then what
+// will be signed, and only then the Sign button, so that nobody signs with a warning out of view.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger} from '../api/ledger';
+import {Child, h, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {icon} from '../ui/icons';
+import {pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {count, translate, translateCount} from '../words/words';
+
+import {localizedNames} from './check';
+
+/// A row that will not be signed.
+export interface OmittedRow {
+  title: Child;     ///< names the row and its problem
+  text?: Child;     ///< says how to fix it
+  actions?: Child;  ///< buttons
+}
+
+/// Reports that `done` of `total` rows have been sent.
+export type Progress = (done: number, total: number) => void;
+
+export interface Signing {
+  label: string;    ///< the button's text, which begins with "Sign" and names the action
+  meaning?: Child;  ///< what the user states by signing
+  isIrreversible?: boolean;
+  /// Signs and sends, and then leaves the review. If it throws, the review shows the error and the user can call it
+  /// again, so it must resend the same signed bytes.
+  send: (progress: Progress) => Promise<void>;
+  /// Called after `send` has thrown. Returns false only if the ledger certainly has none of the events.
+  mayBeRecorded: () => boolean | Promise<boolean>;
+  saveDraft?: (() => Promise<void>)|undefined;  ///< hands the unsigned event to a colleague
+}
+
+export interface Review {
+  title?: string|undefined;
+  lead?: Child;
+  omitted?: {title: string, note?: string, rows: OmittedRow[]};
+  warnings?: Child[];
+  warningsTitle?: string;
+  content: Child;              ///< cards that show everything that will be signed
+  signing: Signing|undefined;  ///< undefined if nothing can be signed
+  isNarrow?: boolean;          ///< true for the width of a form
+}
+
+function omittedCard({omitted}: Review): HTMLElement|null {
+  if (!omitted || omitted.rows.length === 0) return null;
+  const item = ({title, text, actions}: OmittedRow) =>
+      h('li', {class: 'row'}, h('div', {class: 'grow'}, h('b', {}, title), text ? h('p', {}, text) : null),
+        actions ? h('div', {class: 'row noprint'}, actions) : null);
+  return h(
+      'section', {class: 'card blocked omitted'},
+      h('header', {class: 'row'}, h('h2', {}, icon('stop'), omitted.title),
+        omitted.note ? h('span', {class: 'end soft'}, omitted.note) : null),
+      h('ul', {class: 'list'}, omitted.rows.map(item)));
+}
+
+function warningsBox({warnings = [], warningsTitle}: Review): HTMLElement|null {
+  if (warnings.length === 0) return null;
+  const title = h('h2', {}, warningsTitle ?? translateCount('warnings_title', warnings.length));
+  return h(
+      'section', {class: 'warnings'},
+      alertBox('attention', title, h('ul', {}, warnings.map((one) => h('li', {}, one)))));
+}
+
+/// Renders "Sign as" with the name of the key's office, company or participant.
+function signerHeading(ledger: Ledger): HTMLElement {
+  const {party = '', holder = '', kind} = ledger.key ?? {};
+  const heading = h('h2', {}, holder ? translate('sign_as', {office: holder}) : translate('sign_for', {who: party}));
+  const named = async () => {
+    if (!holder) return translate('sign_for', {who: (await localizedNames(ledger)).get(party) ?? party});
+    return translate(
+        'sign_as', {office: kind === 'trader' ? (await loadCompanyNames(ledger)).ofTrader(holder) : holder});
+  };
+  void named().then((text) => replace(heading, text), () => undefined);  // the code still identifies the signer
+  return heading;
+}
+
+async function failure({mayBeRecorded}: Signing, error: unknown): Promise<HTMLElement> {
+  const isUnknown = await mayBeRecorded();
+  return alertBox(
+      isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
+      h('p', {class: 'reason'}, messageOf(error)));
+}
+
+function progressBar(done: number, total: number): Child {
+  const text = translate('sending_progress', {done: count(done), total: count(total)});
+  return h('label', {class: 'row'}, h('progress', {value: done, max: total}), text);
+}
+
+/// Renders the Sign button. It shows its progress in `status`, and its errors in `problem`.
+function signButton(signing: Signing, status: HTMLElement, problem: HTMLElement): HTMLButtonElement {
+  const sign = async () => {
+    const review = button.closest('.review');
+    // While the events are being sent, no other control may change or resend them.
+    const controls =
+        [...(button.closest('.step') ?? review)?.querySelectorAll<HTMLButtonElement>('button:enabled,input:enabled') ??
+         []];
+    for (const control of controls) control.disabled = true;
+    replace(problem);
+    replace(status, translate('sending'));
+    try {
+      await signing.send((done, total) => replace(status, progressBar(done, total)));
+    } catch (error) {
+      replace(problem, await failure(signing, error));
+      for (const control of controls) control.disabled = false;
+      problem.focus();
+    }
+    replace(status);
+  };
+  // An officer who moves through forms with Enter must not sign by one press too many.
+  const keydown = (event: Event) => {
+    if ((event as KeyboardEvent).key !== 'Enter') return;
+    event.preventDefault();
+    replace(status, translate('sign_with_space'));
+  };
+  const button: HTMLButtonElement = h(
+      'button', {type: 'button', class: 'primary big', click: () => void sign(), keydown}, icon('pen'), signing.label);
+  return button;
+}
+
+/// Renders a checkbox that must be ticked to enable `button`.
+function irreversibleCheckbox(button: HTMLButtonElement): HTMLElement {
+  button.disabled = true;
+  const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
+  return h('label', {class: 'choice final'}, box, translate('preview_final'));
+}
+
+function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
+  const status = h('div', {role: 'status', class: 'soft'});
+  const problem = h('div', {role: 'alert', class: 'failure', tabindex: -1});
+  const button = signButton(signing, status, problem);
+  const link = (text: string, click: () => void) => h('button', {type: 'button', class: 'link', click}, text);
+  const saveDraft = () =>
+      void signing.saveDraft?.().catch((error: unknown) => replace(problem, alertBox('blocked', messageOf(error))));
+  return h(
+      'section', {class: 'card pad stack signing noprint'},
+      h('div', {}, signerHeading(ledger), signing.meaning ? h('p', {}, signing.meaning) : null,
+        h('p', {}, translate('signature_is_permanent'))),
+      signing.isIrreversible ? irreversibleCheckbox(button) : null, problem,
+      h('div', {class: 'row'}, button, link(translate('print'), () => print()),
+        signing.saveDraft ? link(translate('draft_save'), saveDraft) : null),
+      status);
+}
+
+/// Shows a review in `place`, which normally comes from openStep(). Scrolls to the top and focuses the heading.
+export function showReview(ledger: Ledger, place: HTMLElement, review: Review): void {
+  const {title = translate('check_title'), lead = translate('nothing_recorded_yet'), content, signing} = review;
+  replace(
+      place,
+      h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},
+        pageHead(title, {lead}), omittedCard(review), warningsBox(review), content,
+        signing ? signingCard(ledger, signing) : null));
+  scrollTo(0, 0);
+  place.querySelector('h1')?.focus({preventScroll: true});
+}
