@@ -1,6 +1,7 @@
 // Entry point of the full web console: routes each URL to its page, and redraws live pages when the ledger changes. The
 // public page has a smaller entry point, public.ts.
 import {Ledger, openLedger, Refusal} from './api/ledger';
+import {showSignInForm} from './enrolment/sign_in_form';
 import {showCertificate} from './pages/certificate';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
@@ -14,6 +15,7 @@ import {showParticipant} from './pages/participant';
 import {showRecord} from './pages/record';
 import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
+import {showSignIn} from './pages/signin';
 import {showTable} from './pages/table';
 import {dutyCounts, showToday} from './pages/today';
 import {showFront} from './parts/front_page';
@@ -22,7 +24,7 @@ import {followLog, pause} from './parts/log_stream';
 import {navigationOf, showPendingCount} from './parts/navigation';
 import {cleanUpSavedInput} from './parts/saved_input';
 import {searchBox} from './parts/search';
-import {signInControls} from './parts/sign_in';
+import {openAccount} from './parts/sign_in';
 import {append, h, replace} from './ui/dom';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
 import {clearNotice} from './ui/step';
@@ -36,7 +38,7 @@ type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void
 /// navigation that leads to the page.
 const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
-  today: {show: showToday, title: 'nav_today', live: true},
+  today: {show: showToday, title: 'nav_today', live: true, needsKey: true},
   new: {show: showNew, title: 'nav_new', needsKey: true},
   import: {show: showImport, title: 'import_title', needsKey: true},
   my: {show: showParcels, title: 'nav_my', live: true, needsKey: true},
@@ -49,6 +51,7 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   paper: {show: showPaper},
   several: {show: showSeveral, needsKey: true},
   form: {show: showLayoutEditor, title: 'form_title', needsKey: true},
+  signin: {show: showSignIn, title: 'sign_in'},
   record: {show: showRecord},
   table: {show: showTable},
 };
@@ -76,15 +79,14 @@ async function start(): Promise<void> {
   const title = h('h1', {}, chosen?.title ? translate(chosen.title) : subject);
   try {
     const ledger = await openLedger();
-    const {key, place} = await signInControls(ledger);
-    ledger.setKey(key);
+    const account = await openAccount(ledger);
+    const {key} = ledger;
     // if this fails, errors show only the node's own message, without advice on a fix
     if (key) void loadRemedies().catch(() => undefined);
     const search = key && key.kind !== 'trader' ? searchBox(ledger) : null;
-    addHeader(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account: place, search});
+    addHeader(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account, search});
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
-    if (chosen?.needsKey && !ledger.key)
-      return replace(page, title, h('p', {}, translate('key_wanted')), h('p', {}, translate('key_help')));
+    if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {
       await chosen?.show(ledger, page, subject);
       if (ledger.key?.kind !== 'trader') void showDuties(ledger).catch(() => undefined);

@@ -142,13 +142,24 @@ export class Browser {
       return action ? (menu ? 2 : 1) : 0;`;
     this.clicks += await this.until(`the action ${event}`, () => this.run(start, selector));
   }
-  /// Signs in at `node` with a key file, signing out first if necessary.
+  /// Signs in at `node` with a key file, signing out first if necessary. Ends on the first page of the key's role.
   async signIn(node, file) {
-    await this.go(`http://${node}/today`);
-    await this.find('.key');
-    if ((await this.text()).includes('Signed in as')) await this.press('Sign out');
-    await this.type('#key-file', file);
-    await this.see('Signed in as');
+    await this.go(`http://${node}/signin/key`);
+    await this.find('.account .sign-out, .sign-in');
+    if (await this.run('return document.querySelector(".account .sign-out") !== null')) await this.signOut();
+    await this.type('.sign-in #key-file', file);
+    await this.find('.account .sign-out');
+  }
+  async signOut() {
+    await this.find('.account .sign-out');
+    await this.run('document.querySelector(".account .sign-out").click()');
+    await this.find('.account a[href="/signin"]');
+  }
+  /// Waits until the header shows `name` as signed in.
+  seeHolder(name) {
+    return this.until(
+        `${name} is signed in`,
+        async () => await this.run('return document.querySelector(".account .holder")?.textContent') === name);
   }
   /// Clicks the button or link whose text starts with `text`. It ignores the page below a step, and prefers the page's
   /// content to its header. An item in a closed menu costs two clicks.

@@ -42,7 +42,7 @@ export class LocalConsole {
     const {code} = this;
     await browser.go(this.address);
     await browser.type('#desk-code', code);
-    await browser.press('Continue');
+    await browser.click('.sign-in button.primary');
     await browser.find('#desk-key');
     await this.waitForNewCode(code);
   }

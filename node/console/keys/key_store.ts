@@ -11,6 +11,9 @@ export const passphraseCharactersMin = 10;
 
 export interface SavedKey extends Holder, Locked {
   publicKey: string;
+  company?: string;  ///< the company's name, if this browser created the key during an enrolment
+  /// The token of that enrolment's link. It is kept until the first sign-in, to look up the approval.
+  invitationToken?: string;
 }
 /// A key that an earlier release stored without a passphrase. It can sign, but cannot be exported.
 interface Unprotected extends Holder {
@@ -31,9 +34,11 @@ function database(): Promise<IDBDatabase> {
 async function inStore<T>(mode: IDBTransactionMode, work: (keys: IDBObjectStore) => IDBRequest<T>): Promise<T> {
   const open = await database();
   return new Promise((resolve, reject) => {
-           const request = work(open.transaction(store, mode).objectStore(store));
-           request.onsuccess = () => resolve(request.result);
-           request.onerror = () => reject(request.error);
+           const transaction = open.transaction(store, mode);
+           const request = work(transaction.objectStore(store));
+           // A write can still fail after its request has succeeded, for example if the disk is full.
+           transaction.oncomplete = () => resolve(request.result);
+           transaction.onabort = () => reject(transaction.error);
          }).finally(() => open.close()) as Promise<T>;
 }
 
@@ -90,8 +95,12 @@ export class KeyStore {
   /// Saves the signed-in key in this browser, encrypted with a passphrase.
   async save({publicKey, party, holder, kind, exporting, importing}: Key, passphrase: string): Promise<void> {
     const locked = await callKeySession('lock', publicKey, passphrase);
-    const saved: SavedKey = {publicKey, party, holder, kind, exporting, importing, ...locked};
-    await inStore('readwrite', (keys) => keys.put(saved, this.savedKeyId(publicKey))).catch(() => {
+    await this.put({publicKey, party, holder, kind, exporting, importing, ...locked});
+  }
+
+  /// Stores an encrypted key, or replaces its earlier copy. Throws if the browser stores nothing.
+  async put(saved: SavedKey): Promise<void> {
+    await inStore('readwrite', (keys) => keys.put(saved, this.savedKeyId(saved.publicKey))).catch(() => {
       throw new Error(translate('key_not_kept'));
     });
   }

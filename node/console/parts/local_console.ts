@@ -2,7 +2,10 @@
 // the keys in its home folder.
 import {servedByLocalConsole} from '../keys/sign_in_marker';
 import {fromHex} from '../proof/wire';
-import {h, replace} from '../ui/dom';
+import {h} from '../ui/dom';
+import {field, formCard, messageOf} from '../ui/fields';
+import {redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 export interface LocalConsoleKey {
@@ -27,7 +30,7 @@ function secret(): string {
 
 async function redeemCode(code: string): Promise<void> {
   const response = await fetch('/desk/enter', {method: 'POST', body: code}).catch(() => undefined);
-  if (!response?.ok) throw new Error(translate(response ? 'desk_code_used' : 'desk_closed'));
+  if (!response?.ok) throw new Error(translate(response ? 'local_console_code_invalid' : 'local_console_stopped'));
   localStorage.setItem(secretStorageKey, (await response.json() as {secret: string}).secret);
 }
 
@@ -55,7 +58,7 @@ async function request(path: string, body?: Uint8Array): Promise<unknown> {
   if (response?.ok) return response.json();
   if (response && response.status !== 403) throw new Error((await response.json() as {message: string}).message);
   if (response && secret() === sentSecret) localStorage.removeItem(secretStorageKey);
-  throw new Error(translate('desk_closed'));
+  throw new Error(translate('local_console_stopped'));
 }
 
 /// Returns the keys that the local console can sign with. Throws if this browser has no session yet.
@@ -66,26 +69,39 @@ export async function localConsoleKeys(): Promise<LocalConsoleKey[]> {
 }
 let hasClosedKeys = false;
 
-/// Renders the form for the one-time code, or returns undefined if this browser already has a session.
-export function codeForm(): HTMLElement|undefined {
-  if (secret()) return undefined;
-  const problem = h('p', {class: 'error', role: 'alert'}, codeWasUsed ? translate('desk_code_used') : '');
-  const code = h('input', {id: 'desk-code', autocomplete: 'off', spellcheck: 'false', required: true});
-  const submit = (event: Event) => {
-    event.preventDefault();
-    redeemCode(code.value).then(() => location.reload(), (error: Error) => replace(problem, error.message));
-  };
+/// Returns true if this browser has exchanged a one-time code for a session.
+export function hasLocalConsoleSession(): boolean {
+  return secret() !== '';
+}
+
+/// Renders the form for the one-time code.
+export function codeForm(): HTMLElement {
+  const code = h('input', {id: 'desk-code', autocomplete: 'off', spellcheck: 'false', dir: 'ltr'});
+  const submit = () =>
+      redeemCode(code.value).then(() => location.reload(), (error) => [{control: code, message: messageOf(error)}]);
   // Reload when another tab obtains a session.
   addEventListener('storage', ({key}) => key === secretStorageKey && location.reload());
-  return h(
-      'div', {class: 'key'},
-      h('form', {submit}, h('label', {for: code.id
-        }, translate('desk_code')), code, h('button', {type: 'submit'}, translate('go_on')), problem));
+  return formCard(
+      [
+        codeWasUsed ? alertBox('attention', translate('local_console_code_invalid')) : null,
+        field(translate('local_console_code'), code, {hint: translate('local_console_code_hint')})
+      ],
+      translate('sign_in'), submit);
 }
-/// If the local console has root keys that it has not unlocked, returns a disabled option that explains why the key
-/// selector lacks them. Otherwise returns undefined.
-export function closedKeysOption(): HTMLElement|undefined {
-  return hasClosedKeys ? h('option', {disabled: true}, translate('desk_root_keys')) : undefined;
+
+/// Renders the list of the local console's keys. A change redraws the page with the new key.
+export function keySelector(keys: LocalConsoleKey[], selectedKey = ''): HTMLSelectElement {
+  const change = () => {
+    localStorage.setItem(chosenKeyStorageKey, selector.value);
+    redraw();
+  };
+  const option = ({public_key: value, party, holder}: LocalConsoleKey) =>
+      h('option', {value, selected: value === selectedKey}, [party, holder].filter(Boolean).join(' · '));
+  const selector: HTMLSelectElement =
+      h('select', {id: 'desk-key', name: 'desk-key', 'aria-label': translate('sign_in_as'), change},
+        h('option', {value: ''}, translate('local_console_select_key')), keys.map(option),
+        hasClosedKeys ? h('option', {disabled: true}, translate('local_console_root_keys')) : null);
+  return selector;
 }
 
 /// Requests a signature over `message` from the local console.
@@ -100,7 +116,4 @@ export async function draftSecret(publicKey: string): Promise<Uint8Array> {
 /// Returns the public key that the user selected, or an empty string.
 export function chosenKey(): string {
   return localStorage.getItem(chosenKeyStorageKey) ?? '';
-}
-export function chooseKey(publicKey: string): void {
-  localStorage.setItem(chosenKeyStorageKey, publicKey);
 }

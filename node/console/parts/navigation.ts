@@ -1,5 +1,5 @@
 // The navigation of each role, and the count of pending work in it.
-import {Key} from '../keys/keys';
+import {Holder} from '../keys/keys';
 import {countBadge} from '../ui/layout';
 import {count} from '../words/words';
 
@@ -25,12 +25,12 @@ const navigations: Record<string, Navigation> = {
 const otherNavigation: Navigation =
     [['today', 'nav_queue'], ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ...publicNavigation];
 
-export function navigationOf(key: Key|undefined): Navigation {
+export function navigationOf(key: Holder|undefined): Navigation {
   return key ? navigations[key.kind] ?? otherNavigation : publicNavigation;
 }
 
 /// Returns the path of the page on which the key's holder starts.
-export function startPageOf(key: Key): string {
+export function startPageOf(key: Holder): string {
   return `/${navigationOf(key)[0]?.[0]}`;
 }
 

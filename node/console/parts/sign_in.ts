@@ -1,22 +1,27 @@
-// The sign-in and sign-out controls in the header of every page.
+// Determines who is signed in, and renders the account controls in the header. The sign-in form is in enrolment/.
+import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
-import {Locked} from '../keys/encrypted';
-import {readKeyFile, unlockKeyFile} from '../keys/key_file';
-import {expiryCheckIntervalMs, idleMinutesMax} from '../keys/key_session';
+import {expiryCheckIntervalMs} from '../keys/key_session';
 import {callKeySession, onKeyClosed} from '../keys/key_session_client';
-import {dropOldSessions, KeyStore, passphraseCharactersMin, SavedKey} from '../keys/key_store';
-import {canSign, Holder, Key, KeyPair, supportsEd25519} from '../keys/keys';
+import {dropOldSessions, KeyStore} from '../keys/key_store';
+import {canSign, Holder, Key, supportsEd25519} from '../keys/keys';
 import {hasSignInMarker} from '../keys/sign_in_marker';
 import {Fields} from '../proof/wire';
-import {Child, h, replace} from '../ui/dom';
+import {Child, h, link, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
 import {redraw} from '../ui/router';
-import {TextKey, translate} from '../words/words';
+import {alertBox} from '../ui/status';
+import {clearNotice} from '../ui/step';
+import {translate} from '../words/words';
 
-import {chooseKey, chosenKey, closedKeysOption, codeForm, draftSecret, isLocalConsole, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
-import {readTextFile} from './text_file';
+import {chosenKey, draftSecret, isLocalConsole, keySelector, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
 
-function nameOf({party, holder}: Holder): string {
-  return [party, holder].filter(Boolean).join(' · ');
+/// The page that shows the signed-in key, and saves it in the browser.
+export const keyPage = '/signin/key';
+
+/// Returns the code of a key's office, trader or delegate, or else of its party.
+export function holderName({party, holder, kind}: Holder): string {
+  return holder || (kind === 'root' ? translate('root_key_holder', {code: party}) : party);
 }
 
 /// Returns true for the key of a delegate whose participant has replaced its root key, which revokes all delegates.
@@ -26,10 +31,12 @@ async function isFormerDelegate(ledger: Ledger, key: Fields): Promise<boolean> {
   return Number(participant?.['root_replacements'] ?? 0) > Number(key['root_replacements'] ?? 0);
 }
 
-/// Returns the key's owner according to the ledger. Throws if the key is unknown, revoked or not yet approved.
-async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
+/// Returns the key's owner according to the ledger. Throws if the key is revoked or not yet approved, and throws
+/// `unknownMessage` if the ledger does not have the key.
+export async function holderOf(
+    ledger: Ledger, publicKey: string, unknownMessage = translate('key_unknown')): Promise<Holder> {
   const record = await ledger.record(`key/${publicKey}`);
-  if (!record) throw new Error(translate('key_unknown'));
+  if (!record) throw new Error(unknownMessage);
   if (record['revoked'] || await isFormerDelegate(ledger, record)) throw new Error(translate('key_revoked'));
   if (record['awaits_approval']) throw new Error(translate('key_awaits_approval'));
   return {
@@ -41,102 +48,10 @@ async function holderOf(ledger: Ledger, publicKey: string): Promise<Holder> {
   };
 }
 
-/// Renders a passphrase form. On submit it runs the callback `work`, and then redraws the page or shows the error.
-function passphraseForm(button: string, inputs: HTMLElement[], work: () => Promise<void>): HTMLFormElement {
-  const problem = h('p', {class: 'error', role: 'alert'});
-  const go = h('button', {type: 'submit'}, button);
-  return h(
-      'form', {
-        submit: (event) => {
-          event.preventDefault();
-          go.disabled = true;
-          void work()
-              .then(redraw)
-              .catch((error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)))
-              .finally(() => go.disabled = false);
-        }
-      },
-      inputs, go, problem);
-}
-function passphraseInput(id: string): HTMLInputElement {
-  return h('input', {type: 'password', id, autocomplete: 'off', required: true});
-}
-
-function labelled(text: TextKey, input: HTMLElement): HTMLElement {
-  return h('label', {}, translate(text), ' ', input);
-}
-
-function saveKeyForm(store: KeyStore, key: Key): HTMLElement {
-  const [first, again] = [passphraseInput('passphrase'), passphraseInput('passphrase-again')];
-  const keep = async () => {
-    if (first.value.length < passphraseCharactersMin)
-      throw new Error(translate('passphrase_short', {count: passphraseCharactersMin}));
-    if (first.value !== again.value) throw new Error(translate('passphrase_differs'));
-    await store.save(key, first.value);
-  };
-  const inputs = [labelled('passphrase', first), labelled('passphrase_again', again)];
-  const form = passphraseForm(translate('key_keep'), inputs, keep);
-  return h(
-      'details', {}, h('summary', {}, translate('key_keep')), h('p', {class: 'soft'}, translate('key_keep_help')),
-      form);
-}
-
-/// Renders the button that signs in with a key file, and prompts for the file's passphrase if needed.
-function keyFileControls(ledger: Ledger, store: KeyStore, text: TextKey): HTMLElement {
-  const problem = h('p', {class: 'error', role: 'alert'});
-  const open = async (pair: KeyPair) => store.signIn(await holderOf(ledger, pair.publicKey), pair);
-  const askPassphrase = (name: string, locked: Locked) => {
-    const passphrase = passphraseInput('file-passphrase');
-    const unlock = async () => {
-      const pair = await unlockKeyFile(locked, passphrase.value);
-      if (!pair) throw new Error(translate('file_passphrase_wrong'));
-      await open(pair);
-    };
-    const label = h('label', {}, translate('file_passphrase', {name}), ' ', passphrase);
-    if (place.parentElement)
-      replace(
-          place.parentElement, passphraseForm(translate('key_unlock'), [label], unlock),
-          keyFileControls(ledger, store, 'key_file'));
-    passphrase.focus();
-  };
-  const read = async (file: File) => {
-    const found = await readKeyFile(await readTextFile(file));
-    if ('salt' in found) return askPassphrase(file.name, found);
-    await open(found);
-    redraw();
-  };
-  const input = h('input', {
-    type: 'file',
-    id: 'key-file',
-    accept: '.key,text/plain',
-    change: () => {
-      const file = input.files?.[0];
-      if (file)
-        void read(file).catch(
-            (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)));
-    }
-  });
-  const attributes = { for: input.id, class: 'btn', title: translate('key_help') };
-  const place = h('div', {}, input, h('label', attributes, translate(text)), problem);
-  return place;
-}
-
-/// Renders the form that signs in with a key that is saved in this browser under a passphrase.
-function unlockForm(ledger: Ledger, store: KeyStore, saved: SavedKey[]): Child {
-  const choice = h('select', {}, saved.map((one, at) => h('option', {value: at}, nameOf(one))));
-  const passphrase = passphraseInput('passphrase');
-  const chosen = () => saved[Number(choice.value)] as SavedKey;
-  const unlock = async () => {
-    const pair = await store.unlock(chosen(), passphrase.value);
-    if (!pair) throw new Error(translate('passphrase_wrong'));
-    await store.signIn(await holderOf(ledger, pair.publicKey), pair);
-  };
-  const forget = () => void store.forget(chosen()).then(redraw);
-  const inputs = [labelled('key_whose', choice), labelled('passphrase', passphrase)];
-  return [
-    passphraseForm(translate('key_unlock'), inputs, unlock),
-    h('button', {type: 'button', click: forget}, translate('key_forget'))
-  ];
+/// Returns the reason why this browser cannot sign, or undefined if it can.
+export async function whyBrowserCannotSign(): Promise<string|undefined> {
+  if (!canSign()) return translate('connection_insecure');
+  return await supportsEd25519() ? undefined : translate('browser_unsupported');
 }
 
 /// The key that this page displays as signed in.
@@ -146,6 +61,7 @@ let displayedKey: {chainId: string, publicKey: string}|undefined;
 function redrawSignedOut(): void {
   if (!displayedKey) return;
   displayedKey = undefined;
+  clearNotice();
   redraw();
 }
 
@@ -169,75 +85,75 @@ const wake = () => document.visibilityState === 'visible' && void checkStillSign
 for (const waking of ['pageshow', 'focus', 'visibilitychange']) addEventListener(waking, wake, true);
 setInterval(() => void checkStillSignedIn(), expiryCheckIntervalMs);
 
-function signedInControls(ledger: Ledger, store: KeyStore, key: Key, saved: boolean, old: boolean): HTMLElement {
-  return h(
-      'div', {class: 'key'}, translate('key_yours', {who: nameOf(key)}), ' ',
-      h('button', {type: 'button', click: () => void store.signOut()}, translate('key_close')),
-      h('small', {}, translate('key_shared')),
-      old ?
-          [
-            h('p', {class: 'warning', role: 'status'}, translate('key_old')), keyFileControls(ledger, store, 'key_file')
-          ] :
-          null,
-      old || saved ? null : saveKeyForm(store, key));
+/// Returns the local console's keys, and the one that the user selected. `problem` explains why either is missing.
+export async function localConsoleAccount(ledger: Ledger):
+    Promise<{keys: LocalConsoleKey[], key?: Key, problem?: string}> {
+  let keys: LocalConsoleKey[] = [];
+  try {
+    keys = await localConsoleKeys();
+    const chosen = keys.find((one) => one.public_key === chosenKey()) ?? (keys.length === 1 ? keys[0] : undefined);
+    if (!chosen) return {keys};
+    const {public_key: publicKey} = chosen;
+    const sign: Key['sign'] = (message) => signWithLocalConsole(publicKey, message);
+    const holder = await holderOf(ledger, publicKey);
+    return {keys, key: {...holder, publicKey, sign, draftSecret: () => draftSecret(publicKey)}};
+  } catch (error) {
+    return {keys, problem: messageOf(error)};
+  }
 }
 
-function signedOutControls(ledger: Ledger, store: KeyStore, saved: SavedKey[], ended: boolean): HTMLElement {
-  const notice = h('p', {class: 'warning', role: 'status'}, translate('key_ended', {minutes: idleMinutesMax}));
-  return h(
-      'div', {class: 'key'}, ended ? notice : null, saved.length > 0 ? unlockForm(ledger, store, saved) : null,
-      keyFileControls(ledger, store, saved.length > 0 ? 'key_file' : 'key_open'));
+/// The company of the last trader that was signed in, so that the header does not flicker between pages.
+let lastCompany: {publicKey: string, name: string}|undefined;
+
+/// Renders the name of the key's holder. A company's name replaces its pseudonym once the node has responded.
+function holderLink(ledger: Ledger, key: Key): HTMLElement {
+  const known = lastCompany?.publicKey === key.publicKey ? lastCompany.name : undefined;
+  const element = h('a', {href: keyPage, class: 'holder', dir: 'auto'}, known ?? holderName(key));
+  const showCompany = async () => {
+    const name = (await loadCompanyNames(ledger)).ofTrader(key.holder);
+    if (name !== key.holder) lastCompany = {publicKey: key.publicKey, name};
+    replace(element, name);
+  };
+  if (key.kind === 'trader' && !known) void showCompany().catch(() => undefined);
+  return element;
 }
 
-/// Renders the key selector of the local console, whose keys are already unlocked, and returns the selected key.
-async function localConsoleControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
-  const problem = h('p', {class: 'error', role: 'alert'});
-  const showError = (error: unknown) => replace(problem, error instanceof Error ? error.message : String(error));
-  const keys = await localConsoleKeys().catch((error: unknown): LocalConsoleKey[] => (showError(error), []));
-  const entry = codeForm();
-  if (entry) return {key: undefined, place: entry};
-  const chosen = keys.find((one) => one.public_key === chosenKey()) ?? (keys.length === 1 ? keys[0] : undefined);
-  const name = ({party, holder}: LocalConsoleKey) => [party, holder].filter(Boolean).join(' · ');
-  const choice: HTMLSelectElement = h(
-      'select', {
-        id: 'desk-key',
-        name: 'desk-key',
-        change: () => {
-          chooseKey(choice.value);
-          redraw();
-        }
-      },
-      h('option', {value: '', selected: !chosen}, '…'),
-      keys.map((one) => h('option', {value: one.public_key, selected: one === chosen}, name(one))), closedKeysOption());
-  const place = h('div', {class: 'key'}, h('label', {for: 'desk-key'
-                  }, translate('desk_key')), choice, problem);
-  if (!chosen) return {key: undefined, place};
-  const {public_key: publicKey} = chosen;
-  const holder = await holderOf(ledger, publicKey).catch((error: unknown) => (showError(error), undefined));
-  const sign: Key['sign'] = (message) => signWithLocalConsole(publicKey, message);
-  return {key: holder && {...holder, publicKey, sign, draftSecret: () => draftSecret(publicKey)}, place};
+/// Adds or removes the warning above the page that an earlier release stored the signed-in key without a passphrase.
+function warnOfUnprotectedKey(isUnprotected: boolean): void {
+  const id = 'unprotected-key';
+  document.getElementById(id)?.remove();
+  if (!isUnprotected || location.pathname === keyPage) return;
+  const title = translate('unprotected_key_title');
+  document.querySelector('main')?.before(
+      h('section', {id, class: 'wrap noprint', 'aria-label': title},
+        alertBox('attention', h('b', {}, title), ' ', link(keyPage, translate('unprotected_key_link')))));
 }
 
-/// Returns the signed-in key, if any, and the matching controls for the page header.
-export async function signInControls(ledger: Ledger): Promise<{key: Key | undefined, place: HTMLElement}> {
-  if (isLocalConsole()) return localConsoleControls(ledger);
-  if (!canSign()) return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, translate('key_insecure')))};
-  if (!await supportsEd25519())
-    return {key: undefined, place: h('div', {class: 'key'}, h('small', {}, translate('key_browser')))};
-  const {chain_id: chainId} = ledger.status;
-  const store = new KeyStore(chainId);
+async function browserKey(store: KeyStore): Promise<Key|undefined> {
+  if (await whyBrowserCannotSign()) return undefined;
   // Ignore storage errors: some browsers, for example in private windows, store nothing.
   await dropOldSessions().catch(() => undefined);
   const current = await store.current().catch(() => undefined);
-  const saved = await store.savedKeys().catch(() => []);
-  if (typeof current !== 'object') {
-    displayedKey = undefined;
-    return {key: undefined, place: signedOutControls(ledger, store, saved, current === 'ended')};
+  return typeof current === 'object' ? current : undefined;
+}
+
+/// Gives `ledger` the signed-in key, if there is one, and returns the account controls for the header.
+export async function openAccount(ledger: Ledger): Promise<Child> {
+  const signInLink = link('/signin', translate('sign_in'));
+  if (isLocalConsole()) {
+    const {keys, key} = await localConsoleAccount(ledger);
+    ledger.setKey(key);
+    return key ? keySelector(keys, key.publicKey) : signInLink;
   }
-  displayedKey = {chainId, publicKey: current.publicKey};
-  const isKept = saved.some(({publicKey}) => publicKey === current.publicKey);
-  return {
-    key: current,
-    place: signedInControls(ledger, store, current, isKept, await store.unprotected() !== undefined)
-  };
+  const {chain_id: chainId} = ledger.status;
+  const store = new KeyStore(chainId);
+  const key = await browserKey(store);
+  ledger.setKey(key);
+  displayedKey = key && {chainId, publicKey: key.publicKey};
+  warnOfUnprotectedKey(key !== undefined && await store.unprotected() !== undefined);
+  if (!key) return signInLink;
+  const signOut = () => void store.signOut();
+  return [
+    holderLink(ledger, key), h('button', {type: 'button', class: 'sign-out', click: signOut}, translate('sign_out'))
+  ];
 }

@@ -34,6 +34,12 @@ export function navigate(address: string): void {
   document.querySelector<HTMLElement>('main')?.focus({preventScroll: true});
 }
 
+/// Like navigate(), but the current address does not stay in the browser's history.
+export function redirect(address: string): void {
+  history.replaceState(null, '', address);
+  navigate(location.href);
+}
+
 /// Intercepts clicks on links, and navigates without a reload if `isHere` accepts the URL. Calls `onLeave`
 /// first.
 export function followLinks(isHere: (address: URL) => boolean, onLeave: () => void): void {

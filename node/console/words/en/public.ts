@@ -25,8 +25,6 @@ export const publicEnglish = {
   failed: 'The request failed: {why}',
   members_only: 'Only members can view this. Sign in to continue.',
   members_other: 'You do not have permission to view this. Only the participants’ authorities do.',
-  key_open: 'Sign in',
-  key_insecure: 'Signing needs a secure connection. Open this page with HTTPS, or on the node’s own computer.',
   check_title: 'Is this certificate genuine?',
   check_label: 'Certificate number, such as BW-0002601',
   check: 'Verify',
