@@ -70,9 +70,10 @@ constexpr QueryShortcut kShortcuts[] = {
     {"trace", "Show where a certificate's diamonds came from and where they were re-exported", tables::kTrace, "number",
      "NUMBER", "Certificate number, such as BW-0000001, or the id of a recorded certificate, such as AO-0000123-IN",
      true, "", ""},
-    {"search", "Find certificates by number, seal or trader", tables::kSearch, "text", "TEXT",
-     "A certificate number or its last digits, a seal number, or a trader's pseudonym", true, "",
-     "No certificates match."},
+    {"search", "Find certificates by number, seal, trader, country or state", tables::kSearch, "text", "TEXT",
+     "A certificate number or its last digits; a part of a seal number, pseudonym or company name; a country; or a "
+     "state",
+     true, "", "No certificates match."},
     {"history", "List the events of a certificate and their signers", "history", "number", "NUMBER",
      "Certificate number, such as BW-0000001", true, "step", "The ledger has no certificate with this number."},
     {"trade", "Show exports and imports by quarter and trading partner", "flows", "participant", "PARTICIPANT",
@@ -204,6 +205,14 @@ QueryResult without_unused_columns(QueryResult result) {
   return result;
 }
 
+/// Removes the columns of a search result that serve programs. `kimberlite show` prints the importer's report.
+QueryResult without_search_details(QueryResult result) {
+  const auto kept = std::ranges::find(result.columns, "arrived") - result.columns.begin();
+  result.columns.resize(static_cast<std::size_t>(kept));
+  for (auto& row : result.rows) row.resize(result.columns.size());
+  return result;
+}
+
 /// Returns false also if the query fails, because the answer only changes how a result is explained.
 bool values_are_confidential(const Context& context, const TableOptions& options) {
   const auto found = query_tables(context, {.table = "parameters_now"}, options.file);
@@ -215,7 +224,8 @@ bool values_are_confidential(const Context& context, const TableOptions& options
 /// Prints a result as text. On a network with confidential values, it explains the dollars that are missing.
 void print_explained(const Context& context, const TableOptions& options, const std::string& table,
                      const QueryResult& result, std::string_view empty_message) {
-  const QueryResult plain = without_unused_columns(tables::without_anomaly_figures(result));
+  const QueryResult plain = without_unused_columns(table == tables::kSearch ? without_search_details(result)
+                                                                            : tables::without_anomaly_figures(result));
   QueryResult named = plain;
   std::vector<std::string_view> footnotes = tables::name_unknown_dollars(table, named);
   if (table == "anomalies")

@@ -52,7 +52,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"parcels", kDerivedView,
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
-     "origins vouched_by receipt_vouched_by printed_number",
+     "origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
     {"published", kPublic,
@@ -64,7 +65,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"review_terms", kPublic, "kind report_days comment_days"},
     {"root_key_uses", kDerivedView, "participant at action public_key envelope_id"},
     {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks"},
-    {"stock", kDerivedView, "participant source partner origin since left_centicarats origins vouched_by frozen"},
+    {"stock", kDerivedView, "participant source partner origin since left_centicarats origins vouched_by frozen owner"},
     {"summary", kDerivedView,
      "year participant mined_centicarats exports exported_centicarats imports imported_centicarats incomplete coverage",
      "mined_cents exported_cents imported_cents"},
@@ -87,6 +88,13 @@ constexpr TablePolicy kViewPolicies[] = {
      "imported_centicarats produced_centicarats cause log_index exported_status imported_status produced_status",
      "exported_cents imported_cents produced_cents"},
     {"visits", kAssessment, "participant name visited planned round outstanding connected"},
+    {"work_queue", kDerivedView,
+     "participant duty about due partner record event days_late next remarks number state exporter importer "
+     "exporter_trader importer_trader weight_centicarats parcels seals origin basis issuing_body issued expiry_date "
+     "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
+     "printed_number arrived acknowledgement_weight_centicarats "
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed",
+     "value_cents received_value_cents"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
 
     // Anomalies, and one view for each indicator.
@@ -127,12 +135,13 @@ constexpr TablePolicy kViewPolicies[] = {
      "indicator subject period quantity value detail level observed baseline sample_size missing_carats "
      "first_number last_number"},
 
-    // Results that rows.cc computes for one certificate number or search text.
+    // Results that rows.cc and search.cc compute for one certificate number or search text.
     {"check", kPublic, "number genuine state issued changed as_of"},
     {"search", kDerivedView,
      "found_by number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals "
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
-     "received_parcels origins vouched_by receipt_vouched_by printed_number",
+     "received_parcels origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed is_exact",
      "value_cents received_value_cents"},
     {"trace", kDerivedView,
      "way depth number drawn_centicarats state exporter importer origin weight_centicarats received_centicarats "
@@ -243,6 +252,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_waits", kInternalTable, "receiving_body month certificates days"},
     {"odd_waits_counted", kInternalView},
     {"office_today", kOfficeView},
+    {"office_work_queue", kOfficeView},
     {"open_incident_reports", kInternalView},
     {"partial_coverage", kInternalView},
     {"presidency", kInternalView},

@@ -175,9 +175,9 @@ Result<void> apply_row_filter(Database& database, const Reader& reader, const st
   return database.run(statements + "COMMIT");
 }
 
-Result<Rows> open_rows_as(Database& database, const Reader& reader, const Query& query) {
+Result<Rows> open_rows_as(Database& database, const Reader& reader, const Query& query, const NameMatches& names) {
   TRY(may_query(reader, query));
-  return Rows::open(database, query, Visibility(reader.scope));
+  return Rows::open(database, query, Visibility(reader.scope), names);
 }
 
 }  // namespace kimberlite::tables

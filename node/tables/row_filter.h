@@ -25,6 +25,7 @@ Result<void> apply_row_filter(Database& database, const access::Reader& reader,
 
 /// Starts a query on behalf of `reader`. REQUIRES: apply_row_filter() was called for this reader on the connection.
 /// Fails like may_query() and Rows::open().
-Result<Rows> open_rows_as(Database& database, const access::Reader& reader, const Query& query);
+Result<Rows> open_rows_as(Database& database, const access::Reader& reader, const Query& query,
+                          const NameMatches& names = {});
 
 }  // namespace kimberlite::tables

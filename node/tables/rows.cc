@@ -1,6 +1,5 @@
 #include "node/tables/rows.h"
 
-#include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
@@ -50,34 +49,6 @@ Result<Statement> check(Database& database, const std::string& typed) {
   return prepared;
 }
 
-/// Finds certificates by number or id, last digits of the number, seal or trader. Returns the newest first.
-Result<Statement> search(Database& database, const std::string& text) {
-  TRY_ASSIGN(auto prepared,
-             database.prepare(
-                 "WITH numbers(key) AS (SELECT ?1 UNION SELECT ?4"
-                 "  UNION SELECT key || '-' || printf('%0*d', digits, ?2)"
-                 "    FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?2 <> '') "
-                 "SELECT found_by, p.* FROM ("
-                 "  SELECT key, 'number' AS found_by FROM numbers"
-                 "  UNION SELECT c.key, 'number' FROM numbers n CROSS JOIN certificates c ON printed_number = n.key"
-                 "  UNION SELECT key, 'seal' FROM certificates_seals WHERE value = ?3 COLLATE NOCASE"
-                 // A large trader has too many certificates to list, so take the newest 500 exports and 500
-                 // imports.
-                 "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
-                 "exporter = participant"
-                 "    AND exporter_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
-                 "  UNION SELECT * FROM (SELECT c.key, 'trader' FROM traders t CROSS JOIN certificates c ON "
-                 "importer = participant"
-                 "    AND importer_trader = trader WHERE trader = upper(?3) ORDER BY issued DESC LIMIT 500)"
-                 ") found JOIN parcels p ON p.number = found.key ORDER BY issued DESC, p.number DESC"));
-  const TypedNumber typed = parse_typed_id(text);
-  const bool digits =
-      !text.empty() && text.size() <= kNumberDigitsMax && std::ranges::all_of(text, absl::ascii_isdigit);
-  prepared.bind(0, std::string_view(typed.number)).bind(1, std::string_view(digits ? text : ""));
-  prepared.bind(2, std::string_view(text)).bind(3, std::string_view(typed.suggestion));
-  return prepared;
-}
-
 /// Returns a statement with one row for each visible table or view: its name, its kind and its visible columns.
 Result<Statement> all_tables(Database& database, const Visibility& visibility) {
   TRY_ASSIGN(auto tables, database.prepare("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view') "
@@ -119,19 +90,16 @@ std::vector<ColumnAccess> result_access(const Statement& statement, const Query&
   return all;
 }
 
-/// A virtual table: a fixed statement that computes rows from the value of one condition.
+/// A virtual table about one certificate: a fixed statement that computes rows from the condition `number`.
 struct VirtualTable {
   std::string_view name;
-  std::string_view argument;  ///< The name of the query condition that supplies the value, such as "number".
-  std::string_view what;
-  Result<Statement> (*rows)(Database& database, const std::string& value);
+  Result<Statement> (*rows)(Database& database, const std::string& number);
 };
 constexpr VirtualTable kVirtualTables[] = {
-    {kTrace, "number", "a certificate number", trace_rows},
-    {kShares, "number", "a certificate number", share_rows},
-    {kMiningTrace, "number", "a certificate number", mining_rows},
-    {kCheck, "number", "a certificate number", check},
-    {kSearch, "text", "the text to search for", search},
+    {kTrace, trace_rows},
+    {kShares, share_rows},
+    {kMiningTrace, mining_rows},
+    {kCheck, check},
 };
 
 /// Returns true if a total of this column is meaningful. Weights, values and counts add up, but prices per carat do
@@ -146,6 +114,7 @@ struct SqlBuilder {
   const Query& query;
   std::vector<TableColumn> columns;
   bool has_confidential_values{};
+  std::string numbers_found;  ///< The certificates that the condition `text` finds, as a JSON list.
   std::vector<std::variant<std::string, std::int64_t>> values = {};  ///< The values to bind to the parameters.
   std::vector<std::size_t> cursor_columns = {};  ///< The columns that identify a row's position for paging.
 
@@ -259,10 +228,11 @@ Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   return text;
 }
 
-/// Returns true for the condition that limits `today` to the work of one office. It names no column of `today`, because
-/// several offices can share a duty.
+/// Returns true for the condition that limits `today` or `work_queue` to the work of one office. It names none of their
+/// columns, because several offices can share a duty.
 bool selects_office(const Query& query, const Condition& condition) {
-  return query.table == "today" && condition.column == "office" && condition.kind == Condition::Kind::kEquals;
+  return (query.table == "today" || query.table == "work_queue") && condition.column == "office" &&
+         condition.kind == Condition::Kind::kEquals;
 }
 
 /// Fails with BAD_REQUEST if the reader sees no such office. An empty list would wrongly suggest that it has no work.
@@ -279,18 +249,50 @@ Result<void> check_office(Database& database, const Query& query, const std::str
                            code, ", or you may not read the keys of offices. Look up the office in the table keys."));
 }
 
+/// Returns true for the condition that limits `parcels` to a participant's exports and imports.
+bool selects_party(const Query& query, const Condition& condition) {
+  return query.table == "parcels" && condition.column == "party" && condition.kind == Condition::Kind::kEquals;
+}
+
+/// Returns true for the condition that limits `parcels` to the certificates that a search finds.
+bool selects_found(const Query& query, const Condition& condition) {
+  return search_text(query) == &condition.value;
+}
+
+/// Translates one of the query's conditions into SQL with the next free parameter.
+Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& condition) {
+  const std::size_t parameter = builder.values.size() + 1;
+  if (selects_office(builder.query, condition)) return compare({.name = "office", .typed = true}, condition, parameter);
+  if (selects_party(builder.query, condition))
+    return Comparison{absl::StrCat("(exporter = ?", parameter, " OR importer = ?", parameter, ")"), condition.value};
+  if (selects_found(builder.query, condition))
+    return Comparison{absl::StrCat("number IN (SELECT value FROM json_each(?", parameter, "))"), builder.numbers_found};
+  TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, condition.column));
+  return compare(*column, condition, parameter);
+}
+
+/// Fails with BAD_REQUEST if the query has no rows because a condition has an impossible value.
+Result<void> check_empty_result(Database& database, const Query& query, const std::vector<TableColumn>& columns) {
+  for (const Condition& condition : query.conditions) {
+    if (selects_found(query, condition)) continue;
+    if (selects_office(query, condition)) {
+      TRY(check_office(database, query, condition.value));
+      continue;
+    }
+    const std::string name = selects_party(query, condition) ? "exporter" : condition.column;
+    TRY(explain_empty_result(database, query.table, **column_named(columns, query.table, name), condition));
+  }
+  return {};
+}
+
 Result<std::string> statement_of(SqlBuilder& builder) {
   const auto is_office = [&](const Condition& condition) { return selects_office(builder.query, condition); };
-  const TableColumn office{.name = "office", .typed = true};
   // The table and column names are safe to embed in SQL, because they are checked against the schema.
-  std::string from = std::ranges::any_of(builder.query.conditions, is_office) ? std::string(" FROM office_today")
-                                                                              : " FROM \"" + builder.query.table + "\"";
+  const char* prefix = std::ranges::any_of(builder.query.conditions, is_office) ? "office_" : "";
+  std::string from = absl::StrCat(" FROM \"", prefix, builder.query.table, "\"");
   std::string_view separator = " WHERE ";
   for (const Condition& condition : builder.query.conditions) {
-    TRY_ASSIGN(const auto column, is_office(condition)
-                                      ? Result<const TableColumn*>(&office)
-                                      : column_named(builder.columns, builder.query.table, condition.column));
-    TRY_ASSIGN(auto comparison, compare(*column, condition, builder.values.size() + 1));
+    TRY_ASSIGN(auto comparison, comparison_of(builder, condition));
     builder.values.emplace_back(std::move(comparison.value));
     from.append(separator).append(comparison.sql);
     separator = " AND ";
@@ -317,14 +319,14 @@ Result<std::string> statement_of(SqlBuilder& builder) {
 
 }  // namespace
 
-Result<Rows> Rows::open(Database& database, Query query, const Visibility& visibility) {
+Result<Rows> Rows::open(Database& database, Query query, const Visibility& visibility, const NameMatches& names) {
   database.cancel_after(kQueryTimeout);
   // Stepping this statement starts a read transaction, so all later reads see the same snapshot.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
   if (!made) return fail(Reason::STORE_IO, "tables", "the tables are still being built. Try again in a minute.");
   const auto* list = std::ranges::find(kVirtualTables, query.table, &VirtualTable::name);
-  const bool is_virtual = list != std::end(kVirtualTables);
+  const bool is_virtual = list != std::end(kVirtualTables) || query.table == kSearch;
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> cursor_columns = {}) -> Result<Rows> {
     TRY(statement);
     Rows all(database, std::move(query), std::move(as_of), *std::move(statement), std::move(cursor_columns));
@@ -340,19 +342,21 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   };
   if ((is_virtual || query.table.empty()) && query.limit != kAllRows) query.limit = kRowsMax;
   if (query.table.empty()) return rows(all_tables(database, visibility));
+  if (query.table == kSearch) return rows(search_rows(database, query, names));
   if (is_virtual) {
-    if (query.conditions.size() != 1 || query.conditions[0].column != list->argument || !query.order.empty())
-      return fail(Reason::BAD_REQUEST, std::string(list->argument),
+    if (query.conditions.size() != 1 || query.conditions[0].column != "number" || !query.order.empty())
+      return fail(Reason::BAD_REQUEST, "number",
                   "the table " + query.table +
                       " requires exactly one condition and cannot be sorted. Remove any sorting and any other "
-                      "conditions. Set " +
-                      std::string(list->argument) + " to " + std::string(list->what) + ".");
+                      "conditions. Set number to a certificate number.");
     const std::string value = query.conditions[0].value;
     return rows(list->rows(database, value));
   }
   TRY_ASSIGN(auto columns, columns_of(database, query.table, visibility));
   TRY_ASSIGN(const bool is_confidential, query.sums ? has_confidential_values(database) : false);
-  SqlBuilder builder{query, columns, is_confidential};
+  const std::string* sought = search_text(query);
+  TRY_ASSIGN(auto found, sought == nullptr ? std::string() : numbers_found(database, *sought, names));
+  SqlBuilder builder{query, columns, is_confidential, std::move(found)};
   TRY_ASSIGN(const auto text, statement_of(builder));
   auto statement = database.prepare(text + " LIMIT ? OFFSET ?");
   TRY(statement);
@@ -367,11 +371,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   statement->bind(next + 1, static_cast<std::int64_t>(query.offset));
   auto all = rows(std::move(statement), std::move(builder.cursor_columns));
   if (!all || all->has_pending_row_ || all->query_.offset > 0 || !all->query_.after.empty()) return all;
-  for (const Condition& condition : all->query_.conditions)
-    TRY(selects_office(all->query_, condition)
-            ? check_office(database, all->query_, condition.value)
-            : explain_empty_result(database, all->query_.table,
-                                   **column_named(columns, all->query_.table, condition.column), condition));
+  TRY(check_empty_result(database, all->query_, columns));
   return all;
 }
 

@@ -8,6 +8,7 @@
 
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
+#include "node/tables/search.h"
 #include "node/tables/sqlite.h"
 #include "node/tables/table_policy.h"
 #include "proto/base/error.h"
@@ -19,11 +20,12 @@ class Rows {
  public:
   /// Starts a query. A query without a table lists all tables and views with their columns. `database` must outlive the
   /// cursor. The query can use only the tables and columns in `visibility`. The default checks no access, so a node
-  /// must serve its clients through open_rows_as(). Fails with:
+  /// must serve its clients through open_rows_as(). Only a search uses `names`. Fails with:
   /// - NOT_FOUND if the table does not exist.
   /// - BAD_REQUEST if a column does not exist or cannot hold a condition's value.
   /// - OVERLOADED if the query takes too long.
-  static Result<Rows> open(Database& database, Query query, const Visibility& visibility = Visibility::of_file_owner());
+  static Result<Rows> open(Database& database, Query query, const Visibility& visibility = Visibility::of_file_owner(),
+                           const NameMatches& names = {});
   /// Returns up to `count` further rows. Fails with OVERLOADED, STORE_IO or STORE_CORRUPT.
   Result<QueryResult> next(std::size_t count);
   /// Returns the page that the query requests, with the query for the next page. REQUIRES: the query has a limit.

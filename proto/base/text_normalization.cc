@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "proto/base/utf8.h"
 
@@ -59,6 +60,21 @@ void each_code_point(std::string_view text, Take take) {
   }
 }
 
+/// Returns the value of a decimal digit of any script. Unicode encodes digits in runs from zero to nine.
+char ascii_digit(utf8proc_int32_t digit) {
+  utf8proc_int32_t first = digit;
+  while (utf8proc_category(first - 1) == UTF8PROC_CATEGORY_ND) --first;
+  return static_cast<char>('0' + (digit - first) % 10);
+}
+
+/// The lower-case letters that have no decomposition, each with what people type in its place.
+constexpr std::pair<char32_t, std::string_view> kPlainLetters[] = {
+    {U'æ', "ae"},      {U'œ', "oe"}, {U'ø', "o"}, {U'ł', "l"},
+    {U'đ', "d"},       {U'ı', "i"},  {0x640, ""},  // the Arabic tatweel, which only stretches a word
+    {0x629, "\u0647"},                             // teh marbuta and heh
+    {0x649, "\u064a"},                             // alef maksura and yeh
+};
+
 }  // namespace
 
 std::string normalize_characters(std::string_view text) {
@@ -94,6 +110,28 @@ std::string name_key(std::string_view name) {
     std::array<utf8proc_uint8_t, 4> small{};
     const utf8proc_ssize_t size = utf8proc_encode_char(utf8proc_tolower(code_point), small.data());
     key.append(reinterpret_cast<const char*>(small.data()), static_cast<std::size_t>(size));
+  });
+  return key;
+}
+
+std::string search_key(std::string_view text) {
+  std::string key;
+  // A search computes the key of every seal, so ASCII takes a fast path.
+  if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; })) {
+    for (const char c : text) {
+      if (c >= 'A' && c <= 'Z') key += static_cast<char>(c - 'A' + 'a');
+      if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) key += c;
+    }
+    return key;
+  }
+  const std::string folded = name_key(normalized(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD).value_or(""));
+  each_code_point(folded, [&](char32_t value, std::string_view bytes) {
+    const auto code_point = static_cast<utf8proc_int32_t>(value);
+    const auto* plain = std::ranges::find(kPlainLetters, value, &std::pair<char32_t, std::string_view>::first);
+    if (utf8proc_category(code_point) == UTF8PROC_CATEGORY_ND)
+      key += ascii_digit(code_point);
+    else
+      key += plain == std::end(kPlainLetters) ? bytes : plain->second;
   });
   return key;
 }

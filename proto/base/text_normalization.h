@@ -14,5 +14,9 @@ std::string normalize_characters(std::string_view text);
 std::string to_upper_ascii(std::string_view text);
 /// Returns a key for comparing names: only the letters and digits, in lower case and without accents.
 std::string name_key(std::string_view name);
+/// Returns a key for searching, which ignores more differences than name_key(): it applies full case folding, converts
+/// the digits of every script to ASCII, and replaces letters such as "ø" that people often type without their stroke.
+/// Returns an empty string if the text is not UTF-8.
+std::string search_key(std::string_view text);
 
 }  // namespace kimberlite

@@ -163,3 +163,11 @@ WHERE CASE
   ELSE coalesce((SELECT max(h.holder = o.office) FROM certificates_history h
                  JOIN offices other ON other.party = o.party AND other.party = h."by" AND other.office = h.holder
                  WHERE h.key = c.key AND iif(partner = c.importer, other.exporting, other.importing)), 1) END;
+
+-- The rows of `today`, with the details of the certificate if the duty is about one.
+CREATE VIEW work_queue AS
+SELECT t.*, p.* FROM today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;
+
+-- The same for `office_today`. A query of `work_queue` with the condition `office` reads this view.
+CREATE VIEW office_work_queue AS
+SELECT t.*, p.* FROM office_today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;

@@ -126,6 +126,22 @@ TEST_F(TodayTest, DividesCertificatesAmongOffices) {
   EXPECT_EQ(offices("EC-0000001"), Lines{"EC-AUTHORITY to ship"});
 }
 
+TEST_F(TodayTest, WorkQueueAddsTheCertificateToEachDuty) {
+  const auto served = [&](const std::string& conditions, const std::string& column) {
+    return played_.served_column({.scope = access::AccessScope::kEverything}, "work_queue?" + conditions, column);
+  };
+  accept(world_, office_key("BW"), production(world_, kNumber, "EC"), ship(kNumber));
+  accept(world_, office_key("EC", "EC-IMPORT"), arrive(kNumber));
+  accept(world_, trader("EC"), with(acknowledge(kNumber, 80'00), {{"seals_intact", false}}));
+  EXPECT_EQ(served("office=EC-IMPORT&duty=discrepancy", "acknowledgement_weight_centicarats"), Lines{"8000"});
+  EXPECT_EQ(served("office=EC-IMPORT&duty=discrepancy", "acknowledgement_seals_intact"), Lines{"0"});
+  EXPECT_EQ(served("office=EC-IMPORT&duty=discrepancy", "weight_centicarats"), Lines{std::to_string(kWeight)});
+  EXPECT_EQ(served("office=EC-AUTHORITY&duty=discrepancy", "about"), Lines{});
+  played_.advance_days(100);
+  EXPECT_EQ(served("participant=BW&duty=report+of+trade", "state"), Lines{""});
+  EXPECT_EQ(played_.rows("SELECT count(*) FROM work_queue"), played_.rows("SELECT count(*) FROM today"));
+}
+
 TEST(Today, GivesTheImportersFiguresUnderEveryRulesVersion) {
   for (std::uint32_t rules = kFirstRulesVersion; rules <= kNewestRulesVersion; ++rules) {
     LedgerWithTables played(small_genesis(rules));

@@ -61,5 +61,11 @@ TEST_F(ParcelsTest, StockIsReceivedMinusDrawnWeight) {
   EXPECT_FALSE(column("stock?limit=1000", "left_centicarats").contains("0"));
 }
 
+TEST_F(ParcelsTest, StockNamesTheImportingTraderAsOwner) {
+  const std::string source = *column("stock?participant=IN&partner=BW&limit=1", "source").begin();
+  EXPECT_EQ(column("stock?source=" + source, "owner"), column("parcels?number=" + source, "importer_trader"));
+  EXPECT_EQ(column("stock?vouched_by=opening_stock", "owner"), std::set<std::string>{""});
+}
+
 }  // namespace
 }  // namespace kimberlite::tables
