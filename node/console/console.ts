@@ -2,22 +2,31 @@
 // public page has a smaller entry point, public.ts.
 import {Ledger, openLedger, Refusal} from './api/ledger';
 import {showSignInForm} from './enrolment/sign_in_form';
+import {showApplication} from './pages/application';
+import {showApply} from './pages/apply';
 import {showCertificate} from './pages/certificate';
+import {showCertificateList} from './pages/certificates';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
 import {showLayoutEditor} from './pages/form';
 import {showImport} from './pages/import';
+import {showIndicators} from './pages/indicators';
+import {showMeasures} from './pages/measures';
 import {showParcels} from './pages/my';
 import {showNew} from './pages/new';
 import {showNode} from './pages/node';
 import {showPaper} from './pages/paper';
 import {showParticipant} from './pages/participant';
+import {showParticipants} from './pages/participants';
+import {showReceipt} from './pages/receipt';
 import {showRecord} from './pages/record';
+import {showReports} from './pages/reports';
 import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
 import {showSignIn} from './pages/signin';
+import {showStock} from './pages/stock';
 import {showTable} from './pages/table';
-import {dutyCounts, showToday} from './pages/today';
+import {showToday} from './pages/today';
 import {showFront} from './parts/front_page';
 import {addHeader, beginPage} from './parts/header';
 import {followLog, pause} from './parts/log_stream';
@@ -25,6 +34,8 @@ import {navigationOf, showPendingCount} from './parts/navigation';
 import {cleanUpSavedInput} from './parts/saved_input';
 import {searchBox} from './parts/search';
 import {openAccount} from './parts/sign_in';
+import {pollForTrader, traderTaskCount} from './trader/shipments';
+import {pendingCount} from './queue/work';
 import {append, h, replace} from './ui/dom';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
 import {clearNotice} from './ui/step';
@@ -38,21 +49,30 @@ type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void
 /// navigation that leads to the page.
 const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
-  today: {show: showToday, title: 'nav_today', live: true, needsKey: true},
-  new: {show: showNew, title: 'nav_new', needsKey: true},
-  import: {show: showImport, title: 'import_title', needsKey: true},
+  today: {show: showToday, title: 'nav_queue', live: true, needsKey: true},
+  new: {show: showNew, title: 'new_title', under: 'certificates', needsKey: true},
+  stock: {show: showStock, title: 'nav_stock', needsKey: true},
+  apply: {show: showApply, title: 'apply_title', under: 'my', needsKey: true},
+  application: {show: showApplication, needsKey: true},
+  import: {show: showImport, title: 'register_title', under: 'today', needsKey: true},
   my: {show: showParcels, title: 'nav_my', live: true, needsKey: true},
-  events: {show: showEvents, title: 'nav_events', needsKey: true},
+  events: {show: showEvents, title: 'sign_in', needsKey: true},
   scheme: {show: showScheme, title: 'nav_scheme', live: true},
+  reports: {show: showReports, title: 'nav_reports'},
+  measures: {show: showMeasures, title: 'nav_measures'},
+  participants: {show: showParticipants, title: 'nav_participants'},
+  indicators: {show: showIndicators, title: 'nav_indicators'},
   figures: {show: showFigures, title: 'nav_figures'},
   node: {show: showNode, title: 'nav_node'},
   certificate: {show: showCertificate, under: 'certificates', live: true},
-  participant: {show: showParticipant},
+  participant: {show: showParticipant, under: 'participants'},
   paper: {show: showPaper},
+  receipt: {show: showReceipt, title: 'receipt_verify', under: ''},
   several: {show: showSeveral, needsKey: true},
   form: {show: showLayoutEditor, title: 'form_title', needsKey: true},
   signin: {show: showSignIn, title: 'sign_in'},
   record: {show: showRecord},
+  certificates: {show: showCertificateList, title: 'nav_certificates'},
   table: {show: showTable},
 };
 
@@ -67,8 +87,8 @@ function pageOf(path: string): {here: string, subject: string} {
 
 async function showDuties(ledger: Ledger): Promise<void> {
   if (!ledger.key) return;
-  const {sums} = await dutyCounts(ledger);
-  showPendingCount(sums.reduce((all, row) => all + Number(row['rows']), 0));
+  if (ledger.key.kind === 'trader') return showPendingCount(await traderTaskCount(ledger));
+  showPendingCount(await pendingCount(ledger));
 }
 
 async function start(): Promise<void> {
@@ -89,14 +109,16 @@ async function start(): Promise<void> {
     if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {
       await chosen?.show(ledger, page, subject);
-      if (ledger.key?.kind !== 'trader') void showDuties(ledger).catch(() => undefined);
+      void showDuties(ledger).catch(() => undefined);
     };
-    await draw();
-    if (!chosen?.live) return;
-    // Skip the redraw while a step, form, menu or spreadsheet is open, so that the user's input is not lost.
+    // Skip the redraw while a step, form or menu is open, so that the user's input is not lost.
     const again = async () =>
-        page.querySelector('.step,form:not([role=search]),.menu[open],.drop .work:not(:empty)') ? undefined : draw();
-    // Traders and anonymous users of a members-only network never expect to read the log, so they get no notice.
+        page.querySelector('.step,form:not([role=search]),.menu[open]') ? undefined : draw();
+    const isTrader = key?.kind === 'trader';
+    if (isTrader) void pollForTrader(ledger, signal, chosen?.live ? again : () => showDuties(ledger));
+    await draw();
+    if (!chosen?.live || isTrader) return;
+    // Anonymous users of a members-only network never expect to read the log, so they get no notice.
     const ended = (wasFollowing: boolean) => {
       if (wasFollowing)
         page.prepend(h('p', {class: 'warning', role: 'status'}, translate('news_ended')));

@@ -21,7 +21,7 @@ const search = () => browser.run('return location.search');
 const ways = () =>
     browser.run('return [...document.querySelectorAll(".map g title")].map((title) => title.textContent)');
 const tables = () => browser.run(
-    'return [...document.querySelectorAll("main .buttons a[href^=\'/table/flows\']")].map((link) => link.search)');
+    'return [...document.querySelectorAll("main footer a[href^=\'/table/flows\']")].map((link) => link.search)');
 
 before(async () => {
   // The gap between these two numbers triggers the anomaly for unused numbers.
@@ -82,11 +82,23 @@ test('the CSV download has the selected rows, in carats', async () => {
 
 test('anomalies are shown as sentences, with units and a link', async () => {
   await browser.go(`${page}?participant=IN`);
+  await browser.press('Anomalies');
   await browser.see('Unused certificate numbers: 899,998 (\u2066IN-8000002\u2069 – \u2066IN-8899999\u2069).');
-  const [line] = await browser.run(`return [...document.querySelectorAll('.odd li')]
-    .filter((line) => line.textContent.includes('899,998')).map((line) => [line.querySelector('.badge').textContent,
+  const [line] = await browser.run(`return [...document.querySelectorAll('.anomalies li')]
+    .filter((line) => line.textContent.includes('899,998')).map((line) => [line.querySelector('.tag').textContent,
                                                                          line.querySelector('a').pathname])`);
-  assert.deepEqual(line, ['investigate', '/participant/IN']);
+  assert.deepEqual(line, ['Investigate', '/participant/IN']);
+  assert.equal(await search(), '?participant=IN');
+});
+
+test('on a phone, the map names its countries in letters of normal size', async () => {
+  await browser.setWidth(360);
+  await browser.go(`${page}?participant=IN`);
+  await browser.find('.map text');
+  const labels = await browser.run(`return [...document.querySelectorAll('.map text')]
+    .map((label) => [label.textContent, label.getBoundingClientRect().height])`);
+  assert.ok(labels.some(([name]) => name === 'India') && labels.every(([, height]) => height >= 12), labels.join());
+  assert.equal(await browser.run('return document.documentElement.scrollWidth'), 360);
 });
 
 test('a new network reports no anomalies for earlier periods', async () => {

@@ -31,18 +31,15 @@ async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
 }
 async function sign() {
-  await browser.see('Review before signing');
-  await browser.press('Sign');
-  await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
+  await browser.click('.review button.primary');
+  await browser.see('Signed and recorded');
 }
 
 test('a participant proposes a measure to the meeting', async () => {
   await signIn('BW');
-  await browser.press('Reports and decisions');
-  await browser.see('Propose a motion');
-  await browser.run(`
-    const list = [...document.querySelectorAll('section')].find((one) => /^Propose a motion/.test(one.innerText));
-    [...list.querySelectorAll('li')].find((one) => /measure.impose/.test(one.innerText)).querySelector('button').click();`);
+  await browser.press('Decisions');
+  await browser.press('Propose a motion');
+  await browser.click('[data-proposal="measure.impose"]');
   await browser.find('[name=target]');
   await fill({id: 'M-AE', target: 'AE', imposed_by: 'PLENARY', approvers: 'WDC'});
   await browser.choose('kind', 'monitored_export');
@@ -53,7 +50,7 @@ test('a participant proposes a measure to the meeting', async () => {
   await browser.press('Continue');
   await browser.see('M-AE');
   await sign();
-  await browser.see('Signed and recorded');
+  await browser.see('Monitored exports: United Arab Emirates');
 });
 
 test('other participants see the motion’s support and its event', async () => {
@@ -62,9 +59,9 @@ test('other participants see the motion’s support and its event', async () => 
   await browser.see('0 of 2 required supporters');
   await browser.see('PLENARY-2006');
   await browser.press('MO-2006-01');
-  await browser.see('What the motion allows');
+  await browser.see('What the motion authorises');
   await browser.see('WDC');
-  await browser.press('Support a motion');
+  await browser.press('Support the motion');
   await browser.press('Continue');
   await sign();
   office.kimberlite('motion', 'support', 'MO-2006-01', '--as', 'BW');
@@ -74,12 +71,29 @@ test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
   await browser.go(`http://${node}/record/motion/MO-2006-01`);
-  await browser.see('It can be carried out until Feb 4, 2007 08:30 UTC');
-  await browser.press('Impose an embargo, a suspension or another measure');
+  await browser.see('It can be carried out until 4 Feb 2007 08:30 UTC');
+  await browser.press('Impose a measure');
   await sign();
   const measure = JSON.parse(office.kimberlite('--json', 'show', 'measure/M-AE'));
   assert.deepEqual((measure.record ?? measure).approvers, ['WDC']);
   await browser.go(`http://${node}/scheme`);
-  await browser.see('Meetings');
-  assert.doesNotMatch(await browser.text(), /MO-2006-01/);
+  await browser.see('Adopted decisions');
+  const textOf = (list) => browser.run('return document.getElementById(arguments[0]).innerText', list);
+  assert.doesNotMatch(await textOf('matters'), /MO-2006-01/);
+  assert.match(await textOf('decisions'), /MO-2006-01/);
+});
+
+test('a report that is due opens its form, and then appears as submitted', async () => {
+  office.kimberlite('clock', 'advance', '2007-01-10T08:00:00Z');
+  await browser.until('it is due', async () => (await office.rowsAt(node, 'report_duties?about=2006Q4')).length > 0);
+  await browser.go(`http://${node}/reports`);
+  await browser.click('#reports_due button[title^="Report trade statistics"]');
+  for (const flow of ['exports', 'imports'])
+    await fill({[`${flow}.certificates`]: '2', [`${flow}.weight_centicarats`]: '10', [`${flow}.value_cents`]: '900'});
+  assert.equal(await browser.run('return document.querySelector("[name=period]").value'), '2006Q4');
+  await browser.press('Continue');
+  await browser.see('900.00');
+  await sign();
+  await browser.see('10.00 ct');
+  assert.doesNotMatch(await browser.text(), /^Trade statistics/m);
 });

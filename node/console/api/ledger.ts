@@ -58,6 +58,7 @@ export interface Status {
   checkpoint_signatures: number;
   peers: {participant: string, address: string, connected?: boolean}[];
   away: string[];
+  validators?: {participant: string, software?: string}[];
   public_address: string;  ///< the public URL of this node's web console; empty if none is configured
   confidential_values?: boolean;
 }

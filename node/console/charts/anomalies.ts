@@ -3,12 +3,18 @@ import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../parts/certificate_link';
 import {Child, h, link, replace} from '../ui/dom';
+import {tag, Tone} from '../ui/status';
 import {count, periodName, translate, translateMessage, translateName} from '../words/words';
 
 const levels = ['urgent', 'ask', 'watch'];
-const linesShown = 12;
+const levelTones: Record<string, Tone> = {
+  urgent: 'blocked',
+  ask: 'attention',
+  watch: 'waiting'
+};
+const linesShown = 30;
 /// The maximum number of anomalies listed for one indicator (type of anomaly), to leave space for the other indicators.
-const linesPerIndicatorMax = 3;
+const linesPerIndicatorMax = 5;
 const rowsPerQueryMax = 1_000;
 
 interface Anomaly {
@@ -117,10 +123,11 @@ function leftOut({detail}: Row): string {
 
 function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLElement {
   const level = String(row['level']);
-  return h(
-      'li', {}, h('span', {class: `badge ${level}`}, translateMessage('odd', level, level)), ' ',
-      h('strong', {}, subjectLink(row, nameOf)), row['period'] ? ` · ${periodName(String(row['period']))}` : '',
-      h('br'), sentence(row, indicator), leftOut(row));
+  const heading =
+      h('div', {class: 'row'}, h('strong', {}, subjectLink(row, nameOf)),
+        h('span', {class: 'soft'}, periodName(String(row['period'] ?? ''))),
+        h('span', {class: 'end'}, tag(levelTones[level] ?? 'waiting', translateMessage('odd', level, level))));
+  return h('li', {}, heading, h('p', {}, sentence(row, indicator), leftOut(row)));
 }
 
 /// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
@@ -162,8 +169,8 @@ export async function showAnomalies(
     ledger: Ledger, place: HTMLElement, choice: Query, nameOf: (code: string) => string): Promise<void> {
   const found: Anomaly[] = [];
   const partly: string[] = [];
-  const list = h('ul', {class: 'odd'});
-  const status = h('p', {class: 'soft', role: 'status'}, translate('loading'));
+  const list = h('ul', {class: 'list anomalies'});
+  const status = h('p', {class: 'pad soft', role: 'status'}, translate('loading'));
   replace(place, list, status);
   for (const indicator of await ledger.query('indicators')) {
     if (indicator['not_here']) continue;
@@ -176,7 +183,7 @@ export async function showAnomalies(
   const left = found.length - list.children.length;
   replace(
       status,
-      found.length === 0 ? translate('nothing') :
+      found.length === 0 ? translate('no_anomalies') :
           left > 0       ? translate('odd_more', {count: count(left)}) :
                            '',
       partly.length > 0 ? ` ${translate('odd_partly', {names: partly.join(', ')})}` : '');

@@ -1,6 +1,6 @@
 // Bar charts. Each chart is an HTML table that shows the number next to its bar.
 import {Child, h, svg} from '../ui/dom';
-import {count} from '../words/words';
+import {capitalized, count} from '../words/words';
 
 /// A bar's label and value.
 export type Figure = [Child, number];
@@ -10,8 +10,10 @@ export type Figure = [Child, number];
 export function bars(of: string, unit: string, figures: Figure[]): HTMLElement {
   const highest = Math.max(1, ...figures.map(([, value]) => value));
   return h(
-      'table', {class: 'wide bars'},
-      h('thead', {}, h('tr', {}, h('th', {scope: 'col'}, of), h('th', {scope: 'col', colspan: 2, class: 'n'}, unit))),
+      'table', {class: 'bars'},
+      h('thead', {},
+        h('tr', {}, h('th', {scope: 'col'}, capitalized(of)), h('td'),
+          h('th', {scope: 'col', class: 'n'}, capitalized(unit)))),
       h('tbody', {},
         figures.map(
             ([name, value]) =>

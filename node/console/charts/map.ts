@@ -71,7 +71,7 @@ const places: Record<string, [number, number]> = {
 };
 /// Limits on the number of flow lines, in total and relative to the map's width, to keep them from overlapping.
 const linesMax = 40;
-const pixelsPerLine = 24;
+const pixelsPerLine = 36;
 export function mapLines(width: number): number {
   return Math.min(linesMax, Math.round(width / pixelsPerLine));
 }
@@ -84,10 +84,13 @@ export interface Flow {
   carats: number;
 }
 
-/// The map's bounds, in degrees.
-const west = -170;
-const north = 78;
-const south = -56;
+/// The map shows the countries of its flows with this margin, in degrees of longitude.
+const marginDegrees = 16;
+/// The map never shows less than this many degrees of longitude, because its outlines are coarse.
+const spanDegreesMin = 110;
+/// The largest height of the map in pixels, and the smallest as a fraction of its width.
+const heightMax = 520;
+const heightShareMin = 0.35;
 /// How much the map stretches latitude relative to longitude. This value gives true proportions at 40° latitude.
 const stretch = 1.3;
 /// The coordinate system of land.ts: its origin in degrees, and its steps per degree.
@@ -97,25 +100,39 @@ const landSteps = 4;
 
 type Point = [number, number];
 
-/// Projects coordinates onto a map `width` pixels wide. The map is drawn unscaled, so that its labels have normal size.
+function extent(values: number[]): {middle: number, span: number} {
+  const [least, most] = values.length > 0 ? [Math.min(...values), Math.max(...values)] : [0, 0];
+  return {middle: (least + most) / 2, span: most - least};
+}
+
+/// Projects coordinates onto a map `width` pixels wide, which is zoomed in on the countries `codes`. The map is drawn
+/// unscaled, so that its labels have normal size.
 class Projection {
   private readonly perDegree: number;
+  private readonly west: number;
+  private readonly north: number;
   readonly height: number;
 
-  constructor(readonly width: number) {
-    this.perDegree = width / 360;
-    this.height = Math.round((north - south) * this.perDegree * stretch);
+  constructor(readonly width: number, codes: string[]) {
+    const known = codes.map((code) => places[code]).filter((place) => place !== undefined) as Point[];
+    const [latitude, longitude] = [extent(known.map(([one]) => one)), extent(known.map(([, one]) => one))];
+    const across = Math.max(spanDegreesMin, longitude.span + 2 * marginDegrees);
+    const down = latitude.span * stretch + 2 * marginDegrees;
+    this.perDegree = Math.min(width / across, heightMax / down);
+    this.height = Math.round(Math.max(down * this.perDegree, width * heightShareMin));
+    this.west = longitude.middle - width / this.perDegree / 2;
+    this.north = latitude.middle + this.height / this.perDegree / stretch / 2;
   }
 
   /// Returns a country's position in pixels, or undefined if its code is not in the table.
   point(code: string): Point|undefined {
     const place = places[code];
-    return place && [(place[1] - west) * this.perDegree, (north - place[0]) * this.perDegree * stretch];
+    return place && [(place[1] - this.west) * this.perDegree, (this.north - place[0]) * this.perDegree * stretch];
   }
 
   land(): SVGElement {
     const step = this.perDegree / landSteps;
-    const [left, top] = [(landWest - west) * landSteps, (north - landNorth) * landSteps];
+    const [left, top] = [(landWest - this.west) * landSteps, (this.north - landNorth) * landSteps];
     return svg(
         'path', {class: 'land', d: land, transform: `scale(${step} ${step * stretch}) translate(${left} ${top})`});
   }
@@ -137,7 +154,7 @@ function arc([x1, y1]: Point, [x2, y2]: Point, width: number, title: string): SV
       }));
 }
 
-const textSize = 12;
+const textSize = 13;
 const pointSize = 3.5;
 
 interface Box {
@@ -173,7 +190,7 @@ function labels(named: {at: Point, texts: string[]}[], map: Projection): SVGElem
 
 /// Draws the map. `flows` must be sorted largest first and limited to mapLines(width). `width` is in pixels.
 export function flowMap(title: string, flows: Flow[], nameOf: (code: string) => string, width: number): HTMLElement {
-  const map = new Projection(width);
+  const map = new Projection(width, flows.flatMap(({from, to}) => [from, to]));
   const most = Math.max(1, ...flows.map(({carats}) => carats));
   const seen = new Map<string, Point>();
   const arcs = flows.map(({from, to, carats}) => {

@@ -9,7 +9,10 @@ import {Status, statusBadge, statusLegend} from '../parts/table_cells';
 import {isUnset, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, hundredths} from '../proof/wire';
 import {append, Child, h, replace} from '../ui/dom';
-import {actionLabel, amount, periodName, translate, translateName} from '../words/words';
+import {card, padded, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {dataTable} from '../ui/table';
+import {actionLabel, capitalized, dollars, periodName, translate} from '../words/words';
 
 interface Flow {
   flow: 'export'|'import';
@@ -27,16 +30,18 @@ interface TradeDraft {
 const flowFields = ['exports', 'imports'];
 
 function flowTable(flows: Flow[]): HTMLElement {
-  const row = ({flow, status, from_period: first, period, usd, reason}: Flow) =>
-      h('tr', {}, h('th', {scope: 'row'}, translateName(`${flow}s`)),
-        h('td', {}, [...new Set([first, period])].flatMap((one) => one ? periodName(one) : []).join(' … ')),
-        h('td', {class: 'n'}, usd && status !== 'held_back' ? amount(Number(hundredths(usd))) : '–'),
-        h('td', {}, statusBadge(status), reason ? h('div', {class: 'soft'}, h('bdi', {}, reason)) : null));
-  return h(
-      'table', {class: 'wide'},
-      h('tr', {}, h('td'), h('th', {scope: 'col'}, translateName('period')),
-        h('th', {scope: 'col', class: 'n'}, translate('usd')), h('th', {scope: 'col'}, translate('trade_status'))),
-      flows.map(row));
+  const periods = ({from_period: first, period}:
+                       Flow) => [...new Set([first, period])].flatMap((one) => one ? periodName(one) : []).join(' … ');
+  const value = ({usd, status}: Flow) => usd && status !== 'held_back' ? dollars(String(hundredths(usd))) : '–';
+  const state = ({status, reason}: Flow) => [statusBadge(status), reason ? h('small', {}, h('bdi', {}, reason)) : null];
+  return dataTable(
+      [
+        {label: capitalized(translate('name_flow')), cell: ({flow}) => translate(`record_${flow}ed_carats`)},
+        {label: translate('record_period'), cell: periods},
+        {label: translate('record_usd'), cell: value, isNumber: true},
+        {label: capitalized(translate('trade_status')), cell: state},
+      ],
+      flows);
 }
 
 /// Returns the report without the zeros that stand for dollars that it does not state.
@@ -55,10 +60,11 @@ function overrule(disclose: () => Promise<void>): HTMLElement {
   const click = () => void disclose().catch((error: Error) => replace(problem, error.message));
   const button = h('button', {type: 'button', disabled: true, click}, translate('trade_disclose'));
   const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
+  const agreement = h('label', {class: 'choice'}, box, translate('trade_disclose_agree'));
   return h(
-      'details', {class: 'noprint'}, h('summary', {}, translate('trade_overrule')),
-      h('p', {class: 'warning'}, translate('trade_disclose_warning')),
-      h('p', {}, h('label', {}, box, ' ', translate('trade_disclose_agree'))), h('p', {}, button), problem);
+      'details', {class: 'noprint disclose'}, h('summary', {}, translate('trade_overrule')),
+      h('div', {class: 'stack'}, alertBox('attention', translate('trade_disclose_warning')), agreement, button,
+        problem));
 }
 
 async function fetchDraft(ledger: Ledger, period: string, discloses: boolean): Promise<TradeDraft> {
@@ -75,8 +81,8 @@ async function fetchDraft(ledger: Ledger, period: string, discloses: boolean): P
 export async function startTradeReport(
     ledger: Ledger, place: HTMLElement, kind: EventKind, values: Fields, done: () => void): Promise<void> {
   const schema = await ledger.schema();
-  const action = actionLabel(kind.name, kind.help);
-  const title = h('h2', {}, action);
+  const action = actionLabel(kind.name);
+  const title = pageHead(action);
   const preview = async({period, cause}: Fields, discloses: boolean): Promise<void> => {
     const draft = await fetchDraft(ledger, String(period), discloses);
     const events =
@@ -84,10 +90,12 @@ export async function startTradeReport(
     const known = await localizedNames(ledger);
     const report = events.find(({action}) => action === kind.name);
     const isHeldBack = draft.flows.some(({status}) => status === 'held_back');
+    const explanations = padded(
+        statusLegend(draft.flows.map(({status}) => status)),
+        isHeldBack && !discloses ? overrule(() => preview(form.read(), true)) : null);
     const content: Child = [
-      flowTable(draft.flows), statusLegend(draft.flows.map(({status}) => status)),
-      isHeldBack && !discloses ? overrule(() => preview(form.read(), true)) : null,
-      report && eventTable(schema, kind, withoutZeros(report), known)
+      card(translate('trade_totals'), [flowTable(draft.flows), explanations]),
+      report && card(action, eventTable(schema, kind, withoutZeros(report), known))
     ];
     const warnings = discloses ? [translate('trade_disclose_warning')] : [];
     await reviewExactEvents(
@@ -98,8 +106,8 @@ export async function startTradeReport(
   const form = eventForm(ledger, schema, kind, presets, (filled) => preview(filled.read(), false));
   const byHand = () => void startEvent(
       ledger, place, kind.name, {values: {...values, ...form.typed()}, info: translate('trade_typed')}, done);
-  append(form.element, h('p', {}, h('button', {type: 'button', click: byHand}, translate('trade_type'))));
-  replace(place, title, form.element);
+  append(
+      form.element, h('p', {}, h('button', {type: 'button', class: 'link', click: byHand}, translate('trade_type'))));
+  replace(place, h('div', {class: 'narrow stack'}, title, form.element));
   place.querySelector<HTMLElement>('input')?.focus();
-  place.scrollIntoView({block: 'nearest'});
 }

@@ -53,7 +53,7 @@ export async function actionButtons(
   const control = (action: Action, style?: string): HTMLElement => {
     const {event, values, decided} = action;
     const kind = events.find(({name}) => name === event);
-    const label = [isDestructive(event) ? icon('stop') : null, action.label ?? actionLabel(event, kind?.help ?? event)];
+    const label = [isDestructive(event) ? icon('stop') : null, action.label ?? actionLabel(event)];
     const address = addresses[event];
     if (address) return h('a', {href: address, class: style, 'data-event': event}, label);
     const click = () => void (

@@ -122,10 +122,9 @@ export function translateSchemaText(text: string): string {
   return schemaWords[text] ?? text;
 }
 
-/// Returns the label of the button that starts an event. Falls back to the schema's `help` text.
-export function actionLabel(event: string, help: string): string {
-  const known = `do_${event.replace('.', '_')}` as TextKey;
-  return known in english ? translate(known) : translateSchemaText(help);
+/// Returns the label of the button that starts an event. An event of a newer release has none, and shows its name.
+export function actionLabel(event: string): string {
+  return optionalText(`do_${event.replace('.', '_')}`) ?? event;
 }
 
 /// Translates a message that the node identifies by `name`, and falls back to the node's English `text`. The parameter

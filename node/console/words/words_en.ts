@@ -5,17 +5,19 @@ import {certificateTexts} from './en/certificate';
 import {confidentialityTexts} from './en/confidentiality';
 import {dutyTexts} from './en/duties';
 import {enrolmentTexts} from './en/enrolment';
+import {fieldTexts} from './en/fields';
 import {formsTexts} from './en/forms';
 import {frameTexts} from './en/frame';
 import {governanceTexts} from './en/governance';
+import {governanceActionTexts} from './en/governance_actions';
 import {issuingTexts} from './en/issuing';
 import {keyTexts} from './en/keys';
 import {nameTexts} from './en/names';
 import {printingTexts} from './en/printing';
 import {publicEnglish} from './en/public';
 import {queueTexts} from './en/queue';
+import {recordTexts} from './en/records';
 import {registerTexts} from './en/registers';
-import {schemeTexts} from './en/scheme';
 import {shipmentTexts} from './en/shipments';
 import {signingTexts} from './en/signing';
 import {statisticsTexts} from './en/statistics';
@@ -35,16 +37,18 @@ export const english = {
   ...keyTexts,
   ...confidentialityTexts,
   ...statisticsTexts,
-  ...schemeTexts,
   ...tableTexts,
   ...signingTexts,
   ...shipmentTexts,
   ...frameTexts,
   ...formsTexts,
+  ...fieldTexts,
   ...queueTexts,
   ...issuingTexts,
   ...traderTexts,
   ...enrolmentTexts,
   ...certificateTexts,
   ...governanceTexts,
+  ...governanceActionTexts,
+  ...recordTexts,
 };

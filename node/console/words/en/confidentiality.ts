@@ -58,6 +58,7 @@ export const confidentialityTexts = {
   trade_drafted:
       'Your node fills in the figures from the ledger, and proves the totals in US dollars where it can. You see ' +
       'them before you sign.',
+  trade_totals: 'Totals in US dollars',
   trade_status: 'status after signing',
   trade_type: 'Enter the figures manually',
   trade_typed:

@@ -1,0 +1,100 @@
+// Renders the values of governance records: parties by name, states as tags, and dates and amounts with their units.
+import {Row} from '../api/ledger';
+import {Child, h, link} from '../ui/dom';
+import {tag, Tone} from '../ui/status';
+import {Column} from '../ui/table';
+import {capitalized, carats, count, day, optionalText, periodName, translateName} from '../words/words';
+
+import {Context} from './context';
+
+/// A list's column, which may need the names of the parties.
+export type ListColumn = (context: Context) => Column<Row>;
+
+/// Returns the label of a record's field, or of a list's column.
+export function labelOf(field: string): string {
+  return optionalText(`record_${field}`) ?? capitalized(translateName(field));
+}
+
+/// The tone of each state or kind. All others are "waiting".
+const tones: [Tone, string[]][] = [
+  [
+    'done',
+    [
+      'adopted', 'published', 'verified', 'fulfilled', 'settled', 'closed', 'in force', 'admit', 'admitted',
+      'consistent', 'compliant', 'answered'
+    ]
+  ],
+  [
+    'progress',
+    ['open', 'agreed', 'accepted', 'in_progress', 'done', 'matched', 'invited', 'called', 'team_named', 'reported']
+  ],
+  [
+    'attention',
+    [
+      'monitored_export', 'partial_export', 'raised', 'asked', 'unconfirmed', 'awaits approval', 'more_work', 'partly',
+      'not_consistent'
+    ]
+  ],
+  [
+    'blocked',
+    ['embargo_origin', 'suspension', 'self_suspension', 'removal', 'blocked', 'revoked', 'credible', 'declined', 'not']
+  ],
+];
+
+export function statusTag(state: string): HTMLElement {
+  return tag(tones.find(([, states]) => states.includes(state))?.[0] ?? 'waiting', translateName(state));
+}
+
+/// Renders a party's name, as a link if it has a page.
+export function partyLink({nameOf, isParty}: Context, code: string): Child {
+  return isParty(code) ? link(`/participant/${code}`, nameOf(code)) : nameOf(code);
+}
+
+/// Formats a motion's subject. A motion that carries an event has a generated subject such as "monitored_export:AE".
+export function subjectText({nameOf}: Context, subject: string): string {
+  const [, kind = '', about] = /^([a-z_-]+)(?::(.*))?$/.exec(subject) ?? [];
+  const label = optionalText(`subject_${kind.replace('-', '_')}`) ?? optionalText(`name_${kind}`);
+  if (!label) return subject;
+  return about ? `${capitalized(label)}: ${nameOf(about)}` : capitalized(label);
+}
+
+/// Returns a column that renders a value with `show`, and is empty if the row has no such value.
+export function column(
+    name: string, label: string, show: (value: string, context: Context, row: Row) => Child): ListColumn {
+  return (context) => ({
+           label: labelOf(label),
+           cell: (row) => row[name] === undefined ? null : show(String(row[name]), context, row)
+         });
+}
+
+function numeric(plain: ListColumn): ListColumn {
+  return (context) => ({...plain(context), isNumber: true});
+}
+
+/// Returns the column that links to the row's record. The link's text is the column `name`, formatted with `show`.
+export function recordColumn(
+    record: string, name = 'key', label = 'id', show = (value: string, _: Context) => value): ListColumn {
+  return column(
+      name, label,
+      (value, context, row) =>
+          link(`/record/${record}/${row['key'] ?? row['id']}`, h('bdi', {}, show(value, context))));
+}
+
+export const textColumn = (name: string, label = name) => column(name, label, (value) => h('bdi', {}, value));
+export const choiceColumn = (name: string, label = name) =>
+    column(name, label, (value) => capitalized(translateName(value)));
+export const partyColumn = (name: string, label = name) =>
+    column(name, label, (code, context) => partyLink(context, code));
+export const dayColumn = (name: string, label = name) =>
+    column(name, label, (value) => h('span', {class: 'whole'}, day(value)));
+export const periodColumn = (name: string) => column(name, 'period', periodName);
+export const statusColumn = (name = 'state', label = 'state') => column(name, label, statusTag);
+export const weightColumn = (name: string, label: string) => numeric(column(name, label, carats));
+export const countColumn = (name: string, label = name) => numeric(column(name, label, count));
+
+/// Returns a status column for a record that ends at the time in the column `name`. It shows the state `after` once
+/// that time has passed, and `before` until then.
+export function endColumn(name: string, before: string, after: string): ListColumn {
+  return ({ledger}) =>
+             ({label: labelOf('state'), cell: (row) => statusTag(ledger.hasPassed(row[name]) ? after : before)});
+}

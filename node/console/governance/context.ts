@@ -1,0 +1,39 @@
+// What every governance page needs: the names of the parties, and the events that the signed-in key may sign.
+import {Ledger, Refusal, Row} from '../api/ledger';
+import {namesByCode} from '../parts/check';
+import {redraw} from '../ui/router';
+import {showNotice} from '../ui/step';
+import {regionName, translate} from '../words/words';
+
+import {Signer} from './signers';
+
+export interface Context {
+  ledger: Ledger;
+  signer: Signer;
+  participants: Row[];
+  observers: Row[];
+  /// Returns the name of a participant, an observer or another country. Returns any other code unchanged.
+  nameOf: (code: string) => string;
+  /// Returns true if the code belongs to a participant or an observer, which has a page.
+  isParty: (code: string) => boolean;
+  /// Reports that an event is on the ledger, and shows its effect.
+  done: () => void;
+}
+
+export async function contextOf(ledger: Ledger, afterSigning: () => void = redraw): Promise<Context> {
+  const [signer, participants, observers] =
+      await Promise.all([Signer.of(ledger), ledger.query('participants'), ledger.query('observers')]);
+  const names = namesByCode(participants);
+  for (const {code, name} of observers) names.set(String(code), String(name));
+  const done = () => {
+    showNotice(translate('sent'));
+    afterSigning();
+  };
+  const nameOf = (code: string) => names.get(code) ?? regionName(code);
+  return {ledger, signer, participants, observers, nameOf, isParty: (code) => names.has(code), done};
+}
+
+/// Returns true if the node refused a request because the reader may not see the data.
+export function isForbidden(error: unknown): error is Refusal {
+  return error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
+}

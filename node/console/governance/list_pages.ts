@@ -1,0 +1,50 @@
+// The pages Decisions, Reports, Measures and Participants.
+import {h, replace} from '../ui/dom';
+import {pageHead} from '../ui/layout';
+import {translate} from '../words/words';
+
+import {Context} from './context';
+import {decisionTabs, measureLists} from './decision_lists';
+import {draftChooser, proposeButton} from './event_forms';
+import {listCards, relatedPages, tabBar, tabOf} from './lists';
+import {membershipTabs} from './participant_lists';
+import {reportTabs} from './report_lists';
+
+/// In each of these functions, `tabId` overrides the tab in the URL.
+export async function showDecisions(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
+  const tab = tabOf(decisionTabs, tabId);
+  const actions = [draftChooser(context), proposeButton(context)];
+  replace(
+      page, pageHead(translate('nav_scheme'), {lead: translate('scheme_text'), actions}),
+      relatedPages(context, 'scheme'), tabBar('/scheme', decisionTabs, tab), await listCards(context, tab.lists));
+}
+
+export async function showReportLists(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
+  const {key} = context.ledger;
+  const tab = tabOf(reportTabs, tabId);
+  const ownParticipant = key?.kind === 'observer' ? undefined : key?.party;
+  const importsStatistics = tab.id === 'statistics' && context.signer.offered(['stats.trade']).length > 0;
+  const actions = [
+    draftChooser(context),
+    importsStatistics ? h('a', {href: '/import', class: 'btn'}, translate('import_statistics')) : null
+  ];
+  // An office cannot sign reports, and should not have to guess why it sees no button.
+  const lead = translate(key?.kind === 'body' ? 'reports_lead_office' : 'reports_lead');
+  replace(
+      page, pageHead(translate('nav_reports'), {lead, actions}), relatedPages(context, 'reports'),
+      tabBar('/reports', reportTabs, tab), await listCards(context, tab.lists, ownParticipant));
+}
+
+export async function showMeasureLists(context: Context, page: HTMLElement): Promise<void> {
+  replace(
+      page, pageHead(translate('nav_measures'), {lead: translate('measures_lead'), actions: proposeButton(context)}),
+      relatedPages(context, 'measures'), await listCards(context, measureLists));
+}
+
+export async function showMembership(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
+  const tab = tabOf(membershipTabs, tabId);
+  replace(
+      page, pageHead(translate('nav_participants'), {lead: translate('participants_lead')}),
+      relatedPages(context, 'participants'), tabBar('/participants', membershipTabs, tab),
+      await listCards(context, tab.lists));
+}

@@ -1,0 +1,128 @@
+// Pages that consist of lists of records. Each list carries the buttons that create its records.
+import {Query, Row, Table, tablePage} from '../api/ledger';
+import {navigationOf} from '../parts/navigation';
+import {Child, h, link, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {card, emptyState, tabs} from '../ui/layout';
+import {navigate} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {dataTable} from '../ui/table';
+import {TextKey, translate} from '../words/words';
+
+import {ListColumn} from './cells';
+import {Context, isForbidden} from './context';
+import {eventButtons} from './event_forms';
+
+type WithEmptyText<Key> = Key extends `list_${infer Name}_empty` ? Name : never;
+
+export interface List {
+  name: WithEmptyText<TextKey>;  ///< selects the texts list_NAME and list_NAME_empty
+  table: string;
+  columns: ListColumn[];
+  query?: Query;
+  record?: string;       ///< the kind of record in each row, as in its state key
+  events?: string[];     ///< the events that the list offers; the most common one comes first
+  partyColumn?: string;  ///< limits the list to the page's party, if the page has one
+  /// Filters and sorts the rows in the browser. The list then loads all rows, and shows them on one page.
+  arrange?: (rows: Row[], context: Context) => Row[];
+}
+
+export interface ListTab {
+  id: string;
+  title: TextKey;
+  lists: List[];
+}
+
+const rowsPerPage = 25;
+
+/// Renders a box that opens a record by its ID, which is quicker than paging through a long list.
+function recordFinder(record: string): HTMLElement {
+  const input =
+      h('input', {'aria-label': translate('open_by_id'), placeholder: translate('open_by_id'), required: true});
+  const submit = (event: Event) => {
+    event.preventDefault();
+    navigate(`/record/${record}/${encodeURIComponent(input.value.trim())}`);
+  };
+  return h('form', {class: 'row', submit}, input, h('button', {type: 'submit'}, translate('open_record')));
+}
+
+class ListCard {
+  private readonly body = h('div', {class: 'records', tabindex: -1});
+  private readonly query: Query;
+
+  constructor(private readonly context: Context, private readonly list: List, party: string|undefined) {
+    this.query = {...list.query, ...list.partyColumn && party ? {[list.partyColumn]: party} : {}};
+  }
+
+  async render(): Promise<HTMLElement> {
+    await this.showPage(0);
+    const {name, record, events = []} = this.list;
+    const element = card(translate(`list_${name}`), this.body, eventButtons(this.context, events));
+    element.id = name;
+    if (record) element.dataset['record'] = record;
+    return element;
+  }
+
+  private async fetch(offset: number): Promise<Table> {
+    const {table, arrange} = this.list;
+    if (!arrange) return this.context.ledger.table(table, {...this.query, limit: rowsPerPage, offset});
+    const all = await this.context.ledger.fullTable(table, this.query);
+    return {...all, rows: arrange(all.rows, this.context)};
+  }
+
+  private async showPage(offset: number): Promise<void> {
+    try {
+      replace(this.body, this.content(await this.fetch(offset), offset));
+    } catch (error) {
+      replace(this.body, isForbidden(error) ? emptyState(error.message) : alertBox('blocked', messageOf(error)));
+    }
+  }
+
+  private content({rows, more}: Table, offset: number): Child {
+    if (rows.length === 0) return emptyState(translate(`list_${this.list.name}_empty`));
+    const columns = this.list.columns.map((column) => column(this.context));
+    const {table, record} = this.list;
+    const turn = (text: TextKey, first: number) => {
+      const click = () => void this.showPage(first).then(() => this.body.focus());
+      return h('button', {type: 'button', click}, translate(text));
+    };
+    const footer =
+        h('footer', {class: 'row noprint'}, offset > 0 ? turn('table_earlier', offset - rowsPerPage) : null,
+          more ? turn('table_more', offset + rowsPerPage) : null,
+          record && (more || offset > 0) ? recordFinder(record) : null,
+          h('a', {href: tablePage(table, this.query), class: 'end'}, translate('all_columns')));
+    return [dataTable(columns, rows), footer];
+  }
+}
+
+/// Renders a card for each list. Lists with a `partyColumn` show only the records of `party`, if that is given.
+export function listCards(context: Context, lists: List[], party?: string): Promise<HTMLElement[]> {
+  return Promise.all(lists.map((list) => new ListCard(context, list, party).render()));
+}
+
+/// Returns the tab with this id, or else the first one. The default id comes from the URL.
+export function tabOf(all: ListTab[], id = new URLSearchParams(location.search).get('list')): ListTab {
+  return all.find((tab) => tab.id === id) ?? all[0] as ListTab;
+}
+
+/// Renders the links to the tabs of the page at `path`.
+export function tabBar(path: string, all: ListTab[], current: ListTab): HTMLElement {
+  const links =
+      all.map(({id, title}) => ({address: `${path}?list=${id}`, text: translate(title), isCurrent: id === current.id}));
+  return h('div', {class: 'page-tabs noprint'}, tabs(translate('page_sections'), links));
+}
+
+const governancePages: [string, TextKey][] = [
+  ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ['measures', 'nav_measures'],
+  ['participants', 'nav_participants'], ['figures', 'nav_figures'], ['indicators', 'nav_indicators']
+];
+
+/// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`.
+export function relatedPages({ledger: {key}}: Context, here: string): HTMLElement {
+  const shown = [here, ...navigationOf(key).map(([path]) => path)];
+  const links =
+      governancePages.filter(([path]) => !shown.includes(path)).map(([path,
+                                                                      text]) => link(`/${path}`, translate(text)));
+  if (key && key.kind !== 'trader') links.push(link(`/participant/${key.party}?list=keys`, translate('own_settings')));
+  return h('nav', {class: 'row related noprint', 'aria-label': translate('related_pages')}, links);
+}

@@ -1,0 +1,144 @@
+// The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
+// proof, and offers the events that act on it.
+import {Ledger} from '../api/ledger';
+import {actionButtons, actionsOn} from '../parts/actions';
+import {localizedNames} from '../parts/check';
+import {eventTable} from '../parts/event_table';
+import {propose} from '../parts/event_workflow';
+import {notesSection} from '../parts/notes';
+import {genesisOf, prove} from '../parts/proofs';
+import {unpublishedFindings} from '../parts/review_texts';
+import {verifiedMark} from '../parts/verification';
+import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {backLink, card, emptyState, padded, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {openStep} from '../ui/step';
+import {actionLabel, day, moment, optionalText, TextKey, translate} from '../words/words';
+
+import {statusTag, subjectText} from './cells';
+import {Context, isForbidden} from './context';
+import {recordKindName} from './decision_lists';
+import {keyKindName} from './participant_lists';
+import {placeOfRecord} from './places';
+import {RecordFields} from './record_fields';
+
+/// The events that usually come next on a record, in order of preference. They get a button, and all others go into
+/// the menu.
+const usualEvents = [
+  'motion.close',       'motion.support',
+  'motion.object',      'meeting.sign_in',
+  'key.approve',        'review.answer',
+  'review.confirm',     'review.publish',
+  'review.sign',        'review.report',
+  'review.team',        'plan.agree',
+  'plan.progress',      'recommendation.progress',
+  'indication.weigh',   'stats.answer',
+  'report.comment',     'roll.assess',
+  'assistance.accept',  'assistance.offer',
+  'production.note',    'purchase.note',
+  'purchase.sign',      'export.release',
+  'footprint.approve',  'footprint.confirm',
+  'cert.close_incident'
+];
+
+/// Renders the menu items that propose a change of this record in a motion, such as lifting a measure.
+function proposals({ledger, signer, done}: Context, kind: string, id: string): Child[] {
+  const item = ({name}: EventKind) => {
+    const click = () => void propose(ledger, openStep(), name, done, {id});
+    const label = optionalText(`propose_${name.replace('.', '_')}`) ?? actionLabel(name);
+    return h('button', {type: 'button', 'data-proposal': name, click}, label);
+  };
+  return signer.proposable().filter(({on}) => on === `${kind}/{id}`).map(item);
+}
+
+async function actionsOf(context: Context, kind: string, id: string, key: string): Promise<Child> {
+  const {ledger, done} = context;
+  if (!ledger.key) return null;
+  const {next, actions} = await actionsOn(ledger, key);
+  const rank = ({event, decided}: {event: string, decided: boolean}) => decided ? -1 : usualEvents.indexOf(event);
+  const usual = usualEvents.map((event) => ({event, participant: '', duty: ''}));
+  const sorted = [...actions].sort((one, other) => rank(one) - rank(other));
+  return actionButtons(
+      ledger, {next: [...next, ...usual], actions: sorted}, done, {others: proposals(context, kind, id)});
+}
+
+/// Renders an open motion's number of supporters, and the exact event that the motion authorises.
+async function motionParts(ledger: Ledger, schema: Schema, motion: string): Promise<Child> {
+  const [{record}, known, [supports]] = await Promise.all(
+      [prove(ledger, `proposal/${motion}`), localizedNames(ledger), ledger.query('supports', {id: motion})]);
+  const event = record?.['event'] as Fields | undefined;
+  const kind = schema.events.find(({name}) => name === event?.['action']);
+  const counted = supports && {given: Number(supports['given']), needed: Number(supports['needed'])};
+  return [
+    counted ? alertBox('progress', translate('scheme_supports', counted)) : null,
+    event && kind ? card(
+                        translate('motion_allows'),
+                        [padded(h('h3', {}, actionLabel(kind.name))), eventTable(schema, kind, event, known)]) :
+                    null
+  ];
+}
+
+/// Renders a notice if the record cannot be relied on as it stands, or only for a limited time.
+function notice(ledger: Ledger, kind: string, record: Fields): HTMLElement|null {
+  const warning = (text: TextKey, time?: Json) =>
+      alertBox('attention', translate(text, {time: moment(time?.toString())}));
+  const {state, valid_until: validUntil, withdrawn} = record;
+  if (kind === 'review' && state === 'unconfirmed') return warning('review_unconfirmed');
+  if (kind === 'key' && record['awaits_approval'] && !record['revoked']) return warning('key_awaits_approval');
+  if (kind === 'participant' && withdrawn && !ledger.hasPassed(withdrawn))
+    return alertBox('attention', translate('participant_leaving', {day: day(String(withdrawn))}));
+  if (kind !== 'motion' || !validUntil || record['used_for']) return null;
+  return warning(ledger.hasPassed(validUntil) ? 'motion_lapsed' : 'motion_lapses', validUntil);
+}
+
+function stateOf(ledger: Ledger, kind: string, {state, to, revoked}: Fields): string|undefined {
+  if (kind === 'measure' || kind === 'ban') return ledger.hasPassed(to) ? 'lifted' : 'in force';
+  return revoked ? 'revoked' : state?.toString();
+}
+
+function titleOf({nameOf}: Context, kind: string, id: string, record: Fields|undefined): string {
+  if (kind === 'key' && record)
+    return `${keyKindName(String(record['kind']))}: ${record['holder'] ?? nameOf(String(record['party']))}`;
+  return id ? `${recordKindName(kind)} ${id}` : recordKindName(kind);
+}
+
+function leadOf(context: Context, kind: string, record: Fields): Child {
+  if (kind === 'measure') return optionalText(`effect_${record['kind']}`);
+  return kind === 'motion' ? h('bdi', {}, subjectText(context, String(record['subject']))) : null;
+}
+
+function backTo({nameOf}: Context, kind: string, record: Fields|undefined): HTMLElement|null {
+  const party = kind === 'key' && record ? String(record['party']) : undefined;
+  if (party) return backLink(`/participant/${party}?list=keys`, nameOf(party));
+  const place = placeOfRecord(kind);
+  return place ? backLink(place.address, translate(place.title)) : null;
+}
+
+/// Shows the record with the state key `key`, such as "motion/MO-1".
+export async function showLedgerRecord(context: Context, page: HTMLElement, key: string): Promise<void> {
+  const {ledger} = context;
+  const [kind = '', ...rest] = key.split('/');
+  const id = rest.join('/');
+  replace(page, backTo(context, kind, undefined), pageHead(titleOf(context, kind, id, undefined)));
+  const [proven, schema, {chainId}] = await Promise.all([prove(ledger, key), ledger.schema(), genesisOf(ledger)]);
+  const {record} = proven;
+  const notes = kind === 'key' ? notesSection(ledger, key) : null;
+  if (!record) return page.append(h('div', {class: 'card'}, emptyState(translate('no_such_record'))), notes ?? '');
+  const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
+  const state = stateOf(ledger, kind, record);
+  const [actions, ofMotion] = await Promise.all([
+    actionsOf(context, kind, id, key),
+    kind === 'motion' ? motionParts(ledger, schema, id).catch((error: unknown) => {
+      if (!isForbidden(error)) throw error;
+      return null;
+    }) :
+                        null
+  ]);
+  const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
+  replace(
+      page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
+      notice(ledger, kind, record), ofMotion, kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
+      new RecordFields(context, schema, kind).cards(message, record), notes,
+      h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
+}

@@ -1,0 +1,241 @@
+// The lists of the page Reports.
+import {Row} from '../api/ledger';
+import {certificateLink} from '../parts/certificate_link';
+import {Child, h} from '../ui/dom';
+import {tag} from '../ui/status';
+import {actionLabel, capitalized, day, optionalText, periodName, translate} from '../words/words';
+
+import {choiceColumn, column, countColumn, dayColumn, endColumn, labelOf, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
+import {Context} from './context';
+import {openFormAbout} from './event_forms';
+import {List, ListTab} from './lists';
+
+/// The event that fulfils each duty in the view `report_duties`.
+const reportEvents: Record<string, string> = {
+  'report of trade': 'stats.trade',
+  'report of production': 'stats.production',
+  'report of year': 'report.annual',
+};
+
+function submitButton({duty, about}: Row, context: Context): Child {
+  const kind = context.signer.signable(reportEvents[String(duty)] ?? '');
+  if (!kind) return null;
+  const click = () => void openFormAbout(context, kind, String(about));
+  const name = `${actionLabel(kind.name)}: ${periodName(String(about))}`;
+  return h('button', {type: 'button', title: name, click}, translate('submit_report'));
+}
+
+function deadline(due: string, {ledger}: Context): Child {
+  const isOverdue = due < ledger.status.ledger_time.slice(0, due.length);
+  return isOverdue ? tag('blocked', translate('overdue', {day: day(due)})) : day(due);
+}
+
+const reportsDue: List = {
+  name: 'reports_due',
+  table: 'report_duties',
+  query: {order: 'due'},
+  partyColumn: 'participant',
+  columns: [
+    column('duty', 'report', (duty) => optionalText(duty.replace(/ /g, '_')) ?? capitalized(duty)),
+    periodColumn('about'), partyColumn('participant'), column('due', 'due_date', deadline),
+    (context) => ({
+      label: labelOf('action'),
+      header: h('span', {class: 'sr'}, labelOf('action')),
+      isUnlabelled: true,
+      isNumber: true,
+      cell: (row) => submitButton(row, context)
+    })
+  ]
+};
+
+const statistics: List = {
+  name: 'statistics',
+  table: 'statistics',
+  record: 'statistics',
+  query: {order: '-period'},
+  partyColumn: 'participant',
+  events: ['stats.trade', 'stats.production', 'stats.unable', 'notice.nonreporting'],
+  columns: [
+    recordColumn('statistics', 'period', 'period', periodName), partyColumn('participant'),
+    weightColumn('produced_centicarats', 'produced_carats'), weightColumn('exported_centicarats', 'exported_carats'),
+    weightColumn('imported_centicarats', 'imported_carats'), dayColumn('reported')
+  ]
+};
+
+const statisticsQueries: List = {
+  name: 'queries',
+  table: 'statistics_queries',
+  record: 'statistics-query',
+  query: {order: '-at'},
+  events: ['stats.query'],
+  columns: [
+    recordColumn('statistics-query'), partyColumn('asked_by'), partyColumn('addressee'), periodColumn('period'),
+    endColumn('answered', 'open', 'answered')
+  ]
+};
+
+const annualReports: List = {
+  name: 'annual_reports',
+  table: 'annual_reports',
+  record: 'annual-report',
+  query: {order: '-year'},
+  events: ['report.annual'],
+  columns: [
+    recordColumn('annual-report', 'participant', 'participant', (code, {nameOf}) => nameOf(code)), textColumn('year'),
+    countColumn('infringements'), dayColumn('reported')
+  ]
+};
+
+const reviews: List = {
+  name: 'reviews',
+  table: 'reviews',
+  record: 'review',
+  query: {order: '-from_date'},
+  events: ['review.invite', 'review.record', 'review.call', 'review.open_round'],
+  columns:
+      [recordColumn('review'), partyColumn('participant'), choiceColumn('kind'), statusColumn(), dayColumn('from_date')]
+};
+
+const recommendations: List = {
+  name: 'recommendations',
+  table: 'recommendations',
+  record: 'recommendation',
+  events: ['recommendation.make'],
+  columns: [
+    recordColumn('recommendation'), textColumn('text', 'recommendation'), partyColumn('owner'), statusColumn(),
+    dayColumn('due_date')
+  ]
+};
+
+const indications: List = {
+  name: 'indications',
+  table: 'indications',
+  record: 'indication',
+  query: {order: '-raised'},
+  events: ['indication.raise'],
+  columns: [recordColumn('indication'), partyColumn('about'), textColumn('text'), statusColumn(), dayColumn('raised')]
+};
+
+const plans: List = {
+  name: 'plans',
+  table: 'plans',
+  record: 'plan',
+  events: ['plan.propose'],
+  columns: [recordColumn('plan'), partyColumn('participant'), textColumn('cause'), statusColumn()]
+};
+
+const assistance: List = {
+  name: 'assistance',
+  table: 'needs',
+  record: 'need',
+  query: {order: '-raised'},
+  events: ['assistance.need'],
+  columns: [recordColumn('need'), partyColumn('participant'), textColumn('text'), statusColumn(), partyColumn('donor')]
+};
+
+const licences: List = {
+  name: 'licences',
+  table: 'licences',
+  record: 'licence',
+  partyColumn: 'participant',
+  events: ['licence.grant'],
+  columns: [
+    recordColumn('licence'), choiceColumn('kind'), textColumn('holder'), textColumn('area'), dayColumn('until_date'),
+    dayColumn('revoked')
+  ]
+};
+
+const mineRecords: List = {
+  name: 'mine_records',
+  table: 'trade_notes',
+  record: 'trade-note',
+  query: {order: '-noted'},
+  partyColumn: 'participant',
+  events: ['production.note', 'purchase.note', 'controls.require'],
+  columns: [
+    recordColumn('trade-note'), choiceColumn('kind'), textColumn('licence'),
+    weightColumn('weight_centicarats', 'carats'), weightColumn('drawn_centicarats', 'drawn_carats'), dayColumn('noted')
+  ]
+};
+
+const linkedExports: List = {
+  name: 'linked_exports',
+  table: 'export_notes',
+  record: 'export-note',
+  query: {order: '-noted'},
+  columns: [recordColumn('export-note', 'number', 'number'), dayColumn('noted'), dayColumn('released')]
+};
+
+const closedAreas: List = {
+  name: 'closed_areas',
+  table: 'closed_areas_closures',
+  partyColumn: 'key',
+  events: ['area.close', 'area.open'],
+  columns: [
+    recordColumn('closed-areas', 'zone', 'zone'), partyColumn('key', 'participant'), textColumn('cause'),
+    dayColumn('from', 'closed'), dayColumn('to', 'reopened')
+  ]
+};
+
+const footprints: List = {
+  name: 'footprints',
+  table: 'footprints',
+  record: 'footprint',
+  events: ['footprint.publish'],
+  columns: [
+    recordColumn('footprint'), partyColumn('territory'), textColumn('area'), partyColumn('published_by'),
+    partyColumn('approved_by')
+  ]
+};
+
+const comparisons: List = {
+  name: 'comparisons',
+  table: 'comparisons',
+  record: 'comparison',
+  query: {order: '-compared'},
+  columns: [
+    recordColumn('comparison', 'number', 'number'), textColumn('footprint'), statusColumn('verdict', 'verdict'),
+    partyColumn('expert'), partyColumn('second_expert')
+  ]
+};
+
+const incidents: List = {
+  name: 'incidents',
+  table: 'incidents',
+  record: 'incident',
+  events: ['incident.report'],
+  columns: [recordColumn('incident', 'number', 'number'), endColumn('closed', 'open', 'closed')]
+};
+
+const convictions: List = {
+  name: 'convictions',
+  table: 'convictions',
+  record: 'conviction',
+  query: {order: '-judged_date'},
+  events: ['conviction.notice'],
+  columns: [
+    recordColumn('conviction'), partyColumn('participant'), textColumn('offence'), dayColumn('judged_date'),
+    dayColumn('quashed')
+  ]
+};
+
+const technicalCertificates: List = {
+  name: 'technical',
+  table: 'technical',
+  record: 'technical',
+  columns: [
+    recordColumn('technical'), column('number', 'number', (number) => certificateLink(number)),
+    partyColumn('issued_by'), textColumn('cause')
+  ]
+};
+
+export const reportTabs: ListTab[] = [
+  {id: 'statistics', title: 'nav_figures', lists: [reportsDue, statistics, statisticsQueries]},
+  {id: 'annual', title: 'list_annual_reports', lists: [annualReports]},
+  {id: 'reviews', title: 'tab_reviews', lists: [reviews, recommendations]},
+  {id: 'compliance', title: 'tab_compliance', lists: [indications, plans]},
+  {id: 'enforcement', title: 'tab_enforcement', lists: [incidents, convictions, technicalCertificates]},
+  {id: 'mines', title: 'tab_mines', lists: [licences, mineRecords, linkedExports, closedAreas]},
+  {id: 'footprints', title: 'tab_footprints', lists: [footprints, comparisons]},
+  {id: 'assistance', title: 'tab_assistance', lists: [assistance]},
+];
