@@ -72,7 +72,6 @@ const buttons = [
   'key_forget',
   'key_keep',
   'key_open',
-  'new_like',
   'notes_keep',
   'notes_picture_add',
   'notes_write',
@@ -86,7 +85,7 @@ const buttons = [
   'remove',
   'several_sign',
   'sign',
-  'stock_take',
+  'source_add',
   'typed_drop',
   'typed_go_on',
   'weight_compare'

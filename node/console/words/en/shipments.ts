@@ -20,7 +20,7 @@ export const shipmentTexts = {
   custody_continues: 'Further steps are not shown.',
   origin_unknown: 'unknown origin',
   origin_mixed: 'mixed: {list}',
-  origin_derived: 'Origin, from these sources: {list}',
+  origin_derived: 'The certificate will state the origin as “{list}”.',
   shares_title: 'Shares of the goods',
   shares_method: 'The shares are calculated in proportion to weight. Individual stones are not tracked.',
   shares_share: 'share',
@@ -73,10 +73,5 @@ export const shipmentTexts = {
   trust_bad_text:
       'This page shows details that the participants did not sign ({fields}). The signed status is: {state}. Open ' +
       'this certificate on another participant’s node.',
-  my_title: 'Shipments: {who}',
-  my_coming: 'Incoming shipments',
-  my_received: 'Received',
-  my_sent: 'Outgoing shipments',
-  my_bought: 'Purchases awaiting your signature',
   becomes: '{step} → {state}',
 };

@@ -1,0 +1,126 @@
+// The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
+import {refusalMessage} from '../api/ledger';
+import {Application, ApplicationContent, declineApplication, reserveNumber} from '../api/office';
+import {complete} from '../parts/completion';
+import {reviewEvent} from '../parts/event_workflow';
+import {Fields} from '../proof/wire';
+import {h, replace} from '../ui/dom';
+import {field, formCard} from '../ui/fields';
+import {pageHead} from '../ui/layout';
+import {navigate} from '../ui/router';
+import {openStep, showNotice} from '../ui/step';
+import {translate} from '../words/words';
+
+import {messageLettersMax} from './application_form';
+import {changesCard} from './application_summary';
+import {certificateForm, formValues} from './certificate_form';
+import {entriesOf, textOf} from './controls';
+import {FormContext} from './form_context';
+import {consigneeCard, openIssued, ownerWarnings} from './new_certificate';
+import {nextNumber, numberAndDates, numberSection} from './number_section';
+import {sharedOrigin} from './stock';
+
+export interface ApplicationCheck {
+  event: Fields;    ///< the applied fields, with those that the node fills in
+  problem: string;  ///< why the ledger would refuse the certificate; empty if it would accept it
+  warnings: string[];
+}
+
+/// Returns the number that an officer has reserved, unless another certificate has taken it, or else the next one.
+async function numberFor(context: FormContext, {number}: Application): Promise<string> {
+  const isFree = number && (await context.ledger.query('certificates', {number})).length === 0;
+  return isFree ? number : nextNumber(context);
+}
+
+/// Adds what ties a certificate to its application, and what the applicant may not choose.
+function issueFor(application: Application, fields: Fields): Fields {
+  return {
+    ...fields,
+    action: 'cert.issue',
+    exporter_trader: application.trader,
+    private_digest: application.private_digest
+  };
+}
+
+/// Returns the certificate as it was applied for. The applicant may not see the origins of all sources.
+async function issueAsApplied(context: FormContext, application: Application): Promise<Fields> {
+  const {event} = application;
+  const origin = sharedOrigin(context.stock, entriesOf(event['sources']).map(({number}) => textOf(number)));
+  return issueFor(application, {...origin ? {origin} : {}, ...event, number: await numberFor(context, application)});
+}
+
+/// Dry-runs the certificate as it was applied for. Throws Refusal if the node does not respond.
+export async function checkApplication(context: FormContext, application: Application): Promise<ApplicationCheck> {
+  const event = await issueAsApplied(context, application);
+  const [completed] = await complete(context.ledger, [event], 'try');
+  return {
+    event: completed?.event ?? event,
+    problem: refusalMessage(completed?.refusal),
+    warnings: [...ownerWarnings(context, event), ...completed?.warnings ?? []]
+  };
+}
+
+/// Opens the review of the certificate in `content`. Throws Refusal.
+function reviewApproval(context: FormContext, application: Application, content: ApplicationContent): Promise<void> {
+  const {event, consignee} = content;
+  const number = String(event['number']);
+  // Reserve only once. After a lost response the application may already be approved, and the officer must still be
+  // able to send the same envelope again.
+  let isReserved = false;
+  const reserve = async () => {
+    if (!isReserved) await reserveNumber(context.ledger, application, number, consignee);
+    isReserved = true;
+  };
+  const applied = {...application, event: issueFor(application, application.event)};
+  return reviewEvent(context.ledger, event, {
+    done: () => openIssued(number),
+    content: [changesCard(context, applied, content), consigneeCard(consignee)],
+    warnings: ownerWarnings(context, event),
+    beforeSigning: reserve,
+    hasNoDraft: true
+  });
+}
+
+/// Opens the review of the certificate as it was applied for. Throws Refusal.
+export async function approveApplication(context: FormContext, application: Application): Promise<void> {
+  await reviewApproval(context, application, {...application, event: await issueAsApplied(context, application)});
+}
+
+/// Opens the certificate form with the application's answers. Throws Refusal.
+export async function editApplication(context: FormContext, application: Application): Promise<void> {
+  const [defaults, number] = await Promise.all([numberAndDates(context), numberFor(context, application)]);
+  const form = certificateForm(context, {
+    values: {...formValues(application), number},
+    asksExporter: false,
+    lastSection: (values) => numberSection(context, defaults, values),
+    footnote: translate('certificate_form_footnote'),
+    submit: (edited) => reviewApproval(context, application, {...edited, event: issueFor(application, edited.event)})
+  });
+  const step = openStep();
+  const title = translate('application_edit_title', {id: application.id});
+  replace(
+      step,
+      h('div', {class: 'narrow stack'}, pageHead(title, {lead: context.names.ofTrader(application.trader)}), form));
+  step.querySelector('h1')?.focus();
+}
+
+/// Opens the step that asks for the reason to reject an application, or to return it for changes.
+export function askReason(context: FormContext, application: Application, action: 'reject'|'request_changes'): void {
+  const {id, trader} = application;
+  const reason = h('textarea', {name: 'reason', rows: 4, maxlength: messageLettersMax, dir: 'auto'});
+  const decline = async () => {
+    const text = reason.value.trim();
+    if (text === '') return [{control: reason, message: translate('application_reason_missing')}];
+    await declineApplication(context.ledger, application, action, text);
+    showNotice(translate(`application_${action}_done`, {id}));
+    return navigate('/today?list=applications');
+  };
+  const hint = translate(`application_${action}_hint`);
+  replace(
+      openStep(),
+      h('div', {class: 'narrow stack'},
+        pageHead(translate(`application_${action}_title`, {id}), {lead: context.names.ofTrader(trader)}),
+        formCard(
+            field(translate('application_reason'), reason, {hint}), translate(`application_${action}_send`), decline)));
+  reason.focus();
+}

@@ -1,0 +1,115 @@
+// The trader's side of an application: the form, the check of the answers, and the withdrawal.
+import {Ledger} from '../api/ledger';
+import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplication, withdrawApplication} from '../api/office';
+import {localizedNames} from '../parts/check';
+import {withSavedInput} from '../parts/event_workflow';
+import {SavedInput} from '../parts/saved_input';
+import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {field, formCard} from '../ui/fields';
+import {pageHead} from '../ui/layout';
+import {navigate, redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {openStep, showNotice} from '../ui/step';
+import {translate} from '../words/words';
+
+import {applicationSummary} from './application_summary';
+import {certificateForm, formValues} from './certificate_form';
+import {Section, textOf} from './controls';
+import {FormContext, hasOfficeRecords} from './form_context';
+
+/// The node's limit for a remark or a reason.
+export const messageLettersMax = 2_000;
+
+/// Returns an explanation if this node keeps no applications for the signed-in key, and otherwise null.
+export async function whyNoApplications(ledger: Ledger): Promise<HTMLElement|null> {
+  if (await hasOfficeRecords(ledger)) return null;
+  if (isOwnOfficer(ledger) || isOwnTrader(ledger)) return alertBox('attention', translate('applications_unsupported'));
+  const {key, status} = ledger;
+  if (!key || !['trader', 'body', 'root'].includes(key.kind))
+    return alertBox('attention', translate('applications_not_for_key'));
+  const countries = await localizedNames(ledger);
+  const named = (code: string) => ({who: countries.get(code) ?? code});
+  return alertBox(
+      'attention', h('h2', {}, translate('applications_elsewhere')),
+      h('p', {}, translate('applications_this_node', named(status.participant))),
+      h('p', {}, translate('applications_own_node', named(key.party))));
+}
+
+function remarkSection(values: Fields): Section {
+  const remark = h('textarea', {name: 'remark', rows: 3, maxlength: messageLettersMax, dir: 'auto'});
+  remark.value = textOf(values['remark']);
+  return {
+    element: h('section', {}, field(translate('application_remark'), remark, {isOptional: true})),
+    read: () => ({}),
+    typed: () => ({remark: remark.value})
+  };
+}
+
+/// Opens the step in which the trader checks the answers and submits them.
+function checkAnswers(context: FormContext, content: ApplicationContent, saved: SavedInput, earlier?: Application) {
+  const {ledger} = context;
+  const submit = async () => {
+    const {id} = await submitApplication(ledger, content, earlier);
+    saved.forget();
+    showNotice(translate('application_sent', {id}));
+    navigate(`/application/${id}`);
+  };
+  const shown = {...content, event: {...content.event, exporter_trader: ledger.key?.holder ?? ''}};
+  const place = openStep();
+  replace(
+      place,
+      h('div', {class: 'narrow stack check-answers'},
+        pageHead(translate('application_check'), {lead: translate('application_check_lead')}),
+        applicationSummary(context, shown, true),
+        formCard(h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
+  place.querySelector('h1')?.focus();
+}
+
+/// Shows the form in `place`, below `note`. Without `values`, it first offers any saved input. `earlier` is the
+/// application that the form revises.
+export async function showApplicationForm(
+    context: FormContext, place: HTMLElement,
+    {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): Promise<void> {
+  const saved =
+      await SavedInput.open(context.ledger, 'application', earlier ? `${earlier.id}.${earlier.revision}` : '');
+  const open = (restored: Fields) =>
+      replace(place, note, certificateForm(context, {
+                values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark} : {}),
+                restored,
+                saved,
+                asksExporter: false,
+                lastSection: remarkSection,
+                footnote: translate('application_form_footnote'),
+                submit: async (content) => checkAnswers(context, content, saved, earlier)
+              }));
+  if (values)
+    open({});
+  else
+    await withSavedInput(saved, place, open);
+}
+
+/// Opens the step in which the trader revises an application. `reason` repeats what the office asked for.
+export async function reviseApplication(context: FormContext, earlier: Application, reason: Child): Promise<void> {
+  const place = h('div', {class: 'stack'});
+  const step = openStep();
+  replace(
+      step, h('div', {class: 'narrow stack'}, pageHead(translate('application_edit_title', {id: earlier.id})), place));
+  step.querySelector('h1')?.focus();
+  await showApplicationForm(context, place, {earlier, note: reason});
+}
+
+/// Opens the step in which the trader confirms the withdrawal of an application.
+export function confirmWithdrawal(ledger: Ledger, application: Application): void {
+  const withdraw = async () => {
+    await withdrawApplication(ledger, application);
+    showNotice(translate('application_withdrawn', {id: application.id}));
+    redraw();
+  };
+  const step = openStep();
+  replace(
+      step,
+      h('div', {class: 'narrow stack'}, pageHead(translate('application_withdraw_title', {id: application.id})),
+        formCard(h('p', {}, translate('application_withdraw_text')), translate('application_withdraw'), withdraw)));
+  step.querySelector('h1')?.focus();
+}

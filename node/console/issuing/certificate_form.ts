@@ -1,0 +1,102 @@
+// The form for a new certificate. A trader's application uses it too, with a remark in place of the number and dates.
+import {ApplicationContent} from '../api/office';
+import {jsonPath} from '../forms/refusals';
+import {fieldErrorOf} from '../parts/event_workflow';
+import {SavedInput} from '../parts/saved_input';
+import {kindOf} from '../proof/prices';
+import {Fields} from '../proof/wire';
+import {FieldError, formCard} from '../ui/fields';
+import {translate} from '../words/words';
+
+import {Answers, Section, textOf, textsOf} from './controls';
+import {countryText, FormContext, traderText} from './form_context';
+import {goodsSection} from './goods_section';
+import {originSection} from './origin_section';
+import {partiesSection} from './parties_section';
+
+export interface FormOptions {
+  /// Fields of `cert.issue` with codes and pseudonyms, and optionally `consignee_name` and `consignee_address`.
+  values: Fields;
+  restored?: Fields;  ///< saved input, which replaces `values` and appears as it was typed
+  saved?: SavedInput;
+  asksExporter: boolean;
+  lastSection: (values: Fields) => Section;
+  footnote: string;
+  /// Called with valid answers. A Refusal that it throws is shown at the field that it names.
+  submit: (content: ApplicationContent) => Promise<void>;
+}
+
+/// Returns the form's initial values for an application, or for a certificate with its consignee.
+export function formValues({event, consignee}: Pick<ApplicationContent, 'event'|'consignee'>): Fields {
+  return {...event, consignee_name: consignee.name, consignee_address: consignee.address};
+}
+
+/// Replaces codes and pseudonyms with names. A participant that is a single country is the default origin.
+function withNames(context: FormContext, values: Fields): Fields {
+  const {participants, party} = context;
+  const isOneCountry = Number(participants.find(({code}) => code === party)?.['member_states'] ?? 1) <= 1;
+  const isProduction = values['basis'] === 'production';
+  const [origin = isOneCountry ? party : '', ...further] =
+      isProduction ? textsOf([values['origin'] ?? '', ...textsOf(values['origins'])]) : [];
+  const originText = (code: string) => countryText(context, 'origin', code);
+  return {
+    ...values,
+    importer: countryText(context, 'importer', textOf(values['importer'])),
+    exporter_trader: traderText(context, textOf(values['exporter_trader'])),
+    origin: originText(origin),
+    origins: further.map(originText),
+  };
+}
+
+/// Returns the form's visible controls by the JSON path of their field. Computed fields map to what they come from.
+function controlsByPath({schema}: FormContext, form: HTMLElement): Record<string, HTMLElement|undefined> {
+  const kind = kindOf(schema, {action: 'cert.issue'});
+  const visible = [...form.querySelectorAll<HTMLElement>('[name]')].filter((control) => !control.closest('[hidden]'));
+  const named: Record<string, HTMLElement> =
+      Object.fromEntries(visible.map((one) => [kind && jsonPath(schema, kind, one.getAttribute('name') ?? ''), one]));
+  const origin = named['origin'] ?? named['sources'];
+  return {
+    carats: named['hs[0].carats'],
+    usd: named['hs[0].usd'],
+    hs: named['hs[0].hs'],
+    origins: origin,
+    unknown_origin: origin,
+    ...named,
+    origin,
+  };
+}
+
+/// Opens the folded parts of the form that have errors, and returns the errors.
+function revealed(errors: FieldError[]): FieldError[] {
+  for (const {control} of errors) control?.closest('details')?.setAttribute('open', '');
+  return errors;
+}
+
+export function certificateForm(context: FormContext, options: FormOptions): HTMLFormElement {
+  const values = {...withNames(context, options.values), ...options.restored};
+  const goods = goodsSection(values);
+  const origin = originSection(context, values, goods.weight);
+  const sections = [partiesSection(context, values, options.asksExporter), goods, origin, options.lastSection(values)];
+  const typed = (): Fields => Object.assign({}, ...sections.map((section) => section.typed()));
+
+  const submit = async () => {
+    const answers = new Answers();
+    const fields = sections.flatMap((section) => Object.entries(section.read(answers)));
+    const event = Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as Fields;
+    origin.update(typed());
+    if (answers.errors.length > 0) return revealed(answers.errors);
+    const text = (name: string) => textOf(typed()[name]).trim();
+    const consignee = {name: text('consignee_name'), address: text('consignee_address')};
+    return options.submit({event, consignee, remark: text('remark')})
+        .catch((error: unknown) => revealed([fieldErrorOf(error, controlsByPath(context, form))]));
+  };
+  const form: HTMLFormElement =
+      formCard(sections.map(({element}) => element), translate('go_on'), submit, options.footnote);
+  form.classList.add('certificate');
+  form.addEventListener('input', () => {
+    origin.update(typed());
+    options.saved?.save(typed());
+  });
+  origin.update(typed());
+  return form;
+}

@@ -1,0 +1,81 @@
+// Initial values for the certificate form: from an earlier certificate or application, or from lots of stock.
+import {loadCompanyNames} from '../api/company_names';
+import {Row} from '../api/ledger';
+import {ApplicationContent} from '../api/office';
+import {Fields} from '../proof/wire';
+import {h} from '../ui/dom';
+import {card} from '../ui/layout';
+import {day, translate} from '../words/words';
+
+import {formValues} from './certificate_form';
+import {entriesOf, textOf} from './controls';
+import {FormContext} from './form_context';
+
+/// At most this many earlier certificates or applications are offered as copies.
+export const copiesMax = 5;
+
+/// The fields that usually stay the same from one shipment to the next.
+const repeatedFields = ['importer', 'basis', 'origin', 'origins', 'zone', 'exporter_trader', 'importer_trader'];
+
+/// Returns a copy without weights, values, parcels, and the sources from which nothing can be drawn any more.
+export function copyOf({stock}: FormContext, {event, consignee}: Omit<ApplicationContent, 'remark'>): Fields {
+  const isDrawable = (number: string) => stock.some(({source, isFrozen}) => source === number && !isFrozen);
+  const sources = entriesOf(event['sources']).map(({number}) => textOf(number)).filter(isDrawable);
+  const copy = {
+    ...Object.fromEntries(repeatedFields.map((name) => [name, event[name] ?? ''])),
+    hs: entriesOf(event['hs']).map(({hs}) => ({hs: textOf(hs)})),
+    sources: [...new Set(sources)].map((number) => ({number})),
+  };
+  return formValues({event: copy, consignee});
+}
+
+/// Returns undefined unless the certificate is an export of the user's participant. Throws Refusal.
+export async function copyOfCertificate(context: FormContext, number: string): Promise<Fields|undefined> {
+  const event = await context.ledger.record(`certificate/${encodeURIComponent(number)}`);
+  if (event?.['exporter'] !== context.party) return undefined;
+  const names = await loadCompanyNames(context.ledger, [event]);
+  return copyOf(context, {
+    event,
+    consignee: names.details(event, 'importer') ??
+        {
+          name: '', address: ''
+        }
+  });
+}
+
+/// Returns the start of a re-export from these sources. If one trader owns them all, that trader is the exporter.
+export function reexportOf({stock}: FormContext, sources: string[]): Fields {
+  const [owner = '', ...others] = new Set(sources.map((one) => stock.find(({source}) => source === one)?.owner));
+  return {
+    basis: 'reexport',
+    exporter_trader: others.length === 0 ? owner : '',
+    sources: sources.map((number) => ({number}))
+  };
+}
+
+/// Returns the latest certificate for each combination of destination, traders and basis.
+function latestOfEachKind(recent: Row[]): Row[] {
+  const kinds = new Map<string, Row>();
+  for (const row of recent) {
+    const {importer, basis, origin, exporter_trader: exporter, importer_trader: consignee} = row;
+    const kind = JSON.stringify([importer, basis, exporter, consignee, basis === 'production' ? origin : '']);
+    if (!kinds.has(kind)) kinds.set(kind, row);
+  }
+  return [...kinds.values()].slice(0, copiesMax);
+}
+
+/// Renders links that copy the office's latest certificates, or null if it has issued none.
+export function copyLastCard({recent, countries, names}: FormContext): HTMLElement|null {
+  const item = (row: Row) => {
+    const destination = countries.get(String(row['importer'])) ?? row['importer'];
+    const basis = translate(row['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production');
+    return h(
+        'li', {},
+        h('a', {href: `/new?copy=${row['number']}`},
+          [destination, names.of(row, 'importer')].filter(Boolean).join(' · ')),
+        h('small', {}, [names.of(row, 'exporter'), basis].filter(Boolean).join(' · ')),
+        h('small', {}, `${row['number']} · ${day(row['issued'])}`));
+  };
+  if (recent.length === 0) return null;
+  return card(translate('copy_last'), h('ul', {id: 'copy-last', class: 'list'}, latestOfEachKind(recent).map(item)));
+}

@@ -1,0 +1,84 @@
+// Loads what the certificate form suggests and checks against: participants, traders, recent certificates and stock.
+import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {Ledger, Refusal, Row} from '../api/ledger';
+import {companies, isOwnOfficer, isOwnTrader} from '../api/office';
+import {countryField} from '../formats/countries';
+import {namesByCode} from '../parts/check';
+import {territoryName} from '../parts/origins';
+import {Schema} from '../proof/wire';
+
+import {loadStock, Lot} from './stock';
+
+/// Suggestions and copies come from this many of the latest certificates.
+const recentMax = 50;
+
+export interface FormContext {
+  ledger: Ledger;
+  party: string;
+  isTrader: boolean;
+  participants: Row[];
+  countries: Map<string, string>;  ///< localized names by participant code
+  names: CompanyNames;
+  storesNames: boolean;  ///< true if this node can store the consignee's name for the user
+  traders: string[];     ///< the pseudonyms of the participant's own traders
+  recent: Row[];         ///< the office's or the trader's latest exports, newest first
+  stock: Lot[];
+  fields: Set<string>;  ///< the JSON names of the fields that `cert.issue` has under the network's rules version
+  schema: Schema;
+}
+
+/// Returns `fallback` if the node refuses a request that the form can do without.
+function orElse<T>(request: Promise<T>, fallback: T): Promise<T> {
+  return request.catch((error: unknown) => {
+    if (error instanceof Refusal) return fallback;
+    throw error;
+  });
+}
+
+/// Returns the pseudonyms of a participant's traders, or none if the user may not list them.
+async function tradersOf(ledger: Ledger, participant: string): Promise<string[]> {
+  return (await orElse(ledger.query('traders', {participant}), [])).map(({trader}) => String(trader));
+}
+
+/// Returns true if the node belongs to the user's participant, and its release keeps private records.
+export async function hasOfficeRecords(ledger: Ledger): Promise<boolean> {
+  return (isOwnOfficer(ledger) || isOwnTrader(ledger)) && orElse(companies(ledger).then(() => true), false);
+}
+
+/// Throws Refusal.
+export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
+  const {party = '', holder = '', kind} = ledger.key ?? {};
+  const isTrader = kind === 'trader';
+  const own = {exporter: party, [isTrader ? 'exporter_trader' : 'issuing_body']: holder};
+  const [participants, recent, traders, storesNames, schema] = await Promise.all([
+    ledger.query('participants'), ledger.query('parcels', {...own, order: '-issued', limit: recentMax}),
+    isTrader ? [] : tradersOf(ledger, party), hasOfficeRecords(ledger), ledger.schema()
+  ]);
+  const countries = namesByCode(participants);
+  const names = await loadCompanyNames(ledger, recent);
+  const stock = await orElse(loadStock(ledger, countries, names), []);
+  const fields =
+      new Set(schema.messages['CertificateIssue']?.filter((one) => ledger.supports(one)).map(({json}) => json));
+  return {ledger, party, isTrader, participants, countries, names, storesNames, traders, recent, stock, fields, schema};
+}
+
+/// Returns the code of a country that was typed into `field`. Throws if the country is unknown.
+export function parseCountry({countries}: FormContext, field: string, text: string): string {
+  return [...countries].find(([, name]) => name === text)?.[0] ?? countryField(field, text, countries).code;
+}
+
+/// Returns what a form shows for a country: its name, or its code if the name would not be read back as that code.
+export function countryText(context: FormContext, field: string, code: string): string {
+  const name = territoryName(code, context.countries);
+  try {
+    return parseCountry(context, field, name) === code ? name : code;
+  } catch {
+    return code;
+  }
+}
+
+/// Returns what a form shows for one of the participant's own traders. It adds the pseudonym to an ambiguous name.
+export function traderText({names, traders}: FormContext, trader: string): string {
+  const name = names.ofTrader(trader);
+  return traders.some((other) => other !== trader && names.ofTrader(other) === name) ? `${name} (${trader})` : name;
+}

@@ -1,0 +1,118 @@
+// The officer's path from the certificate form to a signed certificate.
+import {Ledger} from '../api/ledger';
+import {ApplicationContent, ForeignParty, saveForeignParty} from '../api/office';
+import {afterPriceWarning} from '../parts/confidentiality';
+import {dropDraft, sharedDrafts} from '../parts/drafts';
+import {reviewEvent, withSavedInput} from '../parts/event_workflow';
+import {SavedInput} from '../parts/saved_input';
+import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {card, facts} from '../ui/layout';
+import {navigate} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {showNotice} from '../ui/step';
+import {translate} from '../words/words';
+
+import {certificateForm, formValues} from './certificate_form';
+import {entriesOf, textOf} from './controls';
+import {copyOfCertificate, reexportOf} from './copies';
+import {FormContext} from './form_context';
+import {numberAndDates, numberSection} from './number_section';
+
+/// What the form starts from.
+interface Start {
+  values: Fields;
+  note?: Child;  ///< says where the values come from
+  draftId?: number;
+}
+
+/// Warns about each source that another trader than the exporter imported. The ledger allows it, because goods are sold
+/// within a country.
+export function ownerWarnings({stock, names}: FormContext, event: Fields): string[] {
+  const exporter = event['exporter_trader'];
+  return entriesOf(event['sources']).flatMap(({number}) => {
+    const lot = stock.find(({source}) => source === number);
+    return exporter && lot?.owner && lot.owner !== exporter ?
+        translate('source_of_other_owner', {number: lot.source, company: names.ofTrader(lot.owner)}) :
+        [];
+  });
+}
+
+/// Renders the consignee for the review step, or null if there is none.
+export function consigneeCard({name, address}: ForeignParty): HTMLElement|null {
+  if (name === '') return null;
+  const details = facts([[translate('consignee_name'), name], [translate('consignee_address'), address]]);
+  return card(translate('consignee'), details, h('small', {}, translate('consignee_is_private')));
+}
+
+/// Opens a certificate that was just signed. `problem` is shown with the notice.
+export function openIssued(number: string, problem?: string): void {
+  showNotice(translate('certificate_signed', {number}), problem ? h('p', {class: 'error'}, problem) : null);
+  navigate(`/certificate/${number}`);
+}
+
+/// Stores what belongs to a signed certificate at the office's node, and opens the certificate.
+async function finish(ledger: Ledger, number: string, consignee: ForeignParty, draftId?: number): Promise<void> {
+  const stored = consignee.name === '' ? Promise.resolve() : saveForeignParty(ledger, number, consignee);
+  const problem = await stored.then(() => '', (error) => translate('consignee_not_saved', {why: messageOf(error)}));
+  // A draft that remains is harmless, because the ledger refuses its number.
+  if (draftId !== undefined) await dropDraft(ledger, draftId).catch(() => undefined);
+  openIssued(number, problem);
+}
+
+async function startFromDraft(ledger: Ledger, id: number): Promise<Start> {
+  const draft = (await sharedDrafts(ledger)).find((one) => one.id === id && one.event['action'] === 'cert.issue');
+  if (!draft) return {values: {}, note: alertBox('attention', translate('certificate_draft_gone'))};
+  return {values: draft.event, draftId: id, note: alertBox('progress', translate('certificate_draft_opened'))};
+}
+
+/// Returns the start that the address asks for with `copy` or `source`, if any. Throws Refusal.
+export async function startFromLink(context: FormContext, query: URLSearchParams): Promise<Start|undefined> {
+  const [number, sources] = [query.get('copy'), query.getAll('source')];
+  if (!number) return sources.length > 0 ? {values: reexportOf(context, sources)} : undefined;
+  const values = await copyOfCertificate(context, number);
+  return values ? {values, note: alertBox('progress', translate('copied_from_certificate', {number}))} :
+                  {values: {}, note: alertBox('attention', translate('copy_not_found', {number}))};
+}
+
+/// Shows the form in `place`. `query` may name a `draft`, a certificate to `copy`, or each `source` of a re-export.
+/// Throws Refusal.
+export async function showCertificateForm(
+    context: FormContext, place: HTMLElement, query: URLSearchParams): Promise<void> {
+  const {ledger} = context;
+  const [defaults, saved, start] = await Promise.all([
+    numberAndDates(context), SavedInput.open(ledger, 'cert.issue', ''),
+    query.has('draft') ? startFromDraft(ledger, Number(query.get('draft'))) : startFromLink(context, query)
+  ]);
+  const {values = {}, note, draftId} = start ?? {};
+  const isDraft = draftId !== undefined;
+  const submit = ({event: typed, consignee}: ApplicationContent) => {
+    const digest = textOf(values['private_digest']);
+    const event = {action: 'cert.issue', ...typed, ...digest ? {private_digest: digest} : {}};
+    const done = ({number}: Fields) => {
+      if (!isDraft) saved.forget();
+      void finish(ledger, String(number), consignee, draftId);
+    };
+    return reviewEvent(ledger, event, {
+      done,
+      content: consigneeCard(consignee),
+      warnings: ownerWarnings(context, event),
+      draftFields: consignee.name === '' ? {} : formValues({event: {}, consignee})
+    });
+  };
+  const open = (restored: Fields) => {
+    const form = certificateForm(context, {
+      values,
+      restored,
+      ...isDraft ? {} : {saved},
+      asksExporter: true,
+      lastSection: (given) => numberSection(context, defaults, given),
+      footnote: translate('certificate_form_footnote'),
+      submit
+    });
+    replace(place, note, form);
+    if (query.has('copy')) form.querySelector<HTMLElement>('[name="hs_lines[0].weight_centicarats"]')?.focus();
+  };
+  await afterPriceWarning(ledger, place, () => start ? open({}) : withSavedInput(saved, place, open));
+}

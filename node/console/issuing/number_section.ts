@@ -1,0 +1,74 @@
+// The certificate form's section on the number and the dates, which the console fills in and only an officer sees.
+import {Row} from '../api/ledger';
+import {plainCode} from '../formats/values';
+import {complete} from '../parts/completion';
+import {Fields} from '../proof/wire';
+import {h} from '../ui/dom';
+import {field} from '../ui/fields';
+import {translate} from '../words/words';
+
+import {Answers, Section, sectionOf, textInput, textOf} from './controls';
+import {FormContext} from './form_context';
+
+const usualDigits = 7;
+
+function numberAfter(number: Row[string]): string {
+  return String(number).replace(/\d+$/, (digits) => String(Number(digits) + 1).padStart(digits.length, '0'));
+}
+
+/// Returns the next unused certificate number after the office's last certificate. Throws Refusal.
+export async function nextNumber({ledger, party}: FormContext): Promise<string> {
+  const office = {exporter: party, issuing_body: ledger.key?.holder ?? ''};
+  const [last] = await ledger.query('parcels', {...office, order: '-issued', limit: 1});
+  const [prefix] = last ? [] : await ledger.query('prefixes_holders', {participant: party, order: '-from', limit: 1});
+  const zeros = '0'.repeat(Number(prefix?.['digits'] || usualDigits));
+  const number = numberAfter(last?.['number'] ?? `${prefix?.['key'] ?? party}-${zeros}`);
+  // Another office of the same participant may already have used that number.
+  if ((await ledger.query('certificates', {number})).length === 0) return number;
+  const [highest] = await ledger.query('certificates', {exporter: party, order: '-number', limit: 1});
+  return numberAfter(highest?.['number']);
+}
+
+/// Returns the next number, with the dates of a certificate that is issued today. Throws Refusal.
+export async function numberAndDates(context: FormContext): Promise<Fields> {
+  const number = await nextNumber(context);
+  const [begun] = await complete(context.ledger, [{action: 'cert.issue', number}]);
+  return {number, issue_date: begun?.event['issue_date'] ?? '', expiry_date: begun?.event['expiry_date'] ?? ''};
+}
+
+/// `defaults` is the result of numberAndDates(). Saved input omits the defaults, which are stale on another day.
+export function numberSection(context: FormContext, defaults: Fields, given: Fields): Section {
+  const values = {...defaults, ...given};
+  const number = textInput('number', values['number']);
+  const issued = textInput('issue_day', values['issue_date'], {type: 'date'});
+  const expires = textInput('expiry_day', values['expiry_date'], {type: 'date'});
+  const lateCause = textInput('late_cause', values['late_cause']);
+  // The expiry date moves with the issue date, until the officer changes it.
+  const validityMs = Date.parse(textOf(defaults['expiry_date'])) - Date.parse(textOf(defaults['issue_date']));
+  let isExpirySet = expires.value !== defaults['expiry_date'];
+  expires.addEventListener('input', () => isExpirySet = true);
+  issued.addEventListener('input', () => {
+    if (!isExpirySet && issued.value) expires.valueAsNumber = issued.valueAsNumber + validityMs;
+  });
+  const late =
+      h('details', {class: 'stack', open: lateCause.value !== ''}, h('summary', {}, translate('late_entry')),
+        field(translate('late_entry_reason'), lateCause, {hint: translate('late_entry_hint'), isOptional: true}));
+  const element = sectionOf(
+      'section_number',
+      h('div', {class: 'field-row dates'}, field(translate('certificate_number'), number),
+        field(translate('date_of_issue'), issued), field(translate('date_of_expiry'), expires)),
+      context.fields.has('late_cause') ? late : null);
+  const read = (answers: Answers) => ({
+    number: answers.required(number, 'certificate_number_missing', (text) => plainCode('certificate_number', text)),
+    issue_date: answers.optional(issued, String),
+    expiry_date: answers.optional(expires, String),
+    late_cause: answers.optional(lateCause, String),
+  });
+  const typed = () => {
+    const all = {number, issue_date: issued, expiry_date: expires, late_cause: lateCause};
+    return Object.fromEntries(Object.entries(all)
+                                  .filter(([name, {value}]) => value !== (defaults[name] ?? ''))
+                                  .map(([name, {value}]) => [name, value]));
+  };
+  return {element, read, typed};
+}

@@ -1,0 +1,93 @@
+// The certificate form's section on where the diamonds come from: the participant's own mines, or its stock.
+import {plainCode, typedList} from '../formats/values';
+import {Fields} from '../proof/wire';
+import {h} from '../ui/dom';
+import {choiceField, field} from '../ui/fields';
+import {translate} from '../words/words';
+
+import {Answers, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from './controls';
+import {FormContext, parseCountry} from './form_context';
+import {destinationIn} from './parties_section';
+import {sourceOrigins} from './source_origins';
+import {Sources} from './sources';
+import {sharedOrigin} from './stock';
+
+/// The fields for the participant's own production. Several origins occur only if it has several territories.
+function productionFields(context: FormContext, values: Fields): Section {
+  const origin = textInput('origin', values['origin']);
+  const origins = textInput('origins', textsOf(values['origins']).join('; '));
+  const zone = textInput('zone', values['zone']);
+  const rare = [
+    context.fields.has('zone') ?
+        field(translate('origin_zone'), zone, {hint: translate('origin_zone_hint'), isOptional: true}) :
+        null,
+    context.fields.has('origins') ?
+        field(translate('origin_further'), origins, {hint: translate('origin_further_hint'), isOptional: true}) :
+        null,
+  ].filter(Boolean);
+  const element =
+      h('div', {class: 'stack'}, field(translate('origin_country'), origin),
+        rare.length === 0 ? null :
+                            h('details', {class: 'stack', open: zone.value !== '' || origins.value !== ''},
+                              h('summary', {}, translate('origin_more')), rare));
+  const parseOrigin = (text: string) => parseCountry(context, 'origin', text);
+  const read = (answers: Answers) => {
+    const first = origins.value.trim() === '' ? answers.required(origin, 'origin_country_missing', parseOrigin) :
+                                                answers.optional(origin, parseOrigin);
+    const further = answers.optional(origins, (text) => typedList(text).map(parseOrigin)) ?? [];
+    const codes = [...new Set([...first ? [first] : [], ...further])].sort();
+    return {
+      ...codes.length > 1 ? {origins: codes} : {origin: codes[0]},
+      zone: answers.optional(zone, (text) => plainCode('holder', text))
+    };
+  };
+  return {element, read, typed: () => ({origin: origin.value, origins: [origins.value], zone: zone.value})};
+}
+
+/// `goodsWeight` returns the weight typed so far, in hundredths of a carat. Call `update` with the whole form's
+/// unparsed input after each change.
+export function originSection(context: FormContext, values: Fields, goodsWeight: () => bigint): Section&{
+  update: (typed: Fields) => void
+}
+{
+  const basis = choiceField(
+      translate('basis_question'), 'basis',
+      [['production', translate('basis_production')], ['reexport', translate('basis_reexport')]],
+      {value: textOf(values['basis'])});
+  const production = productionFields(context, values);
+  const sources = new Sources(context, values, goodsWeight);
+  const origins = sourceOrigins(context);
+  const reexport = h('div', {class: 'stack'}, sources.element, origins.element);
+
+  const update = (typed: Fields) => {
+    production.element.hidden = basis.value() !== 'production';
+    reexport.hidden = basis.value() !== 'reexport';
+    if (reexport.hidden) return;
+    sources.update();
+    origins.update({
+      importer: destinationIn(context, textOf(typed['importer'])),
+      sources: sources.numbers(),
+      hsCodes: entriesOf(typed['hs']).map(({hs}) => textOf(hs)).filter(Boolean)
+    });
+  };
+  const read = (answers: Answers) => {
+    switch (basis.value()) {
+      case 'production':
+        return {basis: 'production', ...production.read(answers)};
+      case 'reexport':
+        return {
+          basis: 'reexport',
+          sources: sources.read(answers),
+          origin: sharedOrigin(context.stock, sources.numbers())
+        };
+      default:
+        return {basis: answers.reject(basis.element, translate('basis_missing'))};
+    }
+  };
+  return {
+    element: sectionOf('section_origin', basis.element, production.element, reexport),
+    read,
+    update,
+    typed: () => ({basis: basis.value() ?? '', ...production.typed(), sources: sources.typed()})
+  };
+}

@@ -1,0 +1,153 @@
+// The certificate form's section on who sends the goods, and who receives them.
+import {countryField, countryName} from '../formats/countries';
+import {plainCode} from '../formats/values';
+import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
+import {isUnconnected} from '../parts/connection';
+import {Fields} from '../proof/wire';
+import {h, replace} from '../ui/dom';
+import {field} from '../ui/fields';
+import {participantName, translate} from '../words/words';
+
+import {announceInput, Answers, Section, sectionOf, textInput} from './controls';
+import {countryText, FormContext, parseCountry, traderText} from './form_context';
+
+/// The node's limits for a foreign party.
+const consigneeNameLettersMax = 200;
+const consigneeAddressLettersMax = 500;
+
+/// Returns the distinct values of `recent`, followed by the remaining ones of `all`.
+function recentFirst(recent: unknown[], all: string[]): string[] {
+  return [...new Set([...recent.filter(Boolean).map(String), ...all])];
+}
+
+function destinations(context: FormContext): Suggestion[] {
+  const {ledger, participants, countries, party, recent} = context;
+  const others = participants.filter(({code, withdrawn}) => code !== party && !ledger.hasPassed(withdrawn));
+  const nameOf = (code: string) => countries.get(code) ?? code;
+  const codes = others.map(({code}) => String(code)).sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
+  const label = (code: string) =>
+      isUnconnected(others.find((row) => row['code'] === code)) ? translate('country_unconnected', {who: code}) : code;
+  return recentFirst(recent.map(({importer}) => importer), codes)
+      .filter((code) => codes.includes(code))
+      .map((code) => [countryText(context, 'importer', code), label(code)]);
+}
+
+/// Returns the code of the typed destination, or undefined while it is empty or unknown.
+export function destinationIn(context: FormContext, text: string): string|undefined {
+  try {
+    return parseCountry(context, 'importer', text.trim());
+  } catch {
+    return undefined;
+  }
+}
+
+/// Explains that the destination does not use this ledger, or that the European Community signs for it.
+function destinationNotice(context: FormContext, text: string): string {
+  const {participants, countries} = context;
+  const code = destinationIn(context, text);
+  if (!code) return '';
+  const who = countries.get(code) ?? code;
+  if (isUnconnected(participants.find((row) => row['code'] === code))) return translate('importer_unconnected', {who});
+  const signsFor = text.trim() === who ? undefined : countryField('importer', text.trim(), countries).signsFor;
+  return signsFor ? translate('country_signs', {who, country: participantName(signsFor, countryName(signsFor))}) : '';
+}
+
+/// Returns the pseudonym of the exporter whose name or pseudonym was typed. Throws if there is no such trader.
+function parseExporter(context: FormContext, text: string): string {
+  const {traders} = context;
+  const pseudonym = plainCode('holder', text);
+  // Without the list of traders, the ledger checks the pseudonym.
+  if (traders.length === 0 || traders.includes(pseudonym)) return pseudonym;
+  const named = traders.find((trader) => traderText(context, trader).toLowerCase() === text.toLowerCase());
+  if (!named) throw new Error(translate('exporter_unknown', {text}));
+  return named;
+}
+
+function exporters(context: FormContext): Suggestion[] {
+  return recentFirst(context.recent.map((row) => row['exporter_trader']), context.traders)
+      .map((trader) => [traderText(context, trader), context.names.ofTrader(trader) === trader ? '' : trader]);
+}
+
+/// Returns the traders of the typed destination.
+async function importers(context: FormContext, destination: string): Promise<Suggestion[]> {
+  const code = destinationIn(context, destination);
+  return code ? recentTraders(context.ledger, 'importer', code) : [];
+}
+
+/// Returns, by the name of each recent consignee, the other answers of its latest certificate.
+function recentConsignees(context: FormContext): Map<string, Record<string, string>> {
+  const consignees = new Map<string, Record<string, string>>();
+  for (const row of context.recent) {
+    const {name, address} = context.names.details(row, 'importer') ?? {name: '', address: ''};
+    if (name === '' || consignees.has(name)) continue;
+    consignees.set(name, {
+      importer: countryText(context, 'importer', String(row['importer'])),
+      consignee_address: address,
+      importer_trader: String(row['importer_trader'] ?? ''),
+    });
+  }
+  return consignees;
+}
+
+/// `asksExporter` is false for an application, whose exporter is the applicant.
+export function partiesSection(context: FormContext, values: Fields, asksExporter: boolean): Section {
+  const {isTrader, storesNames} = context;
+  const input = (name: string, attributes = {}) => textInput(name, values[name], attributes);
+  const [exporter, destination, importer] = [input('exporter_trader'), input('importer'), input('importer_trader')];
+  const name = input('consignee_name', {maxlength: consigneeNameLettersMax, dir: 'auto'});
+  const address = input('consignee_address', {maxlength: consigneeAddressLettersMax, dir: 'auto'});
+  const inputs = [...asksExporter ? [exporter] : [], destination, ...storesNames ? [name, address] : [], importer];
+  const consignees = recentConsignees(context);
+  const notice = h('small', {class: 'below', 'aria-live': 'polite'});
+
+  const followDestination = () => replace(notice, destinationNotice(context, destination.value));
+  const followConsignee = () => {
+    const known = consignees.get(name.value);
+    const typedCode = destinationIn(context, destination.value);
+    if (!known || (typedCode && typedCode !== destinationIn(context, known['importer'] ?? ''))) return;
+    for (const other of [destination, address, importer]) other.value ||= known[other.name] ?? '';
+    followDestination();
+    announceInput(name);
+  };
+  destination.addEventListener('change', followDestination);
+  name.addEventListener('change', followConsignee);
+
+  const destinationField = field(translate('destination'), destination);
+  destinationField.append(notice);
+  const element = sectionOf(
+      'section_parties',
+      asksExporter ?
+          field(translate('exporter_company'), exporter, {hint: translate('exporter_hint'), isOptional: true}) :
+          null,
+      destinationField,
+      storesNames ?
+          [
+            field(translate('consignee_name'), name, {hint: translate('consignee_hint'), isOptional: !isTrader}),
+            field(translate('consignee_address'), address, {isOptional: !isTrader})
+          ] :
+          h('small', {}, translate('consignee_not_stored')),
+      field(translate('consignee_trader_id'), importer, {hint: translate('consignee_trader_hint'), isOptional: true}),
+      suggest(exporter, async () => exporters(context)), suggest(destination, async () => destinations(context)),
+      suggest(importer, () => importers(context, destination.value)),
+      suggest(name, async () => [...consignees].map(([one, known]) => [one, known['importer'] ?? ''])));
+  followDestination();
+
+  const read = (answers: Answers) => {
+    const parties = {
+      exporter_trader: asksExporter ? answers.optional(exporter, (text) => parseExporter(context, text)) : undefined,
+      importer: answers.required(destination, 'destination_missing', (text) => parseDestination(context, text)),
+    };
+    if (isTrader || (storesNames && address.value.trim())) answers.required(name, 'consignee_name_missing', String);
+    if (isTrader) answers.required(address, 'consignee_address_missing', String);
+    return {...parties, importer_trader: answers.optional(importer, (text) => plainCode('holder', text))};
+  };
+  return {element, read, typed: () => Object.fromEntries(inputs.map((one) => [one.name, one.value]))};
+}
+
+/// Throws unless the text names another participant.
+function parseDestination(context: FormContext, text: string): string {
+  const code = parseCountry(context, 'importer', text);
+  if (code === context.party) throw new Error(translate('destination_is_own'));
+  if (!context.countries.has(code)) throw new Error(translate('destination_not_participant'));
+  return code;
+}

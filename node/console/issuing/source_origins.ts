@@ -1,0 +1,62 @@
+// Shows the origins of a re-export while the user picks its sources, with the node's warnings about them.
+import {complete} from '../parts/completion';
+import {originsText, territoryName} from '../parts/origins';
+import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {alertBox} from '../ui/status';
+import {translate} from '../words/words';
+
+import {FormContext} from './form_context';
+import {sharedOrigin} from './stock';
+
+/// How long the form must stay unchanged before the node is queried.
+const typingPauseMs = 300;
+
+/// The part of a re-export that its origins and the importer's bans depend on. It has no amounts, so the node sees no
+/// price and adds no warnings about prices.
+export interface Outline {
+  importer: string|undefined;
+  sources: string[];
+  hsCodes: string[];
+}
+
+async function describe({ledger, countries, stock}: FormContext, outline: Outline): Promise<Child> {
+  const shared = sharedOrigin(stock, outline.sources);
+  const event: Fields = {
+    action: 'cert.issue',
+    basis: 'reexport',
+    ...outline.importer ? {importer: outline.importer} : {},
+    ...shared ? {origin: shared} : {},
+    sources: outline.sources.map((number) => ({number})),
+    hs: outline.hsCodes.map((hs) => ({hs}))
+  };
+  const [completed] = await complete(ledger, [event]);
+  if (!completed) return null;
+  const {origin, origins, unknown_origin: unknown} = completed.event;
+  const derived = {codes: (origin ? [origin] : origins ?? []) as string[], hasUnknown: unknown === true};
+  const list = originsText(derived, (code) => territoryName(code, countries));
+  return [
+    derived.codes.length > 0 || derived.hasUnknown ? alertBox('progress', translate('origin_derived', {list})) : null,
+    completed.warnings.map((warning) => alertBox('attention', warning))
+  ];
+}
+
+/// Returns the element, and a function to call with the form's outline after each input.
+export function sourceOrigins(context: FormContext): {element: HTMLElement, update: (outline: Outline) => void} {
+  const element = h('div', {id: 'source-origins', class: 'stack', 'aria-live': 'polite'});
+  let timer: ReturnType<typeof setTimeout>|undefined;
+  let latest = '';
+  const show = async (outline: Outline) => {
+    const request = JSON.stringify(outline);
+    if (request === latest) return;
+    latest = request;
+    // Ignore errors, because the input may be incomplete. The form reports them when it is submitted.
+    const shown = outline.sources.length > 0 ? await describe(context, outline).catch(() => null) : null;
+    if (request === latest) replace(element, shown);
+  };
+  const update = (outline: Outline) => {
+    clearTimeout(timer);
+    timer = setTimeout(() => void show(outline), typingPauseMs);
+  };
+  return {element, update};
+}

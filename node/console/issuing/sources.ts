@@ -1,0 +1,154 @@
+// The sources of a re-export in the certificate form: the lots of stock, and the weight that is drawn from each.
+import {plainCode} from '../formats/values';
+import {Fields, hundredths} from '../proof/wire';
+import {h, replace} from '../ui/dom';
+import {field} from '../ui/fields';
+import {tag} from '../ui/status';
+import {carats, translate} from '../words/words';
+
+import {amountIn, announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
+import {FormContext} from './form_context';
+import {Lot} from './stock';
+import {stockPicker} from './stock_picker';
+
+function sourceLine(values: Fields) {
+  const number = textInput('', values['number']);
+  const weight = textInput('', values['carats'], {inputmode: 'decimal'});
+  const left = h('small');
+  const topUp = h('button', {type: 'button', class: 'link', hidden: true});
+  const element =
+      h('div', {class: 'field-row source'}, field(translate('source_number'), number),
+        field(translate('source_weight'), weight), h('div', {class: 'about row'}, left, topUp));
+  return {element, controls: {number, weight_centicarats: weight}, left, topUp};
+}
+type SourceLine = ReturnType<typeof sourceLine>;
+
+const parseSource = (text: string) => plainCode('source_number', text);
+
+/// Returns the source that a line names, or its unparsed text while that is invalid.
+function sourceOf({controls: {number}}: SourceLine): string {
+  return new Answers().optional(number, parseSource) ?? number.value;
+}
+
+const smaller = (one: bigint, other: bigint) => one < other ? one : other;
+
+export class Sources {
+  readonly element: HTMLElement;
+  private readonly lines = new Lines<SourceLine>('sources');
+  private readonly balance = h('p', {id: 'source-balance', class: 'end', 'aria-live': 'polite'});
+  private readonly picker: ReturnType<typeof stockPicker>;
+
+  /// `goodsWeight` returns the weight that the sources must add up to, in hundredths of a carat.
+  constructor(private readonly context: FormContext, values: Fields, private readonly goodsWeight: () => bigint) {
+    for (const entry of entriesOf(values['sources'])) this.addLine(entry);
+    this.picker = stockPicker(context, () => this.numbers(), (lot) => this.addLot(lot));
+    const addTyped = () => this.addLine({}).controls.number.focus();
+    this.element =
+        h('fieldset', {class: 'field stack', name: 'sources'}, h('legend', {}, translate('sources_title')),
+          h('small', {}, translate('sources_hint')), h('p', {class: 'error'}), this.picker.element, this.lines.element,
+          h('div', {class: 'row'},
+            h('button', {type: 'button', class: 'link', id: 'add-source', click: addTyped},
+              translate('source_add_by_number')),
+            this.balance));
+    this.update();
+  }
+
+  numbers(): string[] {
+    return this.lines.all.map(sourceOf).filter(Boolean);
+  }
+
+  typed(): Fields[] {
+    return this.lines.all.map(
+        ({controls}) => ({number: controls.number.value, carats: controls.weight_centicarats.value}));
+  }
+
+  /// Shows what is left of each lot, and how much weight is still missing. Call it after any input in the form.
+  update(): void {
+    for (const line of this.lines.all) {
+      const lot = this.lotOf(line);
+      const more = this.topUpOf(line);
+      replace(line.left, lot ? translate('source_left', {weight: carats(lot.leftCenticarats)}) : null);
+      line.topUp.hidden = more <= 0n;
+      line.topUp.textContent = translate('source_top_up', {weight: carats(Number(more))});
+    }
+    const missing = Number(this.missing());
+    const text = translate(missing > 0 ? 'sources_short' : 'sources_over', {weight: carats(Math.abs(missing))});
+    const status = missing === 0 ? tag('done', translate('sources_match')) : tag('attention', text);
+    replace(this.balance, this.goodsWeight() > 0n ? status : null);
+    this.picker.update();
+  }
+
+  read(answers: Answers): Fields[] {
+    this.lines.dropEmpty(0);
+    const errorsBefore = answers.errors.length;
+    const sources = this.lines.all.map((line) => this.readLine(answers, line));
+    const [goods, drawn] = [this.goodsWeight(), this.drawn()];
+    if (sources.length === 0) {
+      answers.reject(this.element, translate('sources_missing'));
+    } else if (answers.errors.length === errorsBefore && goods > 0n && goods !== drawn) {
+      answers.reject(
+          this.element, translate('sources_differ', {drawn: carats(Number(drawn)), weight: carats(Number(goods))}));
+    }
+    return sources;
+  }
+
+  private readLine(answers: Answers, line: SourceLine): Fields {
+    const lot = this.lotOf(line);
+    const usable = (text: string) => {
+      const source = parseSource(text);
+      if (this.lines.all.find((other) => sourceOf(other) === source) !== line)
+        throw new Error(translate('source_repeated', {number: source}));
+      if (lot?.isFrozen) throw new Error(translate('source_frozen', {number: source}));
+      return source;
+    };
+    const available = (text: string) => {
+      const weight = parseWeight(text);
+      if (lot && hundredths(weight) > lot.leftCenticarats)
+        throw new Error(translate('source_overdrawn', {number: lot.source, weight: carats(lot.leftCenticarats)}));
+      return weight;
+    };
+    return {
+      number: answers.required(line.controls.number, 'source_number_missing', usable) ?? '',
+      carats: answers.required(line.controls.weight_centicarats, 'source_weight_missing', available) ?? '',
+    };
+  }
+
+  private addLine(values: Fields): SourceLine {
+    const line = this.lines.add(sourceLine(values));
+    line.topUp.addEventListener('click', () => this.drawMissing(line));
+    return line;
+  }
+
+  private addLot({source}: Lot): void {
+    this.drawMissing(this.addLine({number: source}));
+  }
+
+  private drawMissing(line: SourceLine): void {
+    const weight = line.controls.weight_centicarats;
+    const more = this.topUpOf(line);
+    if (more > 0n) weight.value = decimalText((amountIn(weight.value) ?? 0n) + more);
+    weight.focus();
+    announceInput(weight);
+  }
+
+  /// Returns how much of the missing weight this line's lot can still supply.
+  private topUpOf(line: SourceLine): bigint {
+    const lot = this.lotOf(line);
+    if (!lot || lot.isFrozen) return 0n;
+    const drawn = amountIn(line.controls.weight_centicarats.value) ?? 0n;
+    return smaller(this.missing(), BigInt(lot.leftCenticarats) - drawn);
+  }
+
+  private lotOf(line: SourceLine): Lot|undefined {
+    const number = sourceOf(line);
+    return this.context.stock.find(({source}) => source === number);
+  }
+
+  private drawn(): bigint {
+    return sumOf(this.lines.all.map(({controls}) => controls.weight_centicarats.value));
+  }
+
+  private missing(): bigint {
+    return this.goodsWeight() - this.drawn();
+  }
+}

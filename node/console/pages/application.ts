@@ -1,0 +1,131 @@
+// The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
+import {Ledger, Refusal} from '../api/ledger';
+import {Application, applications} from '../api/office';
+import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication} from '../issuing/application_decision';
+import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
+import {applicationSummary} from '../issuing/application_summary';
+import {FormContext, loadFormContext} from '../issuing/form_context';
+import {applicationTag} from '../parts/applications';
+import {certificateLink} from '../parts/certificate_link';
+import {Child, h, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {backLink, emptyState, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {moment, TextKey, translate} from '../words/words';
+
+const isOpen = ({state}: Application) => state === 'submitted' || state === 'changes_needed';
+
+async function findApplication(ledger: Ledger, id: string): Promise<Application|undefined> {
+  if (!/^\d+$/.test(id)) return undefined;
+  try {
+    return (await applications(ledger, {id}))[0];
+  } catch (error) {
+    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
+/// Renders the office's decision with its reason, or what the trader is waiting for.
+function stateNote({state, reason, number}: Application, isTrader: boolean): HTMLElement|null {
+  const withReason =
+      (title: TextKey) => [h('h2', {}, translate(title)), h('p', {class: 'remark', dir: 'auto'}, reason)];
+  switch (state) {
+    case 'submitted':
+      return isTrader ? alertBox('progress', translate('application_waiting')) : null;
+    case 'changes_needed':
+      return alertBox('attention', withReason('application_changes_asked'));
+    case 'rejected':
+      return alertBox('blocked', withReason('application_was_rejected'));
+    case 'approved':
+      return alertBox(
+          'done', h('h2', {}, translate('application_was_approved')), h('p', {}, certificateLink(number)),
+          h('p', {}, translate('application_approved_note')));
+    case 'withdrawn':
+      return null;
+  }
+}
+
+function checkNotes({problem, warnings}: ApplicationCheck): Child {
+  if (!problem && warnings.length === 0) return alertBox('done', translate('application_check_passed'));
+  return [
+    problem ? alertBox('blocked', h('h2', {}, translate('application_refused')), h('p', {class: 'remark'}, problem)) :
+              null,
+    warnings.map((warning) => alertBox('attention', warning))
+  ];
+}
+
+/// Renders a button that opens a step. It shows in `problem` why the step could not be opened.
+type StepButton = (text: TextKey, open: () => Promise<void>|void, isPrimary?: boolean) => HTMLElement;
+
+function stepButtons(problem: HTMLElement): StepButton {
+  let isOpening = false;
+  return (text, open, isPrimary = false) => {
+    const click = async () => {
+      if (isOpening) return;
+      isOpening = true;
+      replace(problem);
+      try {
+        await open();
+      } catch (error) {
+        replace(problem, alertBox('blocked', h('p', {class: 'remark'}, messageOf(error))));
+      }
+      isOpening = false;
+    };
+    return h('button', {type: 'button', class: isPrimary && 'primary', click: () => void click()}, translate(text));
+  };
+}
+
+function traderActions(context: FormContext, application: Application, button: StepButton): Child {
+  if (!isOpen(application))
+    return h('a', {class: 'btn', href: `/apply?application=${application.id}`}, translate('application_copy'));
+  const isReturned = application.state === 'changes_needed';
+  const revise = () => reviseApplication(context, application, isReturned ? stateNote(application, true) : null);
+  return [
+    button('application_edit', revise, isReturned),
+    button('application_withdraw', () => confirmWithdrawal(context.ledger, application))
+  ];
+}
+
+/// `check` is undefined if the key cannot issue certificates.
+function officerActions(
+    context: FormContext, application: Application, check: ApplicationCheck|undefined, button: StepButton): Child {
+  if (!isOpen(application)) return null;
+  const isWaiting = application.state === 'submitted';
+  return [
+    check && !check.problem ? button('application_approve', () => approveApplication(context, application), true) :
+                              null,
+    check ? button('application_edit', () => editApplication(context, application), check.problem !== '') : null,
+    isWaiting ? button('application_request_changes', () => askReason(context, application, 'request_changes')) : null,
+    button('application_reject', () => askReason(context, application, 'reject'))
+  ];
+}
+
+export async function showApplication(ledger: Ledger, page: HTMLElement, id: string): Promise<void> {
+  const isTrader = ledger.key?.kind === 'trader';
+  const back =
+      isTrader ? backLink('/my', translate('nav_my')) : backLink('/today?list=applications', translate('nav_queue'));
+  const title = translate('application_title', {id});
+  const unavailable = await whyNoApplications(ledger);
+  if (unavailable) return replace(page, back, pageHead(title), unavailable);
+  const [context, application] = await Promise.all([loadFormContext(ledger), findApplication(ledger, id)]);
+  if (!application)
+    return replace(
+        page, back, pageHead(title), h('div', {class: 'card'}, emptyState(translate('application_unknown'))));
+
+  const isToDecide = !isTrader && application.state === 'submitted';
+  const check = isToDecide && ledger.key?.exporting ? await checkApplication(context, application) : undefined;
+  const problem = h('div', {role: 'alert'});
+  const button = stepButtons(problem);
+  const actions =
+      isTrader ? traderActions(context, application, button) : officerActions(context, application, check, button);
+  const lead = [
+    h('bdi', {}, context.names.ofTrader(application.trader)), ' · ',
+    translate('application_submitted_at', {time: moment(application.submitted)})
+  ];
+  const event = {...check?.event ?? application.event, exporter_trader: application.trader};
+  replace(
+      page, back, pageHead(title, {status: applicationTag(application.state), lead, actions}), problem,
+      stateNote(application, isTrader), check && checkNotes(check),
+      isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
+      applicationSummary(context, {...application, event}, isOpen(application)));
+}

@@ -1,0 +1,26 @@
+// The stock that is available for re-export. A trader sees only the lots that it imported.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger} from '../api/ledger';
+import {loadStock} from '../issuing/stock';
+import {stockList, stockTotals} from '../issuing/stock_list';
+import {localizedNames} from '../parts/check';
+import {h, replace} from '../ui/dom';
+import {emptyState, pageHead} from '../ui/layout';
+import {translate} from '../words/words';
+
+export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void> {
+  const isTrader = ledger.key?.kind === 'trader';
+  const [countries, companies] = await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)]);
+  const view = {
+    lots: await loadStock(ledger, countries, companies),
+    nowMs: Date.parse(ledger.status.ledger_time),
+    showsOwner: !isTrader,
+    formPath: isTrader        ? '/apply' :
+        ledger.key?.exporting ? '/new' :
+                                undefined
+  };
+  const isEmpty = view.lots.length === 0;
+  replace(
+      page, pageHead(translate(isTrader ? 'nav_my_stock' : 'nav_stock'), {lead: translate('stock_lead')}),
+      isEmpty ? h('div', {class: 'card'}, emptyState(translate('stock_empty'))) : [stockTotals(view), stockList(view)]);
+}
