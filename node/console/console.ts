@@ -6,6 +6,8 @@ import {showApplication} from './pages/application';
 import {showApply} from './pages/apply';
 import {showCertificate} from './pages/certificate';
 import {showCertificateList} from './pages/certificates';
+import {showCompany} from './pages/company';
+import {showEnrolment} from './pages/enrol';
 import {showEvents} from './pages/events';
 import {showFigures} from './pages/figures';
 import {showLayoutEditor} from './pages/form';
@@ -27,6 +29,7 @@ import {showSignIn} from './pages/signin';
 import {showStock} from './pages/stock';
 import {showTable} from './pages/table';
 import {showToday} from './pages/today';
+import {showTraders} from './pages/traders';
 import {showFront} from './parts/front_page';
 import {addHeader, beginPage} from './parts/header';
 import {followLog, pause} from './parts/log_stream';
@@ -34,8 +37,8 @@ import {navigationOf, showPendingCount} from './parts/navigation';
 import {cleanUpSavedInput} from './parts/saved_input';
 import {searchBox} from './parts/search';
 import {openAccount} from './parts/sign_in';
-import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {pendingCount} from './queue/work';
+import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
 import {clearNotice} from './ui/step';
@@ -71,6 +74,9 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   several: {show: showSeveral, needsKey: true},
   form: {show: showLayoutEditor, title: 'form_title', needsKey: true},
   signin: {show: showSignIn, title: 'sign_in'},
+  enrol: {show: showEnrolment, title: 'enrol_title'},
+  traders: {show: showTraders, title: 'nav_traders', needsKey: true},
+  company: {show: showCompany, title: 'nav_company', needsKey: true},
   record: {show: showRecord},
   certificates: {show: showCertificateList, title: 'nav_certificates'},
   table: {show: showTable},
@@ -112,8 +118,7 @@ async function start(): Promise<void> {
       void showDuties(ledger).catch(() => undefined);
     };
     // Skip the redraw while a step, form or menu is open, so that the user's input is not lost.
-    const again = async () =>
-        page.querySelector('.step,form:not([role=search]),.menu[open]') ? undefined : draw();
+    const again = async () => page.querySelector('.step,form:not([role=search]),.menu[open]') ? undefined : draw();
     const isTrader = key?.kind === 'trader';
     if (isTrader) void pollForTrader(ledger, signal, chosen?.live ? again : () => showDuties(ledger));
     await draw();

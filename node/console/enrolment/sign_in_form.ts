@@ -5,6 +5,7 @@ import {readKeyFile, unlockKeyFile} from '../keys/key_file';
 import {idleMinutesMax} from '../keys/key_session';
 import {KeyStore, SavedKey} from '../keys/key_store';
 import {Holder, KeyPair} from '../keys/keys';
+import {clearSignInMarker} from '../keys/sign_in_marker';
 import {codeForm, hasLocalConsoleSession, isLocalConsole, keySelector} from '../parts/local_console';
 import {holderName, holderOf, keyPage, localConsoleAccount, whyBrowserCannotSign} from '../parts/sign_in';
 import {readTextFile} from '../parts/text_file';
@@ -24,9 +25,9 @@ type Continuation = (holder: Holder) => void;
 /// Signs in with a key that is saved in this browser. Throws if the key cannot sign.
 export async function signInWithSavedKey(ledger: Ledger, saved: SavedKey, pair: KeyPair): Promise<Holder> {
   const store = new KeyStore(ledger.status.chain_id);
-  const {invitationToken, ...enrolled} = saved;
-  const holder = await holderOf(ledger, pair.publicKey, invitationToken && translate('approval_pending'));
-  if (invitationToken) await store.put(enrolled).catch(() => undefined);
+  const {enrolment, ...enrolled} = saved;
+  const holder = await holderOf(ledger, pair.publicKey, enrolment && translate('approval_pending'));
+  if (enrolment) await store.put(enrolled).catch(() => undefined);
   await store.signIn(holder, pair);
   return holder;
 }
@@ -40,7 +41,7 @@ export function savedKeyForm(ledger: Ledger, saved: SavedKey[], done: Continuati
     return hasNamesake ? `${name} (${key.publicKey.slice(0, 8)})` : name;
   };
   // A key that is being enrolled comes first, because it may replace one whose passphrase is forgotten.
-  const keys = [...saved.filter((key) => key.invitationToken), ...saved.filter((key) => !key.invitationToken)];
+  const keys = [...saved.filter((key) => key.enrolment), ...saved.filter((key) => !key.enrolment)];
   const choice = h('select', {id: 'saved-key'}, keys.map((key, at) => h('option', {value: at}, nameOf(key))));
   const passphrase = passphraseInput('passphrase');
   const chosen = () => keys[Number(choice.value)] as SavedKey;
@@ -58,7 +59,7 @@ export function savedKeyForm(ledger: Ledger, saved: SavedKey[], done: Continuati
 
 /// Asks before it deletes a saved key, because an enrolled trader may have no other copy.
 function confirmRemoval(store: KeyStore, key: SavedKey, name: string): void {
-  const remove = () => store.forget(key).then(redraw);
+  const remove = () => store.forget(key).then(clearSignInMarker).then(redraw);
   const form = formCard(alertBox('attention', translate('remove_key_warning')), translate('remove_key_button'), remove);
   replace(openStep(), h('div', {class: 'narrow stack'}, pageHead(translate('remove_key'), {lead: name}), form));
 }
@@ -122,7 +123,7 @@ async function browserForms(ledger: Ledger, done: Continuation): Promise<Child> 
   // Ignore storage errors: some browsers, for example in private windows, store nothing.
   const hasEnded = await store.current().catch(() => undefined) === 'ended';
   const saved = await store.savedKeys().catch(() => []);
-  const isEnrolling = saved.some(({invitationToken}) => invitationToken);
+  const isEnrolling = saved.some(({enrolment}) => enrolment);
   return [
     hasEnded ? alertBox('attention', translate('session_ended', {minutes: idleMinutesMax})) : null,
     isEnrolling ?

@@ -1,11 +1,11 @@
 // The digest with which a trader's key commits to the company's name, which itself stays off the ledger.
+import {sha256} from '../proof/sha2';
 import {toHex} from '../proof/wire';
 
 const tag = 'kimberlite/trader-name/v1';
 
-/// Returns the `private_digest` of a trader's key, in hex. Needs WebCrypto (see canSign()).
-export async function companyNameDigest(salt: Uint8Array, name: string): Promise<string> {
+/// Returns the `private_digest` of a trader's key, in hex.
+export function companyNameDigest(salt: Uint8Array, name: string): string {
   const encoder = new TextEncoder();
-  const message = new Uint8Array([...encoder.encode(tag), 0, ...salt, ...encoder.encode(name)]);
-  return toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', message)));
+  return toHex(sha256(encoder.encode(`${tag}\0`), salt, encoder.encode(name)));
 }

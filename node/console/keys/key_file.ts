@@ -1,8 +1,8 @@
-// Parses the key files that `kimberlite` writes: comment lines that start with "#", and one line with the key, either
+// Parses and writes the key files of `kimberlite`: comment lines that start with "#", and one line with the key, either
 // in plain text or encrypted with a passphrase.
 import {translate} from '../words/words';
 
-import {Locked, nonceBytes, saltBytes, unlock} from './encrypted';
+import {lock, Locked, nonceBytes, saltBytes, unlock} from './encrypted';
 import {KeyPair, pairOf, seedBytes} from './keys';
 
 const inClear = 'kimberlite-key-v1';
@@ -42,4 +42,12 @@ export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
 export async function unlockKeyFile(file: Locked, passphrase: string): Promise<KeyPair|undefined> {
   const seed = await unlock(file, passphrase);
   return seed && pairOf(seed);
+}
+
+/// Returns the text of a key file that is encrypted with `passphrase`. `comment` must be a single line.
+export async function formatKeyFile(
+    {publicKey, secret}: KeyPair, passphrase: string, comment: string): Promise<string> {
+  const {salt, box} = await lock(secret.subarray(-seedBytes), passphrase);
+  const value = btoa(String.fromCharCode(...salt, ...box.nonce, ...new Uint8Array(box.content)));
+  return `# ${comment}\n${underPassphrase} ${value}\n# public key ${publicKey}\n`;
 }

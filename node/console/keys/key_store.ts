@@ -11,9 +11,12 @@ export const passphraseCharactersMin = 10;
 
 export interface SavedKey extends Holder, Locked {
   publicKey: string;
-  company?: string;  ///< the company's name, if this browser created the key during an enrolment
-  /// The token of that enrolment's link. It is kept until the first sign-in, to look up the approval.
-  invitationToken?: string;
+  // The remaining fields exist only if this browser created the key during an enrolment.
+  company?: string;
+  backup?: string;  ///< the text of a key file that is encrypted with the same passphrase
+  /// The link's token and the key's proof of ownership. They are kept until the first sign-in, to submit the key again
+  /// and to look up its approval.
+  enrolment?: {token: string, proof: string};
 }
 /// A key that an earlier release stored without a passphrase. It can sign, but cannot be exported.
 interface Unprotected extends Holder {
@@ -117,7 +120,6 @@ export class KeyStore {
   }
 
   async forget({publicKey}: SavedKey): Promise<void> {
-    clearSignInMarker();
     await inStore('readwrite', (keys) => keys.delete(this.savedKeyId(publicKey)));
   }
 }

@@ -26,6 +26,7 @@ export const seedBytes = 32;
 /// The fixed prefix of an Ed25519 secret key in PKCS #8 encoding, in hex. The 32-byte seed follows it.
 const pkcs8 = '302e020100300506032b657004220420';
 const accessTokenTag = 'kimberlite/v1/read-pass';
+const keyClaimTag = 'kimberlite/v1/key-claim';
 const draftTag = 'kimberlite/v1/drafts';
 export const envelopeTag = 'kimberlite/v1/envelope-signature';
 const accessTokenLifetimeMs = 10 * 60_000;
@@ -58,6 +59,13 @@ export async function signWith(secret: Uint8Array|CryptoKey, message: Uint8Array
   const key =
       secret instanceof CryptoKey ? secret : await crypto.subtle.importKey('pkcs8', secret, algorithm, false, ['sign']);
   return new Uint8Array(await crypto.subtle.sign(algorithm, key, message));
+}
+
+/// Returns the `proof` of `key.register` in hex: a new key's signature of its own registration (proto/key_claim.h).
+export async function proveOwnership({secret}: KeyPair, chainId: string, {party, holder}: Holder): Promise<string> {
+  const encoder = new TextEncoder();
+  const claim = [...encoder.encode(`${keyClaimTag}\n`), ...fromHex(chainId), ...encoder.encode(`${party}\n${holder}`)];
+  return toHex(await signWith(secret, new Uint8Array(claim)));
 }
 
 /// Derives the value of `Key.draftSecret` from a secret key.

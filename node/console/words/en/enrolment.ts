@@ -59,4 +59,192 @@ export const enrolmentTexts = {
   local_console_select_key: 'Select a key',
   local_console_key_hint: 'These keys are in the local console’s home folder.',
   local_console_root_keys: 'To use a root key, restart with --root-keys',
+
+  // The trader's enrolment
+  enrol_title: 'Enrol your company',
+  enrol_replace_title: 'Replace your lost key',
+  enrol_lead: 'Create the digital key with which your company signs in and confirms its shipments.',
+  company_label: 'Company',
+  invited_by: 'Invited by',
+  create_key: 'Create key',
+  enrol_footnote:
+      'The key is saved only in this browser, so use your own device and do not use a private window. This link expires on {time}.',
+  enrol_not_for_officers: 'This link is for the trader, and it works only once. Do not create the key yourself.',
+  enrol_not_on_local_console:
+      'The local console cannot enrol a trader. Open the link at the public address of your office’s website.',
+  enrol_cannot_store:
+      'This browser cannot save your key, perhaps because this is a private window. Your link is still valid. Open it in a normal window or in another browser.',
+  enrol_waiting_title: 'Waiting for approval',
+  enrol_waiting:
+      'Your key is saved in this browser. Your office must now approve it. This page continues automatically.',
+  enrol_waiting_second:
+      'One officer has approved your key. A second officer must also approve it. This page continues automatically.',
+  enrol_come_back:
+      'You can close this page. To continue later, open your link again in this browser, or sign in with your passphrase.',
+  confirmation_code: 'Confirmation code',
+  confirmation_code_for_trader: 'Your office may call you and ask for this code. Never tell anyone your passphrase.',
+  enrol_approved_title: 'Your key is approved',
+  enrol_approved_lead: 'Enter your passphrase to sign in.',
+  enrol_complete: 'Your office approved your key, and you are signed in.',
+  back_up_key: 'Back up your key',
+  backup_title: 'Key backup',
+  backup_text:
+      'With the backup file and your passphrase, you can sign in on another device, or after this browser’s data is deleted. Keep the file in a safe place.',
+  download_backup: 'Download backup file',
+  already_enrolled: 'Do you already have a key?',
+  link_incomplete: 'This link is incomplete',
+  link_incomplete_advice:
+      'Part of the link is missing. Copy the whole link from your office’s message into the address bar, or ask your office for a new link.',
+  link_unknown: 'This link is not valid',
+  link_unknown_advice:
+      'Check that you opened the link exactly as your office sent it. If it still does not work, ask your office for a new link.',
+  link_expired: 'This link has expired',
+  link_expired_advice: 'Ask your office for a new link.',
+  link_cancelled: 'This enrolment was cancelled',
+  link_cancelled_advice:
+      'Your office cancelled the link, rejected the key, or sent you a newer link. Use the newest link, or contact your office.',
+  link_used: 'This link has already been used',
+  link_used_advice:
+      'If you used it, continue in the browser in which you created your key, or sign in with your backup file. If nobody in your company used it, tell your office immediately.',
+
+  // The list of traders
+  traders_lead: 'The companies that export and import through your authority.',
+  traders_for_officers: 'This page is for officers. Sign in with an office key.',
+  trader_not_found: 'No trader has the ID {id}.',
+  view_all_traders: 'View all traders',
+  no_office_records:
+      'This node has no company records for your authority, so only trader IDs and keys are shown. To see names and invite traders, use your own authority’s node with the current software.',
+  no_traders: 'There are no traders yet. Invite a trader to add the first one.',
+  no_traders_match: 'No traders match. Check the spelling or clear the filters.',
+  traders_shown: 'Traders shown: {shown} of {total}',
+  filter_traders: 'Filter by name, ID or contact',
+  all_trader_statuses: 'All statuses',
+  contact_column: 'Contact',
+  company_name_unknown: 'No company name recorded',
+  review_enrolment: 'Review',
+  trader_status_label: 'Status',
+  trader_status_submitted: 'Needs approval',
+  trader_status_second_approval: 'Needs second approval',
+  trader_status_link_expired: 'Link expired',
+  trader_status_invited: 'Invited',
+  trader_status_active: 'Active',
+  trader_status_not_yet_valid: 'Key not valid yet',
+  trader_status_no_key: 'Not enrolled',
+  trader_status_key_expired: 'Key expired',
+  trader_status_key_revoked: 'Key revoked',
+
+  // A company's details
+  company_name_label: 'Company name',
+  company_name_hint: 'Enter the legal name. It appears on printed certificates and receipts.',
+  company_name_missing: 'Enter the company name.',
+  company_address_label: 'Address',
+  company_email_label: 'E-mail address',
+  company_email_invalid: 'Enter an e-mail address such as name@example.org.',
+  company_phone_label: 'Telephone number',
+  mail_notifications: 'Send notifications by e-mail',
+  mail_notifications_hint: 'Notifications are about shipments and applications. They never contain prices.',
+  mail_notifications_label: 'E-mail notifications',
+  notifications_on: 'On',
+  notifications_off: 'Off',
+  detail_not_given: 'Not provided',
+  trader_id_label: 'Trader ID',
+  trader_id_lead: 'Trader ID: {id}',
+  trader_id_hint: 'Other governments see this ID instead of the company’s name, so it must not reveal the name.',
+  trader_id_invalid: 'Enter a trader ID of up to 32 letters (A to Z), digits and hyphens.',
+  trader_id_taken: 'Another trader has this ID. Enter a different one.',
+  details_stay_here: 'The name and contact details stay on your authority’s node. They are not recorded on the ledger.',
+  no_company_details: 'No name or contact details are recorded for this trader.',
+  add_details: 'Add details',
+  edit_details: 'Edit details',
+  save_details: 'Save details',
+  company_saved: 'The company’s details are saved.',
+  view_trader_exports: 'View exports',
+  view_trader_imports: 'View imports',
+
+  // Invitations
+  invite_trader: 'Invite a trader',
+  invite_lead: 'You get a link to send to the company. The company uses it to create a key, which you then approve.',
+  create_link: 'Create link',
+  create_new_link: 'Create a new link',
+  add_trader_key: 'Create a link for another key',
+  enrolment_link_title: 'Enrolment link',
+  link_send_yourself: 'Send this link to the company. Copy it now, because it cannot be shown again later.',
+  link_mailed:
+      'This link is being sent to the company by e-mail. If you also need it, copy it now, because it cannot be shown again later.',
+  link_not_shown_again:
+      'The company has not used its link yet. The link cannot be shown again. If it is lost, create a new link, which cancels the old one.',
+  link_expiry: 'The link works once, and expires on {time}.',
+  copy_link: 'Copy link',
+  clipboard_copied: 'Copied.',
+  clipboard_forbidden: 'The text is selected. Copy it with your keyboard or menu.',
+  no_public_address:
+      'This node has no public address, so traders may not be able to open its links. Ask the node’s operator to set listen.public_address.',
+  public_address_is_local:
+      'Links to {address} work only on the computer that runs the node, not on a trader’s phone. Ask the node’s operator to set listen.public_address to a public HTTPS address.',
+  public_address_insecure:
+      'Traders cannot create a key at {address}, because browsers sign only over HTTPS. Ask the node’s operator to set listen.public_address to an HTTPS address.',
+  cancel_invitation: 'Cancel invitation',
+  cancel_invitation_text: 'The link will stop working. You can create a new link later.',
+  invitation_cancelled: 'The invitation is cancelled.',
+
+  // The keys of traders
+  submitted_key_title: 'The company’s key needs your approval',
+  replacement_key_title: 'The company’s replacement key needs your approval',
+  second_approval_title: 'The company’s new key needs a second approval',
+  second_approval_text: 'Another officer registered this key. The company can use it after you approve it.',
+  second_approval_by_another:
+      'You registered this key, so you cannot give the second approval. An officer with a different office key, or the holder of the root key, must approve it on this page.',
+  confirmation_code_for_officer:
+      'Call the company at a number that you already know, and ask for the code on its screen. If the code is different, reject the key, because someone else may have used the link.',
+  root_key_approves:
+      'Under this network’s current rules, only your authority’s root key can approve a trader’s key. Ask its holder to sign in and open this page.',
+  root_key_revokes: 'Under this network’s current rules, only your authority’s root key can revoke a trader’s key.',
+  approve_key: 'Approve key',
+  reject_key: 'Reject key',
+  reject_key_text:
+      'The key will not be registered, and the link will stop working. To enrol, the company will need a new link.',
+  key_rejected: 'The key is rejected.',
+  new_key_title: 'Key to approve',
+  lost_key_title: 'Lost key to revoke',
+  revoked_key_title: 'Key to revoke',
+  public_key_label: 'Public key',
+  name_digest_differs:
+      'This key cannot be approved, because the node’s record of it does not match the company’s name. Reject the key, and tell the node’s operator.',
+  company_renamed:
+      'The company’s name was changed to “{company}” after the invitation. Its receipts will show the earlier name below. To use the new name, reject the key and create a new link.',
+  approval_meaning: 'You confirm that this key belongs to this company.',
+  revocation_meaning: 'Nobody will be able to sign with this key again. Its earlier signatures remain valid.',
+  revoking_last_key:
+      'This is the company’s only valid key. Until it has a new one, it cannot sign in, and new certificates that name it may be refused.',
+  sign_trader_approval: 'Sign approval',
+  sign_key_replacement: 'Sign and replace key',
+  sign_trader_revocation: 'Sign and revoke key',
+  trader_key_approved: 'The key is approved. The company can now sign in.',
+  key_needs_second_approval: 'The key is registered. A second officer must approve it before the company can sign in.',
+  trader_key_revoked: 'The key is revoked.',
+  trader_keys_title: 'Keys',
+  key_registered_column: 'Registered',
+  no_trader_keys: 'This company has no approved key yet.',
+  replace_lost_key: 'Replace a lost key',
+  replace_lost_key_text:
+      'The company creates a new key with a new link. The lost key is revoked when you approve the new one, and a second officer must then approve it too. If the key may have been stolen, go back and revoke it now.',
+  revoke_trader_key: 'Revoke key',
+
+  // The trader's own company
+  company_for_traders: 'This page is for traders. Sign in with your company’s key.',
+  own_details_missing:
+      'Your office has not recorded your company’s name and contact details. Ask the office to add them.',
+  own_details_elsewhere:
+      'This website does not have your company’s details. They are stored only on your own office’s website.',
+  office_changes_name: 'To change the name or address, contact your office.',
+  trader_id_for_exporters:
+      'Give this ID to your suppliers abroad. They enter it on the certificate, so that the shipment appears in your list.',
+  copy_trader_id: 'Copy ID',
+  contacts_title: 'Contact details',
+  save_contacts: 'Save contact details',
+  contacts_saved: 'Your contact details are saved.',
+  keep_key_file: 'Your key file is your backup. Keep a copy of it in a safe place.',
+  if_key_lost_title: 'If you lose your key',
+  if_key_lost_text:
+      'If you lose your device or forget your passphrase, contact your office immediately. The office revokes the old key and sends you a link to create a new one. You keep your trader ID and your shipments.',
 };

@@ -1,0 +1,120 @@
+// The reviews with which officers register, approve and revoke the keys of traders.
+import {Ledger, Row} from '../api/ledger';
+import {Invitation} from '../api/office';
+import {companyNameDigest} from '../keys/company_digest';
+import {reviewExactEvents} from '../parts/event_workflow';
+import {Fields, fromHex} from '../proof/wire';
+import {Child, h} from '../ui/dom';
+import {card, facts} from '../ui/layout';
+import {redraw} from '../ui/router';
+import {showNotice} from '../ui/step';
+import {TextKey, translate} from '../words/words';
+
+import {confirmationCode} from './codes';
+import {Trader, traderName} from './directory';
+
+/// Returns true if the signed-in key can register and revoke the keys of traders. Offices can only under newer rules.
+export async function managesTraders(ledger: Ledger): Promise<boolean> {
+  const register = (await ledger.schema()).events.find(({name}) => name === 'key.register');
+  return ledger.key?.kind === 'root' || (register?.later_signed_by ?? []).some((signer) => ledger.supports(signer));
+}
+
+/// Returns the company name to which a key's `digest` commits, or undefined if the node has no name for the key. Throws
+/// if the name and its salt do not produce the digest, because the officer would then sign for another name.
+function verifiedName({company}: Trader, publicKey: string, digest: unknown): string|undefined {
+  const registered = company?.registered_names.find((one) => one.public_key === publicKey);
+  if (registered && companyNameDigest(fromHex(registered.salt), registered.name) !== digest)
+    throw new Error(translate('name_digest_differs'));
+  return registered?.name;
+}
+
+function keyCard(title: TextKey, trader: Trader, name: string, publicKey: string, ...more: [string, Child][]): Child {
+  return card(translate(title), facts([
+                [translate('company_label'), h('bdi', {}, name)], [translate('trader_id_label'), trader.id], ...more,
+                [translate('public_key_label'), h('code', {}, publicKey)]
+              ]));
+}
+
+function newKeyCard(trader: Trader, name: string, publicKey: string): Child {
+  return keyCard(
+      'new_key_title', trader, name, publicKey, [translate('confirmation_code'), confirmationCode(publicKey)],
+      [translate('company_phone_label'), trader.company?.phone && h('bdi', {dir: 'ltr'}, trader.company.phone)]);
+}
+
+function renamedWarnings(trader: Trader, name: string): string[] {
+  return name === traderName(trader) ? [] : [translate('company_renamed', {company: traderName(trader)})];
+}
+
+function finishWith(notice: TextKey): void {
+  redraw();
+  showNotice(translate(notice));
+}
+
+/// Returns the event that registers an invitation's key. Rules version 1 has no proof of ownership.
+async function registration(
+    ledger: Ledger, {trader, public_key = '', private_digest, proof = ''}: Invitation): Promise<Fields> {
+  const {events, messages} = await ledger.schema();
+  const fields = messages[events.find(({name}) => name === 'key.register')?.message ?? ''] ?? [];
+  const hasProof = fields.some((field) => field.name === 'proof' && ledger.supports(field));
+  return {
+    action: 'key.register',
+    kind: 'trader',
+    holder: trader,
+    public_key,
+    private_digest,
+    ...hasProof ? {proof} : {}
+  };
+}
+
+/// Opens the review that registers a submitted key. The same signature revokes the key that it replaces.
+export async function reviewRegistration(ledger: Ledger, trader: Trader, invitation: Invitation): Promise<void> {
+  const {public_key: publicKey = '', private_digest: digest, replaces} = invitation;
+  const name = verifiedName(trader, publicKey, digest);
+  if (name === undefined) throw new Error(translate('name_digest_differs'));
+  const lost = trader.keys.filter((key) => key['public_key'] === replaces && !key['revoked'])
+                   .map((key) => String(key['public_key']));
+  const events =
+      [await registration(ledger, invitation), ...lost.map((key) => ({action: 'key.revoke', public_key: key}))];
+  const finish = async () => {
+    const record = await ledger.record(`key/${publicKey}`).catch(() => undefined);
+    finishWith(!record ? 'sent' : record['awaits_approval'] ? 'key_needs_second_approval' : 'trader_key_approved');
+  };
+  await reviewExactEvents(ledger, events, {
+    content: [newKeyCard(trader, name, publicKey), lost.map((key) => keyCard('lost_key_title', trader, name, key))],
+    hidesFields: true,
+    hasNoDraft: true,
+    warnings: renamedWarnings(trader, name),
+    meaning: translate('approval_meaning'),
+    signLabel: translate(lost.length > 0 ? 'sign_key_replacement' : 'sign_trader_approval'),
+    done: () => void finish()
+  });
+}
+
+/// Opens the review with which a second officer approves a key that is already on the ledger.
+export async function reviewSecondApproval(ledger: Ledger, trader: Trader, key: Row): Promise<void> {
+  const publicKey = String(key['public_key']);
+  const name = verifiedName(trader, publicKey, key['private_digest']) ?? traderName(trader);
+  await reviewExactEvents(ledger, [{action: 'key.approve', public_key: publicKey}], {
+    content: newKeyCard(trader, name, publicKey),
+    hidesFields: true,
+    hasNoDraft: true,
+    warnings: renamedWarnings(trader, name),
+    meaning: translate('approval_meaning'),
+    signLabel: translate('sign_trader_approval'),
+    done: () => finishWith('trader_key_approved')
+  });
+}
+
+/// Opens the review that revokes a key. `isLast` is true if the trader has no other valid key.
+export async function reviewRevocation(ledger: Ledger, trader: Trader, key: Row, isLast: boolean): Promise<void> {
+  const publicKey = String(key['public_key']);
+  await reviewExactEvents(ledger, [{action: 'key.revoke', public_key: publicKey}], {
+    content: keyCard('revoked_key_title', trader, traderName(trader), publicKey),
+    hidesFields: true,
+    hasNoDraft: true,
+    warnings: isLast ? [translate('revoking_last_key')] : [],
+    meaning: translate('revocation_meaning'),
+    signLabel: translate('sign_trader_revocation'),
+    done: () => finishWith('trader_key_revoked')
+  });
+}

@@ -1,0 +1,76 @@
+// A trader's own company: its details, its contacts and the backup of its key.
+import {Ledger, Refusal} from '../api/ledger';
+import {companies, Companies, Company, isOwnTrader, saveCompany} from '../api/office';
+import {KeyStore} from '../keys/key_store';
+import {Key} from '../keys/keys';
+import {isLocalConsole} from '../parts/local_console';
+import {keyPage} from '../parts/sign_in';
+import {Child, h, link, replace} from '../ui/dom';
+import {formCard} from '../ui/fields';
+import {card, facts, padded, pageHead} from '../ui/layout';
+import {redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {showNotice} from '../ui/step';
+import {translate} from '../words/words';
+
+import {copyButton} from './codes';
+import {contactFields, saveIfValid} from './company_form';
+import {backupCard} from './new_key';
+
+/// Returns undefined at another participant's node and at a node of an older release.
+async function ownRecords(ledger: Ledger): Promise<Companies|undefined> {
+  if (!isOwnTrader(ledger)) return undefined;
+  try {
+    return await companies(ledger);
+  } catch (error) {
+    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
+function identityCard({name, address}: Company): HTMLElement {
+  const details = facts([
+    [translate('company_name_label'), h('bdi', {}, name)],
+    [translate('company_address_label'), address && h('bdi', {class: 'lines'}, address)]
+  ]);
+  return h('div', {class: 'card'}, details, h('footer', {}, h('small', {}, translate('office_changes_name'))));
+}
+
+function traderIdCard({holder}: Key): HTMLElement {
+  const id = h('b', {class: 'trader-id grow', dir: 'ltr'}, holder);
+  const copy = h('div', {class: 'row'}, id, copyButton(translate('copy_trader_id'), id));
+  return card(
+      translate('trader_id_label'), padded(copy, h('p', {class: 'soft'}, translate('trader_id_for_exporters'))));
+}
+
+function contactsForm(ledger: Ledger, company: Company, sendsMail: boolean): HTMLElement {
+  const {trader, name, address} = company;
+  const contacts = contactFields(company, sendsMail);
+  const save = async () => {
+    await saveCompany(ledger, {trader, name, address, ...contacts.read()});
+    redraw();
+    showNotice(translate('contacts_saved'));
+  };
+  const content = [h('h2', {}, translate('contacts_title')), contacts.fields];
+  return formCard(content, translate('save_contacts'), () => saveIfValid([contacts], save));
+}
+
+async function keyCards({status}: Ledger, {publicKey}: Key): Promise<Child> {
+  const all = await new KeyStore(status.chain_id).savedKeys().catch(() => []);
+  const saved = all.find((key) => key.publicKey === publicKey);
+  const offer = saved || isLocalConsole() ? null : h('p', {}, link(keyPage, translate('save_key')));
+  return [
+    backupCard(saved) ?? card(translate('backup_title'), padded(h('p', {}, translate('keep_key_file')), offer)),
+    card(translate('if_key_lost_title'), padded(h('p', {}, translate('if_key_lost_text'))))
+  ];
+}
+
+export async function showOwnCompany(ledger: Ledger, page: HTMLElement, key: Key): Promise<void> {
+  const [records, keys] = await Promise.all([ownRecords(ledger), keyCards(ledger, key)]);
+  const company = records?.companies.find(({trader}) => trader === key.holder);
+  const missing = alertBox('progress', translate(records ? 'own_details_missing' : 'own_details_elsewhere'));
+  replace(
+      page,
+      h('div', {class: 'narrow stack'}, pageHead(translate('nav_company')), company ? identityCard(company) : missing,
+        traderIdCard(key), company ? contactsForm(ledger, company, !!records?.sends_mail) : null, keys));
+}

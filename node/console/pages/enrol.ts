@@ -1,0 +1,2 @@
+// /enrol#TOKEN: a trader creates its key with the link from its office.
+export {showEnrolment} from '../enrolment/enrol';

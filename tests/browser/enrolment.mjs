@@ -1,0 +1,51 @@
+// The steps of a trader's enrolment, for tests that need an enrolled company.
+
+export const samplePassphrase = 'four unrelated words here';
+
+const textOf = async (browser, selector) =>
+    (await browser.find(selector), browser.run('return document.querySelector(arguments[0]).textContent', selector));
+
+/// Returns the link that the officer's page shows, changed to the address `node`.
+export async function shownLink(officer, node) {
+  const {pathname, hash} = new URL(await textOf(officer, '#enrolment-link'));
+  return `http://${node}${pathname}${hash}`;
+}
+
+/// Invites a company in the browser of a signed-in officer. `details` has `name`, and optionally `address`, `email`,
+/// `phone` and `trader`. Returns the link and the trader's pseudonym.
+export async function invite(officer, node, details) {
+  await officer.go(`http://${node}/traders`);
+  await officer.press('Invite a trader');
+  for (const [name, value] of Object.entries(details)) await officer.type(`.step [name=${name}]`, value);
+  await officer.press('Create link');
+  const link = await shownLink(officer, node);
+  return {link, trader: await officer.run('return location.pathname.split("/").pop()')};
+}
+
+/// Opens a link in the trader's browser and creates the key. Returns the confirmation code.
+export async function enrol(trader, link, passphrase = samplePassphrase) {
+  await trader.go(link);
+  await trader.type('#new-passphrase', passphrase);
+  await trader.type('#new-passphrase-again', passphrase);
+  await trader.press('Create key');
+  return textOf(trader, '.confirmation-code');
+}
+
+/// Signs the approval of a trader's key in the browser of a signed-in officer. Returns the confirmation code that the
+/// review showed. A trader's page that is waiting continues to /my within five seconds.
+export async function approve(officer, node, trader) {
+  await officer.go(`http://${node}/traders/${trader}`);
+  await officer.press('Approve key');
+  const code = await textOf(officer, '.review .confirmation-code');
+  await sign(officer);
+  return code;
+}
+
+/// Signs the open review, and waits for the result.
+export async function sign(officer) {
+  await officer.find('.review');
+  if (await officer.run('return document.querySelector(".review .final") !== null'))
+    await officer.click('.review .final input');
+  await officer.click('.review button.primary');
+  await officer.find('#notice');
+}
