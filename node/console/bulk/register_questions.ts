@@ -1,7 +1,10 @@
 // The controls with which the user answers the register parser's questions and corrects its column mapping.
 import {Field, Fields} from '../proof/wire';
 import {h} from '../ui/dom';
-import {translate, translateMessage, translateName} from '../words/words';
+import {field as labelled, formCard} from '../ui/fields';
+import {padded} from '../ui/layout';
+import {Column, dataTable} from '../ui/table';
+import {capitalized, translate, translateMessage, translateName} from '../words/words';
 
 import {Answer, Question, TableReading} from './register_reading';
 
@@ -21,7 +24,8 @@ function nameOf(choice: string): string {
 
 /// An input control. read() returns undefined while it is empty.
 interface Control {
-  element: HTMLElement;
+  element: HTMLInputElement|HTMLSelectElement;
+  suggestions?: HTMLElement;
   read(): string|undefined;
 }
 
@@ -38,30 +42,26 @@ let lists = 0;
 function valueControl(field: Field|undefined, participants: string[], required: boolean, value = ''): Control {
   const choices = (field?.choices ?? []).map((one) => Array.isArray(one) ? one[1] : one);
   if (choices.length > 0) return pickList(choices, required, value);
-  const isCountry = field?.form === 'code';
-  const list = `roll-${++lists}`;
-  const input = h('input', {
-    type: field?.kind === 'date' ? 'date' : 'text',
-    required,
-    value,
-    autocomplete: 'off',
-    list: isCountry ? list : undefined
-  });
-  const options = isCountry ? h('datalist', {id: list}, participants.map((name) => h('option', {value: name}))) : null;
-  return {element: h('span', {class: 'input'}, input, options), read: () => input.value.trim() || undefined};
+  const element = h('input', {type: field?.kind === 'date' ? 'date' : 'text', required, value, autocomplete: 'off'});
+  const read = () => element.value.trim() || undefined;
+  if (field?.form !== 'code') return {element, read};
+  const suggestions = h('datalist', {id: `roll-${++lists}`}, participants.map((name) => h('option', {value: name})));
+  element.setAttribute('list', suggestions.id);
+  return {element, suggestions, read};
 }
 
 interface Asked {
   element: HTMLElement;
+  control: Control['element'];
   answers(): Answer[];
 }
 
-function asked(part: string, name: string, text: string, {element, read}: Control): Asked {
+function asked(part: string, name: string, text: string, {element, suggestions, read}: Control): Asked {
   const answers = () => {
     const value = read();
     return value === undefined ? [] : [{part, name, value}];
   };
-  return {element: h('label', {}, h('span', {}, text), element), answers};
+  return {element: h('div', {}, labelled(text, element), suggestions), control: element, answers};
 }
 
 function questionOf(
@@ -91,7 +91,7 @@ export function refusedFields({columns, fields, map}: TableReading, rows: {field
 /// field in the list `needed`; that value then applies to all rows. Passes the answers to the callback `done`.
 export function questionForm(
     questions: Question[], needed: string[], fields: FieldsByName, participants: string[],
-    done: (answers: Answer[]) => void): HTMLElement|null {
+    done: (answers: Answer[]) => Promise<void>): HTMLElement|null {
   const all = [
     ...questions.map((question) => questionOf(question, fields, participants)),
     ...needed.map(
@@ -100,13 +100,16 @@ export function questionForm(
             valueControl(fields.get(name), participants, true)))
   ];
   if (all.length === 0) return null;
-  const submit = (event: Event) => {
-    event.preventDefault();
-    done(all.flatMap((one) => one.answers()));
+  const submit = async () => {
+    const missing = all.filter(({control, answers}) => control.required && answers().length === 0);
+    if (missing.length === 0) await done(all.flatMap((one) => one.answers()));
+    return missing.map(
+        (one) => ({control: one.control, message: translate('register_answer', {number: all.indexOf(one) + 1})}));
   };
-  return h(
-      'form', {submit, class: 'asked'}, h('h3', {}, translate('register_asks')), all.map(({element}) => element),
-      h('button', {type: 'submit'}, translate('go_on')));
+  const form =
+      formCard([h('h2', {}, translate('register_asks')), all.map(({element}) => element)], translate('go_on'), submit);
+  form.classList.add('questions');
+  return form;
 }
 
 /// Renders the editable column mapping, with an example per column, and the default values. The section starts expanded
@@ -115,16 +118,22 @@ export function columnMapping(
     register: TableReading, fields: FieldsByName, participants: string[], shown: boolean,
     done: (answers: Answer[]) => void): HTMLElement {
   const {columns, fields: known, map} = register;
-  const columnRow = ({name, field, example}: TableReading['columns'][0]) => {
+  type FileColumn = TableReading['columns'][0];
+  const choice = ({name, field}: FileColumn) => {
     const choose = () => done([{part: 'columns', name, value: select.value}]);
     const select: HTMLSelectElement =
         h('select', {'aria-label': name, change: choose}, field === open ? h('option', {value: open}, '…') : null,
           ['', ...known].map((one) => h('option', {value: one, selected: one === field}, nameOf(one))));
-    return h('tr', {}, h('th', {scope: 'row'}, name), h('td', {}, example), h('td', {}, select));
+    return select;
   };
+  const headings: Column<FileColumn>[] = [
+    {label: translate('register_column'), cell: ({name}) => h('b', {}, name), isUnlabelled: true},
+    {label: translate('register_example'), cell: ({example}) => example},
+    {label: translate('register_imported_as'), cell: choice}
+  ];
   const defaultRow = ([name, value]: [string, string]) => {
-    const {element, answers} =
-        asked('default', name, translateName(name), valueControl(fields.get(name), participants, false, value));
+    const {element, answers} = asked(
+        'default', name, capitalized(translateName(name)), valueControl(fields.get(name), participants, false, value));
     element.addEventListener('change', () => done(answers()));
     return element;
   };
@@ -132,8 +141,11 @@ export function columnMapping(
     ...Object.fromEntries(lacking(register, fields).map((name) => [name, ''])),
     ...map['default'] as Record<string, string>
   };
+  const defaultRows = Object.entries(defaults).map(defaultRow);
   return h(
-      'details', {open: shown}, h('summary', {}, translate('register_read')), h('table', {}, columns.map(columnRow)),
-      h('div', {class: 'asked'}, h('h3', {}, translate('register_defaults')),
-        Object.entries(defaults).map(defaultRow)));
+      'details', {class: 'card column-mapping', open: shown}, h('summary', {class: 'pad'}, translate('register_read')),
+      dataTable(headings, columns),
+      defaultRows.length > 0 ?
+          padded(h('h2', {}, translate('register_defaults')), h('div', {class: 'facts'}, defaultRows)) :
+          null);
 }

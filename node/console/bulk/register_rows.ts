@@ -1,24 +1,18 @@
-// Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them, and renders the rows for
-// review.
+// Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them.
 import {Ledger, Refusal, refusalMessage} from '../api/ledger';
 import {batches, forEachConcurrently} from '../parts/batches';
-import {certificateLink, papersLink} from '../parts/certificate_link';
 import {complete, Completed} from '../parts/completion';
-import {isConfidential} from '../parts/confidentiality';
 import {EncryptionCheck} from '../parts/encryption';
-import {isUnset} from '../proof/prices';
-import {Fields, hundredths} from '../proof/wire';
-import {append, h} from '../ui/dom';
-import {amount, count, day, translate, translateMessage, translateName} from '../words/words';
+import {Fields} from '../proof/wire';
+import {translate} from '../words/words';
 
-import {isStatistics, Line} from './register_reading';
+import {Line} from './register_reading';
 import {excludeContradictingRow, excludeHeldRows, excludeVoidedRows, unrecordedRows, voidedRecords} from './register_records';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.
 const requestBytesMax = 100 * 1024;
 const requestRowsMax = 250;
-const shownMax = 100;
 
 export interface Row {
   line: number;   ///< line number in the file
@@ -104,135 +98,7 @@ export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (don
   return rows;
 }
 
-/// Returns the values to show for a row, which include those of the certificate that it records.
-const valuesOf = ({event, record}: Row): Fields => ({...record?.event, ...event});
-
-const isOpen = (row: Row) => !row.fault && !row.onLedger;
+/// Returns the rows that can be signed.
 export function openRows(rows: Row[]): Row[] {
-  return rows.filter(isOpen);
-}
-
-function sum(rows: Row[], field: string): bigint {
-  return rows.reduce((all, row) => all + hundredths(String(valuesOf(row)[field] ?? '0')), 0n);
-}
-
-/// Renders the totals of the rows to be signed: certificates, carats, dollars, parcels and the range of issue dates.
-export function sumOf(ledger: Ledger, rows: Row[]): HTMLElement {
-  const lacksPrices = isConfidential(ledger) && rows.some((row) => isUnset(valuesOf(row)['usd']));
-  const days = rows.map((row) => String(valuesOf(row)['issue_date'] ?? '')).filter(Boolean).sort();
-  const parcels = rows.reduce((all, row) => all + Number(valuesOf(row)['parcels'] ?? 0), 0);
-  const parts: [string, string][] = [
-    [translate('register_certificates'), count(rows.length)],
-    [translate('carats'), amount(Number(sum(rows, 'carats')))],
-    [translate('usd'), lacksPrices ? translate('name_not_known') : amount(Number(sum(rows, 'usd')))],
-    [translate('parcels'), count(parcels)],
-    [translate('register_days'), [...new Set([days[0], days[days.length - 1]])].map((one) => day(one)).join(' – ')],
-  ];
-  return h('dl', {class: 'sums'}, parts.map(([name, value]) => h('div', {}, h('dt', {}, name), h('dd', {}, value))));
-}
-
-/// Returns a row's sort rank: errors, then warnings, then valid rows, then rows that are already on the ledger.
-function rankOf({fault, warnings, onLedger}: Row): number {
-  return fault ? 0 : onLedger ? 3 : warnings.length > 0 ? 1 : 2;
-}
-
-const isReceipt = (row: Row|undefined) => row?.event['action'] === 'receipt.confirm';
-const isRecord = (row: Row|undefined) => row?.event['action'] === 'cert.record';
-/// Returns the field that names the other side of the row's shipment.
-const partnerField = (row: Row|undefined) => isReceipt(row) || isRecord(row) ? 'exporter' : 'importer';
-
-/// Renders a row's cells. Values that are not valid amounts or dates are shown as they are in the file.
-function cellsOf(row: Row): HTMLElement[] {
-  const event = valuesOf(row);
-  const [number = '', partner = '', carats = '', usd = '', ...days] = [
-    'number', partnerField(row), 'carats', 'usd', 'issue_date', 'expiry_date'
-  ].map((name) => String(event[name] ?? ''));
-  const isAmount = (text: string) => /^\d+(\.\d+)?$/.test(text);
-  const price = isAmount(carats) && isAmount(usd) && Number(carats) > 0 ? String(Number(usd) / Number(carats)) : '';
-  return [
-    h('td', {class: 'whole'}, number), h('td', {}, partner),
-    ...[carats, usd, price].map((text) => h('td', {class: 'n'}, isAmount(text) ? amount(Number(text) * 100) : text)),
-    ...days.map((text) => h('td', {class: 'whole'}, /^\d{4}-\d\d-\d\d$/.test(text) ? day(text) : text))
-  ];
-}
-
-const reportFlows = ['production', 'exports', 'imports'];
-
-/// Renders the cells of a report of statistics: its period, and the weight and value of each flow.
-function reportCells({event}: Row): HTMLElement[] {
-  const isProduction = event['action'] === 'stats.production' && 'period' in event;
-  const figures = (flow: string) => (flow === 'production' ? isProduction && event : event[flow]) as Fields | undefined;
-  const shown = (flow: string, name: string) =>
-      figures(flow) ? amount(Number(hundredths(String(figures(flow)?.[name] ?? '0')))) : '';
-  return [
-    h('td', {class: 'whole'}, String(event['period'] ?? '')),
-    ...reportFlows.flatMap((flow) => ['carats', 'usd'].map((name) => h('td', {class: 'n'}, shown(flow, name))))
-  ];
-}
-
-/// Returns the headings of the table, each with whether its column holds numbers.
-function headingsOf(first: Row|undefined): [string, boolean][] {
-  const text = (name: string): [string, boolean] => [translateName(name), false];
-  const figures = [translate('carats'), translate('usd')];
-  if (!isStatistics(first?.event['action'])) {
-    return [
-      text('number'), text(partnerField(first)),
-      ...[...figures, translate('a_carat')].map((name): [string, boolean] => [name, true]), text('issue_date'),
-      text('expiry_date')
-    ];
-  }
-  const ofFlow = (flow: string) =>
-      figures.map((name): [string, boolean] => [`${translateMessage('choice', flow, flow)}: ${name}`, true]);
-  return [text('period'), ...reportFlows.flatMap(ofFlow)];
-}
-
-function rowOf(row: Row): HTMLElement[] {
-  const {fault, warnings, onLedger, line} = row;
-  const notes = fault ? [h('p', {class: 'error'}, translate('register_line', {line}), ' ', h('bdi', {}, fault))] :
-      onLedger        ? [h('p', {class: 'soft'}, translate('register_on_ledger'))] :
-                        [
-                   ...row.record ? [h('p', {class: 'soft'}, translate('register_records'))] : [],
-                   ...warnings.map((warning) => h('p', {class: 'warning'}, warning))
-                 ];
-  const cells = isStatistics(row.event['action']) ? reportCells(row) : cellsOf(row);
-  const note = notes.length > 0 ? [h('tr', {class: 'note'}, h('td', {colspan: cells.length}, notes))] : [];
-  return [h('tr', {class: notes.length > 0 ? 'noted' : ''}, cells), ...note];
-}
-
-/// Renders the rows, with errors and warnings first. Rows beyond the first hundred are shown on request.
-export function rowTable(rows: Row[]): HTMLElement {
-  const sorted = [...rows].sort((one, other) => rankOf(one) - rankOf(other));
-  const body = h('tbody', {}, sorted.slice(0, shownMax).map(rowOf));
-  const names = headingsOf(rows[0]);
-  const all =
-      h('button', {
-        type: 'button',
-        click: () => {
-          append(body, sorted.slice(shownMax).map(rowOf));
-          all.remove();
-        }
-      },
-        translate('register_all', {count: count(rows.length)}));
-  return h(
-      'div', {class: 'rows', tabindex: 0, role: 'region', 'aria-label': translate('register_title')},
-      h('table', {},
-        h('thead', {},
-          h('tr', {}, names.map(([name, isNumber]) => h('th', {scope: 'col', class: isNumber ? 'number' : ''}, name)))),
-        body),
-      sorted.length > shownMax ? all : null);
-}
-
-/// Renders links to the rows' certificates.
-export function linksOf(rows: Row[]): HTMLElement {
-  const links = (some: Row[]) =>
-      some.map(({event}) => [h('span', {class: 'whole'}, certificateLink(String(event['number']))), ' ']);
-  const more = rows.slice(shownMax);
-  return h(
-      'div', {},
-      h('p', {},
-        isRecord(rows[0]) ? null : papersLink(rows.map(({event}) => String(event['number'])), isReceipt(rows[0]))),
-      h('p', {}, links(rows.slice(0, shownMax))),
-      more.length > 0 ?
-          h('details', {}, h('summary', {}, translate('register_all', {count: count(rows.length)})), links(more)) :
-          null);
+  return rows.filter((row) => !row.fault && !row.onLedger);
 }

@@ -1,13 +1,17 @@
-// The page on which an importing office records a printed certificate from a participant that does not use this ledger.
-// /import/AO-0000123 fills in the number and its exporter.
+// The page that imports a spreadsheet of certificates, receipts or statistics. An importing office also records here a
+// printed certificate from a participant that does not use this ledger: /import?record opens that form, and
+// /import/AO-0000123 also fills in the number and its exporter.
 import {Ledger} from '../api/ledger';
 import {registerUpload} from '../bulk/register';
 import {complete} from '../parts/completion';
 import {startEvent} from '../parts/event_workflow';
 import {Fields} from '../proof/wire';
 import {h, replace} from '../ui/dom';
+import {card, emptyState, padded, pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';
-import {translate} from '../words/words';
+import {alertBox} from '../ui/status';
+import {openStep} from '../ui/step';
+import {TextKey, translate} from '../words/words';
 
 /// Opens the participant's newest record of a printed number, with the form that confirms its receipt.
 async function openRecord(ledger: Ledger, number: string): Promise<void> {
@@ -16,17 +20,36 @@ async function openRecord(ledger: Ledger, number: string): Promise<void> {
   navigate(`/certificate/${own?.['id'] ?? number}?confirm`);
 }
 
-export async function showImport(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
-  const title = h('h1', {}, translate('import_title'));
-  const {events} = await ledger.schema();
-  if (!events.some((kind) => kind.name === 'cert.record' && ledger.supports(kind)))
-    return replace(page, title, h('p', {}, translate('import_unsupported')));
-  if (!ledger.key?.importing) return replace(page, title, h('p', {}, translate('import_key_wanted')));
+async function openRecordForm(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const [completed] = number ? await complete(ledger, [{action: 'cert.record', number}]) : [];
+  if (!page.isConnected) return;
   const values = {number, exporter: completed?.event['exporter'] ?? ''};
-  const place = h('div', {class: 'work'});
-  replace(page, title, h('p', {}, translate('import_text')), place, registerUpload(ledger, false));
   await startEvent(
-      ledger, place, 'cert.record', {values, hidden: ['body'], about: number},
+      ledger, openStep(), 'cert.record', {values, hidden: ['body'], about: number, notice: translate('import_text')},
       (event) => void openRecord(ledger, String(event['number'])));
+}
+
+/// Returns why the user cannot record a printed certificate, or undefined if the user can.
+async function obstacleToRecording(ledger: Ledger): Promise<TextKey|undefined> {
+  const {events} = await ledger.schema();
+  if (!events.some((kind) => kind.name === 'cert.record' && ledger.supports(kind))) return 'import_unsupported';
+  return ledger.key?.importing ? undefined : 'import_key_wanted';
+}
+
+export async function showImport(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
+  const wantsForm = number !== '' || new URLSearchParams(location.search).has('record');
+  const obstacle = await obstacleToRecording(ledger);
+  const {kind} = ledger.key ?? {};
+  const record = () => void openRecordForm(ledger, page, number);
+  const button = h('button', {type: 'button', click: record}, translate('queue_record_printed'));
+  replace(
+      page, pageHead(translate('register_title'), {
+        lead: translate(kind === 'root' ? 'register_lead_statistics' : 'register_lead')
+      }),
+      wantsForm && obstacle ? alertBox('attention', translate(obstacle)) : null,
+      kind === 'body' || kind === 'root' ? registerUpload(ledger) :
+                                           h('div', {class: 'card'}, emptyState(translate('register_key_wanted'))),
+      obstacle ? null :
+                 card(translate('import_title'), padded(h('p', {}, translate('import_text')), h('p', {}, button))));
+  if (wantsForm && !obstacle) await openRecordForm(ledger, page, number);
 }

@@ -1,69 +1,78 @@
-// Certificate search: the search box on every page, and the filter by country, state and month. Results have URLs that
-// can be bookmarked.
-import {Ledger, Query, tablePage} from '../api/ledger';
+// Certificate search, and the search box in the header. The node searches numbers, seals and companies. This module
+// adds the countries and states that the text names in the user's language.
+import {Ledger, Query, Refusal, Table} from '../api/ledger';
+import {plainSigns} from '../formats/codes';
 import {h} from '../ui/dom';
 import {navigate} from '../ui/router';
-import {participantName, translate, translateName} from '../words/words';
+import {translate, translateName} from '../words/words';
 
-/// Searches by number, trailing digits, seal or trader. Opens the certificate directly if exactly one matches.
+import {localizedNames} from './check';
+
+/// A text with fewer letters than this matches only a whole name of a country or state.
+const partLettersMin = 4;
+
+/// Returns the URL of the certificate list with these conditions.
+export function certificatesPage(query: Query = {}): string {
+  const conditions = new URLSearchParams(query as Record<string, string>).toString();
+  return `/certificates${conditions ? '?' : ''}${conditions}`;
+}
+
+/// Reduces a text to its letters and digits, in lower case and without accents, for comparison with other such keys.
+export function searchKey(text: string): string {
+  return plainSigns(text).normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+}
+
+/// Returns the states of a certificate, each with its localised name.
+export async function certificateStates(ledger: Ledger): Promise<[string, string][]> {
+  const choices = (await ledger.schema()).messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices;
+  return (choices ?? [])
+      .map((one) => String(Array.isArray(one) ? one[1] : one))
+      .map((one) => [one, translateName(one)]);
+}
+
+/// Returns the codes whose name is `text`, or else those in whose name a word begins with `text`.
+function codesNamed(text: string, names: [string, string][]): string {
+  const key = searchKey(text);
+  const begins = (name: string) =>
+      name.split(/[\s-]+/).some((_, at, words) => searchKey(words.slice(at).join('')).startsWith(key));
+  const same = names.filter(([, name]) => searchKey(name) === key);
+  const found = same.length > 0 || key.length < partLettersMin ? same : names.filter(([, name]) => begins(name));
+  return found.map(([code]) => code).join(',');
+}
+
+/// Returns the certificates that match `text`: exact matches first, then the newest. Throws Refusal.
+export async function searchCertificates(ledger: Ledger, text: string): Promise<Table> {
+  const [countries, states] = await Promise.all([localizedNames(ledger), certificateStates(ledger)]);
+  const named = Object.entries({or_country: codesNamed(text, [...countries]), or_state: codesNamed(text, states)})
+                    .filter(([, codes]) => codes);
+  try {
+    return await ledger.fullTable('search', {text, ...Object.fromEntries(named)});
+  } catch (error) {
+    // The local console may relay to a node of an older release, which accepts only the text.
+    if (named.length === 0 || !(error instanceof Refusal) || error.reason !== 'BAD_REQUEST') throw error;
+    return ledger.fullTable('search', {text});
+  }
+}
+
+/// Opens the only certificate that matches, or the only one that has exactly this number or seal. Otherwise opens the
+/// list, which also explains a failed search.
 async function find(ledger: Ledger, text: string): Promise<void> {
-  const rows = await ledger.query('search', {text}).catch(() => []);
-  const [only] = rows;
-  navigate(only && rows.length === 1 ? `/certificate/${only['number']}` : tablePage('search', {text}));
+  const {rows} = await searchCertificates(ledger, text).catch(() => ({rows: []}));
+  const exact = rows.filter((row) => row['is_exact'] && ['number', 'seal'].includes(String(row['found_by'])));
+  const [only, ...others] = exact.length > 0 ? exact : rows;
+  navigate(only && others.length === 0 ? `/certificate/${only['number']}` : certificatesPage({text}));
 }
 
 export function searchBox(ledger: Ledger): HTMLElement {
-  const input = h('input', {
-    type: 'search',
-    name: 'text',
-    required: true,
-    'aria-label': translate('find_what'),
-    placeholder: translate('find_what')
-  });
-  return h(
-      'form', {
-        role: 'search',
-        submit: (event) => {
-          event.preventDefault();
-          void find(ledger, input.value.trim());
-        }
-      },
-      input, h('button', {type: 'submit'}, translate('find')));
-}
-
-/// Returns the first and last date of a month such as "2026-12".
-function daysOf(month: string): [string, string] {
-  const next = new Date(`${month}-01T00:00:00Z`);
-  next.setUTCMonth(next.getUTCMonth() + 1, 0);
-  return [`${month}-01`, next.toISOString().slice(0, 10)];
-}
-
-/// Renders the filter controls of the certificate list. `current` holds the active conditions.
-export async function certificateFilter(ledger: Ledger, current: Query): Promise<HTMLElement> {
-  const [schema, participants] = await Promise.all([ledger.schema(), ledger.query('participants')]);
-  const states = schema.messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices ?? [];
-  const choice = (name: string, values: [string, string][]) =>
-      h('label', {}, translateName(name),
-        h('select', {name}, h('option', {value: ''}, translate('find_all')),
-          values.map(([value, text]) => h('option', {value, selected: current[name] === value}, text))));
-  const parties = participants.map(
-      (row): [string, string] => [String(row['code']), participantName(String(row['code']), String(row['name']))]);
-  const form =
-      h('form', {
-        class: 'filter noprint',
-        change: () => {
-          const {month, ...chosen} = Object.fromEntries([...new FormData(form)].filter(([, value]) => value !== ''));
-          const [first, last] = month ? daysOf(String(month)) : [];
-          const days: Query = first && last ? {'issued.from': first, 'issued.to': last} : {};
-          navigate(tablePage('parcels', {...chosen as Query, ...days, order: '-issued'}));
-        }
-      },
-        choice('exporter', parties), choice('importer', parties),
-        choice(
-            'state',
-            states.map((state) => String(Array.isArray(state) ? state[1] : state))
-                .map((name) => [name, translateName(name)])),
-        h('label', {}, translate('find_month'),
-          h('input', {type: 'month', name: 'month', value: String(current['issued.from'] ?? '').slice(0, 7)})));
-  return form;
+  const input =
+      h('input', {type: 'search', name: 'text', 'aria-label': translate('find'), placeholder: translate('find_what')});
+  const submit = (event: Event) => {
+    event.preventDefault();
+    const text = input.value.trim();
+    if (text)
+      void find(ledger, text);
+    else
+      navigate(certificatesPage());
+  };
+  return h('form', {role: 'search', submit}, input);
 }

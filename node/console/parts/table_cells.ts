@@ -2,6 +2,7 @@
 // reported or held back, and gives the cause of each empty cell, which must not pass for a zero.
 import {Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
+import {tag, Tone} from '../ui/status';
 import {translate} from '../words/words';
 
 /// "partial" is a proven total that lacks some values.
@@ -12,16 +13,15 @@ export function asStatus(value: unknown): Status|undefined {
   return statuses.find((status) => status === value);
 }
 
-/// The classes of the badges' colours. They are shared, because the public page embeds the whole style sheet.
-const colours: Record<Status, string> = {
-  proven: 'confirmed',
-  reported: '',
-  held_back: 'ask',
-  partial: 'ask'
+const tones: Record<Status, Tone> = {
+  proven: 'done',
+  reported: 'progress',
+  held_back: 'attention',
+  partial: 'attention'
 };
 
 export function statusBadge(status: Status): HTMLElement {
-  return h('span', {class: `badge ${colours[status]}`}, translate(`total_${status}`));
+  return tag(tones[status], translate(`total_${status}`), status === 'reported' ? 'info' : undefined);
 }
 
 /// Renders one line of explanation for each status that occurs in `used`.

@@ -3,11 +3,15 @@ import {Ledger, Query, Row, Table} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {Child, h, link, replace} from '../ui/dom';
-import {amount, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
+import {messageOf} from '../ui/fields';
+import {icon} from '../ui/icons';
+import {card} from '../ui/layout';
+import {Column, dataTable} from '../ui/table';
+import {actionLabel, amount, capitalized, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
 import {certificateLink} from './certificate_link';
 import {isConfidential} from './confidentiality';
-import {originNames, originsIn} from './origins';
+import {originNames, originsIn, territoryName} from './origins';
 import {saveFile} from './save_file';
 import {asStatus, isStatusColumn, Missing, missingDollars, statusBadge} from './table_cells';
 
@@ -44,95 +48,105 @@ export function shownColumns({columns}: Table, rows: Row[], missing: Missing|und
 const flagColumns =
     ['unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports', 'covers_unknown'];
 
-/// A cell with more origins than this gets a minimum width, so that its row does not become very tall.
-const narrowOriginsMax = 3;
+/// The columns that hold a participant's code.
+const countryColumns = ['participant', 'exporter', 'importer', 'partner', 'party'];
+/// A cell with more characters than this gets a minimum width, so that its row does not become very tall.
+const shortTextMax = 30;
 
-export function originsCell(row: Row): HTMLElement {
-  const names = originNames(originsIn(row));
-  return h('td', {class: names.length > narrowOriginsMax && 'origins'}, names.join(', '));
+/// How a table's cells are shown.
+export interface CellStyle {
+  missing: Missing|undefined;
+  countries: Map<string, string>;  ///< the participants' names by code
 }
 
-function cell(row: Row, column: string, missing: Missing|undefined): HTMLElement {
-  const value = row[column];
-  const why = missing?.(row, column);
-  if (value === undefined) return why ? h('td', {class: 'number help'}, why) : h('td');
-  const status = missing && isStatusColumn(column) && asStatus(value);
-  if (status) return h('td', {}, statusBadge(status));
-  const text = String(value);
-  const whole = (shown: Child) => h('td', {class: 'whole'}, shown);
-  if (flagColumns.includes(column)) return whole(value ? translate('yes') : '');
-  if (column === 'origins') return originsCell(row);
-  if (typeof value === 'number') return h('td', {class: 'n'}, unitOf(column) ? amount(value) : text);
-  if (['number', 'about', 'source', 'subject'].includes(column) && isCertificateId(text))
-    return whole(certificateLink(text));
-  if (['participant', 'code'].includes(column) && /^[A-Z]{2}$/.test(text))
-    return whole(link(`/participant/${text}`, text));
+function textCell(text: string, column: string, {countries}: CellStyle): Child {
+  const whole = (shown: Child) => h('span', {class: 'whole'}, shown);
+  if (['number', 'about', 'source', 'subject'].includes(column) && isCertificateId(text)) return certificateLink(text);
+  if (column === 'code' && /^[A-Z]{2}$/.test(text)) return link(`/participant/${text}`, text);
+  if (column === 'participant' && /^[A-Z]{2}$/.test(text))
+    return link(`/participant/${text}`, countries.get(text) ?? text);
+  if (countryColumns.includes(column) && countries.has(text)) return countries.get(text);
   if (/^\d{4}-\d{2}-\d{2}$/.test(text)) return whole(day(text));
   if (/^\d{4}-\d{2}-\d{2}T/.test(text)) return whole(moment(text));
-  const shown = column === 'duty' ? dutyHeading(text) : translateName(text);
-  return /\s/.test(shown) ? h('td', {}, shown) : whole(shown);
+  const shown = column === 'duty'          ? dutyHeading(text) :
+      ['event', 'action'].includes(column) ? actionLabel(text) :
+                                             translateName(text);
+  return shown.length > shortTextMax ? h('span', {class: 'long'}, shown) : /\s/.test(shown) ? shown : whole(shown);
 }
 
-export function tableOf(rows: Row[], columns: string[], missing: Missing|undefined): HTMLElement {
-  const isNumber = (column: string) =>
-      !flagColumns.includes(column) && rows.some((row) => typeof row[column] === 'number' || missing?.(row, column));
-  return h(
-      'table', {class: 'wide'},
-      h('thead', {},
-        h('tr', {},
-          columns.map((column) => h('th', {scope: 'col', class: isNumber(column) ? 'number' : ''}, nameOf(column))))),
-      h('tbody', {}, rows.map((row) => h('tr', {}, columns.map((column) => cell(row, column, missing))))));
+function cell(row: Row, column: string, style: CellStyle): Child {
+  const value = row[column];
+  const why = style.missing?.(row, column);
+  if (value === undefined) return why ? h('span', {class: 'soft'}, why) : null;
+  const status = style.missing && isStatusColumn(column) && asStatus(value);
+  if (status) return statusBadge(status);
+  if (flagColumns.includes(column)) return value ? translate('yes') : null;
+  if (typeof value === 'number') return unitOf(column) ? amount(value) : String(value);
+  if (column !== 'origins') return textCell(value, column, style);
+  const origins = originNames(originsIn(row), (code) => territoryName(code, style.countries)).join(', ');
+  return h('span', {class: origins.length > shortTextMax && 'long'}, origins);
 }
 
-/// Renders a participant's annual report: a heading and a table per section, and a signature line.
-export function yearbook(table: Table, officer: string, missing: Missing|undefined): HTMLElement[] {
+export function tableOf(rows: Row[], columns: string[], style: CellStyle): HTMLElement {
+  const isNumber = (column: string) => !flagColumns.includes(column) &&
+      rows.some((row) => typeof row[column] === 'number' || style.missing?.(row, column));
+  const columnOf = (name: string): Column<Row> =>
+      ({label: capitalized(nameOf(name)), cell: (row) => cell(row, name, style), isNumber: isNumber(name)});
+  return dataTable(columns.map(columnOf), rows);
+}
+
+/// Renders a participant's annual report: a card per section, and a signature line.
+export function yearbook(table: Table, officer: string, style: CellStyle): HTMLElement[] {
   const parts = new Map<string, Row[]>();
   for (const row of table.rows) {
     const name = participantName(String(row['participant']), String(row['name'] ?? row['participant']));
     const part = JSON.stringify([name, row['year'], row['section']]);
     parts.set(part, [...parts.get(part) ?? [], row]);
   }
-  let year = '';
-  const all = [...parts].flatMap(([part, rows]) => {
-    const [name, of, section] = JSON.parse(part) as [string, string, string];
-    const heading = `${name}, ${of}`;
-    const first = heading === year ? [] : [h('h2', {}, heading)];
-    year = heading;
-    const columns =
-        shownColumns(table, rows, missing).filter((one) => !['participant', 'name', 'year', 'section'].includes(one));
-    return [...first, h('section', {}, h('h3', {}, translateName(section)), tableOf(rows, columns, missing))];
+  const all = [...parts].map(([part, rows]) => {
+    const [name, year, section] = JSON.parse(part) as [string, string, string];
+    const columns = shownColumns(table, rows, style.missing)
+                        .filter((one) => !['participant', 'name', 'year', 'section'].includes(one));
+    return card([translateName(section), h('small', {}, `${name}, ${year}`)], tableOf(rows, columns, style));
   });
   return [...all, h('p', {class: 'signature'}, translate('table_signature'), h('span', {class: 'officer'}, officer))];
 }
 
-function csvCell(value: string|number|undefined, column: string): string {
-  if (typeof value === 'number') return unitOf(column) ? (value / 100).toFixed(2) : String(value);
-  return csvText(value ?? '');
+/// Returns hundredths as a number that every spreadsheet can read, or an empty cell if the amount is unknown.
+export function csvAmount(hundredths: number|undefined): string {
+  return hundredths === undefined ? '' : (hundredths / 100).toFixed(2);
 }
 
-/// Downloads all rows of a query as CSV.
-async function saveTable(ledger: Ledger, name: string, query: Query): Promise<void> {
-  const all = await ledger.fullTable(name, query);
-  const missing = missingIn(ledger, name, all);
-  const columns = shownColumns(all, all.rows, missing);
-  const lines = [
-    columns.map((column) => csvCell(nameOf(column), '')),
-    ...all.rows.map((row) => columns.map((column) => csvCell(row[column] ?? missing?.(row, column), column)))
-  ];
+/// Downloads rows of cells as a CSV file. No text can become a formula.
+export function saveCsv(fileName: string, rows: string[][]): void {
+  const escaped = (text: string) => /^-?\d+(\.\d+)?$/.test(text) ? text : csvText(text);
   // The byte order mark makes spreadsheet programs read the file as UTF-8.
-  saveFile(`${name}.csv`, ['\ufeff', ...lines.map((cells) => `${cells.join(',')}\r\n`)], 'text/csv');
+  saveFile(fileName, ['\ufeff', ...rows.map((cells) => `${cells.map(escaped).join(',')}\r\n`)], 'text/csv');
 }
 
-/// Renders a button that downloads a query's result as CSV, using the signed-in key.
-export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
+/// Returns the headings and the cells of a table's CSV file. An unknown price is an empty cell, so that its column
+/// holds only numbers.
+export function csvRows(ledger: Ledger, name: string, table: Table): string[][] {
+  const columns = shownColumns(table, table.rows, missingIn(ledger, name, table));
+  const text = (value: Row[string], column: string) =>
+      typeof value === 'number' && unitOf(column) ? csvAmount(value) : String(value ?? '');
+  return [columns.map(nameOf), ...table.rows.map((row) => columns.map((column) => text(row[column], column)))];
+}
+
+/// Renders the button "Download CSV". It is disabled while `save` runs, and any error appears beside it.
+export function downloadButton(save: () => Promise<void>): HTMLElement {
   const problem = h('span', {class: 'error', role: 'alert'});
-  const save = () => {
+  const click = () => {
     button.disabled = true;
-    void saveTable(ledger, name, query)
-        .then(() => replace(problem))
-        .catch((error: unknown) => replace(problem, error instanceof Error ? error.message : String(error)))
+    void save()
+        .then(() => replace(problem), (error: unknown) => replace(problem, messageOf(error)))
         .finally(() => button.disabled = false);
   };
-  const button = h('button', {type: 'button', click: save}, translate('csv'));
-  return h('span', {class: 'noprint'}, button, ' ', problem);
+  const button = h('button', {type: 'button', click}, icon('download'), translate('csv'));
+  return h('span', {class: 'row download noprint'}, button, problem);
+}
+
+/// Renders a button that downloads all rows of a query as CSV, using the signed-in key.
+export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
+  return downloadButton(async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await ledger.fullTable(name, query))));
 }

@@ -1,0 +1,100 @@
+// The list of certificates, with its search, filters, totals and CSV file.
+import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {Ledger, Row} from '../api/ledger';
+import {certificateLink, papersLink, stateTag} from '../parts/certificate_link';
+import {localizedNames} from '../parts/check';
+import {isConfidential} from '../parts/confidentiality';
+import {certificatesPage, certificateStates} from '../parts/search';
+import {csvRows, downloadButton, saveCsv} from '../parts/table_view';
+import {isOneSided} from '../parts/vouching';
+import {Child, h, link, replace} from '../ui/dom';
+import {emptyState, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {Column, dataTable} from '../ui/table';
+import {amount, carats, count, day, dollars, translate, translateCount, translateName} from '../words/words';
+
+import {certificateFilters, focusLastFilter} from './certificate_filters';
+import {CertificatePage, loadCertificatePage, matchesMax} from './certificate_query';
+import {PagedQuery, pagedQuery, pagingFooter} from './paging';
+
+const sides = ['exporter', 'importer'] as const;
+
+/// Loads the names of the companies. A node knows them only on its own participant's certificates.
+function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
+  return loadCompanyNames(ledger, rows.filter((row) => sides.some((side) => row[side] === ledger.status.participant)));
+}
+
+/// Downloads all pages, with all columns and the names of the companies.
+async function saveList(ledger: Ledger, list: CertificatePage): Promise<void> {
+  const table = await list.all();
+  const companies = await companiesOn(ledger, table.rows);
+  const names = [
+    [translate('list_exporting_company'), translate('list_importing_company')],
+    ...table.rows.map((row) => sides.map((side) => companies.details(row, side)?.name ?? ''))
+  ];
+  saveCsv('certificates.csv', csvRows(ledger, 'parcels', table).map((cells, at) => [...cells, ...names[at] ?? []]));
+}
+
+function numberCell(row: Row): Child {
+  const voucher = [row['vouched_by'], row['receipt_vouched_by']].find(isOneSided);
+  const note = voucher ? translate('list_vouched_by', {side: translateName(String(voucher))}) :
+                         row['found_by'] === 'seal' && translate('list_seals_found', {seals: String(row['seals'])});
+  return [certificateLink(row['number']), note ? h('small', {}, note) : null];
+}
+
+function columnsOf(
+    ledger: Ledger, rows: Row[], countries: Map<string, string>, companies: CompanyNames): Column<Row>[] {
+  const party = (side: typeof sides[number]) => (row: Row) =>
+      [countries.get(String(row[side])) ?? row[side], h('small', {}, h('bdi', {}, companies.of(row, side)))];
+  const value = ({value_cents: cents}: Row) =>
+      cents === undefined ? h('span', {class: 'soft'}, translate('confidential_short')) : amount(cents);
+  const hasValues = isConfidential(ledger) || rows.some((row) => row['value_cents'] !== undefined);
+  return [
+    {label: translate('list_certificate'), cell: numberCell, isUnlabelled: true},
+    {label: translate('list_from'), cell: party('exporter')}, {label: translate('list_to'), cell: party('importer')},
+    {label: translate('list_weight'), cell: (row) => amount(row['weight_centicarats']), isNumber: true},
+    ...hasValues ? [{label: translate('list_value'), cell: value, isNumber: true}] : [],
+    {label: translate('list_status'), cell: (row) => stateTag(row['state'])},
+    {label: translate('list_issued'), cell: (row) => h('span', {class: 'whole'}, day(row['issued']))}
+  ];
+}
+
+function totalsLine(ledger: Ledger, {rows, totals}: CertificatePage): HTMLElement {
+  const cents = totals['value_cents'];
+  const value = cents !== undefined ? dollars(cents) : isConfidential(ledger) ? translate('confidential_sum') : '';
+  const amounts = [carats(totals['weight_centicarats']), value].filter(Boolean);
+  return h(
+      'div', {class: 'pad row bulk'},
+      h('p', {role: 'status'}, h('b', {}, translateCount('list_certificates', Number(totals['rows']))),
+        amounts.map((text) => [' · ', h('bdi', {}, text)])),
+      h('p', {class: 'end noprint'}, papersLink(rows.map((row) => String(row['number'])))));
+}
+
+function whyEmpty({key}: Ledger, {conditions, offset}: PagedQuery): HTMLElement {
+  const clear = link(certificatesPage(), translate('list_clear_filters'));
+  if (conditions['text']) return emptyState(translate('list_no_match', {text: conditions['text']}), clear);
+  if (offset > 0 || Object.keys(conditions).length > 0) return emptyState(translate('list_none_filtered'), clear);
+  return emptyState(translate('list_none'), key?.exporting ? link('/new', translate('queue_issue_certificate')) : null);
+}
+
+export async function showCertificateList(ledger: Ledger, page: HTMLElement): Promise<void> {
+  const query = pagedQuery();
+  const [list, countries, states] =
+      await Promise.all([loadCertificatePage(ledger, query), localizedNames(ledger), certificateStates(ledger)]);
+  const {rows, totals} = list;
+  const columns = columnsOf(ledger, rows, countries, await companiesOn(ledger, rows));
+  const actions = rows.length === 0 ? null : [
+    h('button', {type: 'button', click: () => print()}, translate('print')),
+    downloadButton(() => saveList(ledger, list))
+  ];
+  const results = rows.length === 0 ?
+      whyEmpty(ledger, query) :
+      [totalsLine(ledger, list), dataTable(columns, rows), pagingFooter(query, rows.length, Number(totals['rows']))];
+  const hasUnknown = isConfidential(ledger) && rows.some((row) => row['value_cents'] === undefined);
+  replace(
+      page, pageHead(translate('nav_certificates'), {actions}),
+      list.isCutShort ? alertBox('attention', translate('list_cut_short', {count: count(matchesMax)})) : null,
+      h('section', {class: 'card'}, certificateFilters(query, countries, states), results),
+      hasUnknown ? h('p', {class: 'soft'}, translate('confidential_cells')) : null);
+  focusLastFilter(page);
+}

@@ -1,0 +1,234 @@
+// The work queue: its heading, the alert for new discrepancies, the tabs, and a summary of finished work.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {isOwnOfficer} from '../api/office';
+import {Key} from '../keys/keys';
+import {namesByCode} from '../parts/check';
+import {wasUnconnected} from '../parts/connection';
+import {Draft, dropDraft} from '../parts/drafts';
+import {openDraft} from '../parts/event_workflow';
+import {pause} from '../parts/log_stream';
+import {showPendingCount} from '../parts/navigation';
+import {certificatesPage} from '../parts/search';
+import {Child, h, link, replace} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {pageHead, Tab, tabs} from '../ui/layout';
+import {navigate, navigationSignal, redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {openStep} from '../ui/step';
+import {amount, count, day, TextKey, translate} from '../words/words';
+
+import {layouts} from './lists';
+import {replaceKeepingFocus, TaskList} from './task_list';
+import {discrepancyTask, Names, Task, tasksOf} from './tasks';
+import {Duties, ListName, listNames, loadDuties, loadWork, pendingCount, Work} from './work';
+
+const dayMs = 86_400_000;
+/// The private records are not in the ledger's log, so a visible page requests them at this interval.
+const pollIntervalMs = 15_000;
+/// An open discrepancy has an alert for this many days after it was reported.
+const newDiscrepancyDays = 7;
+/// More new discrepancies than this share one alert.
+const alertsMax = 2;
+
+/// Turns a NOT_A_PARTICIPANT error into null, so that the section is omitted, and rethrows other errors. An applicant
+/// for membership may read its duties, but not the other sections of this page.
+function omitIfForbidden(error: unknown): null {
+  if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return null;
+  throw error;
+}
+
+/// Renders links to what the participant has issued and received since yesterday, and to recent signatures by its root
+/// key, which should normally stay locked away.
+async function recentWork(ledger: Ledger, {party, kind}: Key): Promise<Child> {
+  if (kind === 'observer') return null;
+  const yesterday = new Date(Date.parse(ledger.status.ledger_time) - dayMs).toISOString().slice(0, 10);
+  const total = async (text: TextKey, query: Record<string, string>, weight: string) => {
+    const sums = await ledger.sums('certificates', query);
+    return link(certificatesPage(query), translate(text, {count: count(sums['rows']), carats: amount(sums[weight])}));
+  };
+  const rootKeyUses = async () => {
+    const {rows} = await ledger.sums('root_key_uses', {participant: party});
+    return rows ?
+        link(tablePage('root_key_uses', {participant: party}), translate('root_key_uses', {count: count(rows)})) :
+        null;
+  };
+  return Promise.all([
+    total('yesterday_issued', {exporter: party, 'issued.from': yesterday}, 'weight_centicarats'),
+    total('yesterday_received', {importer: party, 'received.from': yesterday}, 'received_centicarats'), rootKeyUses()
+  ].map((section) => section.catch(omitIfForbidden)));
+}
+
+function headActions({kind, exporting, importing}: Key, hasPaperPartners: boolean): Child {
+  const button = (href: string, ...text: Child[]) => h('a', {href, class: 'btn'}, text);
+  return [
+    importing && hasPaperPartners ? button('/import?record', translate('queue_record_printed')) : null,
+    kind === 'body' || kind === 'root' ? button('/import', translate('register_title')) : null,
+    exporting ? button('/new', icon('plus'), translate('queue_new_certificate')) : null
+  ];
+}
+
+/// Returns the lists in the order of their tabs. An office's usual lists have a tab even when they are empty. All other
+/// keys start with the tasks that do not concern goods.
+function listsOf(ledger: Ledger, key: Key, work: Work, current: ListName|undefined): ListName[] {
+  const isOffice = key.kind === 'body';
+  const isUsual: Partial<Record<ListName, boolean>> = {
+    arrivals: key.importing,
+    to_ship: key.exporting,
+    applications: key.exporting && isOwnOfficer(ledger),
+    discrepancies: isOffice,
+    overdue: true,
+    other: !isOffice
+  };
+  const names = new Set<ListName>(isOffice ? listNames : ['other', ...listNames]);
+  return [...names].filter((name) => isUsual[name] || name === current || work[name].length > 0);
+}
+
+function alertOf(title: string, details: string[], address: string, action: TextKey): HTMLElement {
+  const text = h('p', {class: 'grow'}, h('b', {}, title), details.map((detail) => [' ', h('bdi', {}, detail)]));
+  return alertBox('attention', h('div', {class: 'row'}, text, link(address, translate(action))));
+}
+
+export class QueuePage {
+  private readonly chosen = new URLSearchParams(location.search);
+  private readonly isWholeParticipant = this.chosen.get('scope') === 'all';
+  private name = listNames.find((name) => name === this.chosen.get('list'));
+  private list: TaskList|undefined;
+  private readonly alerts = h('div', {class: 'stack', 'aria-live': 'polite'});
+  private readonly tabs = h('div');
+  private readonly recent = h('p', {class: 'row recent'});
+  /// The HTML that each of these places shows, so that a place is redrawn only when it changes.
+  private readonly drawn = new Map<HTMLElement, string>();
+  private duties: Duties = {rows: []};
+  private countries = new Map<string, string>();
+  private hasPaperPartners = false;
+  /// The updates run one after another, so that an older result cannot replace a newer one.
+  private updates = Promise.resolve();
+
+  constructor(private readonly ledger: Ledger, private readonly key: Key, private readonly page: HTMLElement) {}
+
+  /// Loads and shows everything. The first call also starts to poll the private records. Throws Refusal.
+  async update(): Promise<void> {
+    const isFirst = !this.list;
+    const signal = navigationSignal();
+    await this.inTurn(async () => {
+      const [duties, participants, recent] = await Promise.all([
+        loadDuties(this.ledger, this.isWholeParticipant), this.ledger.query('participants'),
+        recentWork(this.ledger, this.key)
+      ]);
+      this.duties = duties;
+      this.countries = namesByCode(participants);
+      this.hasPaperPartners = participants.some(wasUnconnected);
+      this.draw(this.recent, recent);
+      await this.showWork();
+    });
+    if (isFirst && isOwnOfficer(this.ledger)) void this.poll(signal);
+  }
+
+  private inTurn(update: () => Promise<void>): Promise<void> {
+    const done = this.updates.then(update);
+    this.updates = done.catch(() => undefined);
+    return done;
+  }
+
+  private async poll(signal: AbortSignal): Promise<void> {
+    const update = async () => {
+      await this.showWork();
+      const pending = await pendingCount(this.ledger);
+      if (!signal.aborted) showPendingCount(pending);
+    };
+    // After a failure, the page keeps its rows until the next attempt.
+    for (await pause(pollIntervalMs, signal); !signal.aborted; await pause(pollIntervalMs, signal))
+      await this.inTurn(update).catch(() => undefined);
+  }
+
+  private async showWork(): Promise<void> {
+    const {ledger, key} = this;
+    const [work, companies] = await Promise.all([loadWork(ledger, this.duties), loadCompanyNames(ledger)]);
+    const names = {countries: this.countries, companies};
+    const lists = listsOf(ledger, key, work, this.name);
+    const name = this.name ??= lists.find((one) => work[one].length > 0) ?? lists[0] ?? 'other';
+    this.list ??= this.begin(name);
+    this.list.show(tasksOf(work, name, key.party, names));
+    this.draw(this.tabs, tabs(translate('queue_lists'), lists.map((one) => this.tabOf(one, work))));
+    this.draw(this.alerts, [
+      name === 'discrepancies' ? null : this.discrepancyAlerts(work, names),
+      work.isIncomplete ? alertBox('attention', translate('queue_incomplete')) : null
+    ]);
+  }
+
+  private draw(place: HTMLElement, content: Child): void {
+    const next = h('div', {}, content);
+    if (this.drawn.get(place) === next.innerHTML) return;
+    this.drawn.set(place, next.innerHTML);
+    replaceKeepingFocus(place, [...next.childNodes]);
+  }
+
+  private addressOf(list: ListName, isWholeParticipant = this.isWholeParticipant): string {
+    return `/today?list=${list}${isWholeParticipant ? '&scope=all' : ''}`;
+  }
+
+  private tabOf(name: ListName, work: Work): Tab {
+    const {title, isUrgent = false} = layouts[name];
+    const text = translate(name === 'other' && this.key.kind !== 'body' ? 'queue_tasks' : title);
+    return {address: this.addressOf(name), text, isCurrent: name === this.name, count: work[name].length, isUrgent};
+  }
+
+  /// Draws the parts of the page that never change, and returns the empty list.
+  private begin(name: ListName): TaskList {
+    const {key, ledger} = this;
+    const today = ledger.status.ledger_time.slice(0, 10);
+    const maySign = name === 'arrivals' ? key.importing : key.exporting;
+    const actions = maySign ? layouts[name].actions ?? [] : [];
+    const list =
+        new TaskList(name, {today, draftButtons: (task) => this.draftButtons(task)}, actions, this.adviceIfEmpty(name));
+    const {office} = this.duties;
+    const otherScope = link(
+        this.addressOf(name, !this.isWholeParticipant), translate(office ? 'queue_all_offices' : 'queue_own_office'));
+    const lead = [
+      h('bdi', {}, office ?? this.countries.get(key.party) ?? key.party), ` · ${day(today)}`,
+      office || (this.isWholeParticipant && key.kind === 'body') ? [' · ', otherScope] : null
+    ];
+    replace(
+        this.page, pageHead(translate('nav_queue'), {lead, actions: headActions(key, this.hasPaperPartners)}),
+        this.alerts, h('section', {class: 'card'}, this.tabs, list.element), this.recent);
+    return list;
+  }
+
+  private adviceIfEmpty(name: ListName): Child {
+    const {party, exporting} = this.key;
+    if (name === 'arrivals') return link(certificatesPage({importer: party}), translate('queue_view_imports'));
+    if (name === 'to_ship' && exporting) return link('/new', translate('queue_issue_certificate'));
+    return name === 'applications' && isOwnOfficer(this.ledger) ? link('/traders', translate('queue_invite_traders')) :
+                                                                  null;
+  }
+
+  private discrepancyAlerts({discrepancies}: Work, names: Names): Child {
+    const since = Date.parse(this.ledger.status.ledger_time) - newDiscrepancyDays * dayMs;
+    const recent = discrepancies.map((one) => discrepancyTask(one, this.key.party, names))
+                       .filter(({date = ''}) => Date.parse(date) >= since);
+    if (recent.length > alertsMax) {
+      const title = translate('queue_new_discrepancies', {count: count(recent.length)});
+      return alertOf(title, [], this.addressOf('discrepancies'), 'queue_view_discrepancies');
+    }
+    return recent.map(
+        ({subject, details = [], address = ''}) =>
+            alertOf(translate('queue_new_discrepancy', {number: subject}), details, address, 'queue_view_certificate'));
+  }
+
+  private draftButtons({draft}: Task): Child {
+    if (!draft) return null;
+    const button = (text: TextKey, click: () => void) =>
+        h('button', {type: 'button', id: `${text}-${draft.id}`, click}, translate(text));
+    return [button('queue_review', () => this.review(draft)), button('queue_delete', () => this.drop(draft))];
+  }
+
+  private review(draft: Draft): void {
+    if (draft.event['action'] === 'cert.issue') return navigate(`/new?draft=${draft.id}`);
+    void openDraft(this.ledger, openStep(), draft.event, () => this.drop(draft));
+  }
+
+  private drop({id}: Draft): void {
+    void dropDraft(this.ledger, id).finally(redraw);
+  }
+}

@@ -1,0 +1,198 @@
+// Turns duties and private records into the rows of the work queue, with the names of countries and companies.
+import {CompanyNames} from '../api/company_names';
+import {Row} from '../api/ledger';
+import {Application, Invitation} from '../api/office';
+import {isCertificateId} from '../formats/codes';
+import {applicationWeight} from '../parts/applications';
+import {Draft} from '../parts/drafts';
+import {territoryName} from '../parts/origins';
+import {actionLabel, capitalized, carats, dutyHeading, periodName, TextKey, translate} from '../words/words';
+
+import {Discrepancy, ListName, Work} from './work';
+
+export type Receipt = 'waiting'|'confirmed'|'discrepancy';
+
+/// One row of the work queue. All texts are in the user's language.
+export interface Task {
+  id: string;  ///< unique within its list
+  subject: string;
+  address?: string;  ///< the page on which the user does the task
+  duty?: string;     ///< the duty's name in the view `today`
+  what?: string;
+  country?: string;  ///< the other party
+  company?: string;
+  centicarats?: number|undefined;
+  parcels?: number|undefined;
+  seals?: string;
+  receipt?: Receipt;
+  details?: string[];
+  date?: string;  ///< when the goods arrived, or else when the task arose
+  due?: string;
+  draft?: Draft;
+}
+
+export interface Names {
+  countries: Map<string, string>;
+  companies: CompanyNames;
+}
+
+const textOf = (value: unknown) => String(value ?? '');
+const numberOf = (value: unknown) => value === undefined ? undefined : Number(value);
+const countryOf = (code: unknown, {countries}: Names) =>
+    /^[A-Z]{2}$/.test(textOf(code)) ? territoryName(textOf(code), countries) : textOf(code);
+
+/// The explanation of each duty whose name does not tell the user what to do.
+const advice: Partial<Record<string, TextKey>> = {
+  'confirmation to request': 'advice_confirmation_to_request',
+  'contest to answer': 'advice_contest_to_answer',
+  'exports to prove': 'advice_to_prove',
+  'imports to prove': 'advice_to_prove',
+  'key assigned': 'advice_key_assigned',
+  'presented twice': 'advice_presented_twice',
+  'recovery key change': 'advice_recovery_key_change',
+  'to attest': 'advice_to_attest',
+  'value does not open': 'advice_value_does_not_open',
+  'viewing key to register': 'advice_viewing_key_to_register',
+  'viewing key to renew': 'advice_viewing_key_to_renew',
+  'withdrawal': 'advice_withdrawal',
+  'write quota': 'advice_write_quota',
+};
+/// The duties whose remarks quote a party. The node writes all other remarks in English, so they are not shown.
+const quotingDuties = ['contest to answer', 'motion about you', 'decision about you', 'withdrawal'];
+
+/// Returns the subject of a duty, and its page: a record, a certificate, or the form for filing a report.
+function subjectOf(duty: Row, names: Names): Pick<Task, 'subject'|'address'> {
+  const [about, event, record] = [textOf(duty['about']), textOf(duty['event']), textOf(duty['record'])];
+  if (duty['duty'] === 'handover' || event === 'key.viewing')
+    return {subject: countryOf(about, names), address: `/events/${event}`};
+  if (event === 'stats.prove') {
+    const quarter = about.split('-').pop() ?? '';  // the subject is a total, such as BW-export-2007Q2
+    return {subject: periodName(quarter), address: `/events/stats.trade/${quarter}`};
+  }
+  if (record) {
+    const holder = event === 'key.approve' || event === 'key.register' ? names.companies.ofTrader(duty['remarks']) : '';
+    return {subject: holder || about, address: `/record/${record}/${about}`};
+  }
+  if (textOf(duty['duty']).startsWith('report of '))
+    return {subject: periodName(about), address: `/events/${event}/${about}`};
+  return isCertificateId(about) ? {subject: about, address: `/certificate/${about}`} : {subject: about};
+}
+
+function dutyTask(duty: Row, work: Work, names: Names): Task {
+  const name = textOf(duty['duty']);
+  const explanation = advice[name];
+  const task: Task = {
+    // A shipment keeps its id when it arrives, so that it stays selected.
+    id: textOf(duty['about']),
+    ...subjectOf(duty, names),
+    duty: name,
+    what: capitalized(dutyHeading(name)),
+    country: countryOf(duty['partner'], names),
+    details: [
+      quotingDuties.includes(name) ? textOf(duty['remarks']) : '', explanation ? translate(explanation) : ''
+    ].filter(Boolean),
+    due: textOf(duty['due'])
+  };
+  if (!duty['state']) return task;
+  const isImport = duty['exporter'] === duty['partner'];
+  const isReported = work.discrepancies.some(({number}) => number === duty['about']);
+  const receipt: Receipt = isReported ? 'discrepancy' : duty['acknowledgement_at'] ? 'confirmed' : 'waiting';
+  return {
+    ...task,
+    ...isImport ? {receipt} : {},
+    company: names.companies.ofTrader(duty[isImport ? 'importer_trader' : 'exporter_trader']),
+    centicarats: numberOf(duty['weight_centicarats']),
+    parcels: numberOf(duty['parcels']),
+    seals: textOf(duty['seals']),
+    date: textOf(duty[isImport ? 'arrived' : 'issued'])
+  };
+}
+
+/// Describes the differences between the importer's receipt and the certificate.
+function findings(certificate: Row): string[] {
+  const difference =
+      Number(certificate['acknowledgement_weight_centicarats']) - Number(certificate['weight_centicarats']);
+  const weight = translate(difference < 0 ? 'queue_shortfall' : 'queue_excess', {weight: carats(Math.abs(difference))});
+  return [
+    ...certificate['acknowledgement_seals_intact'] ? [] : [translate('queue_broken_seal')],
+    ...difference ? [weight] : []
+  ];
+}
+
+export function discrepancyTask(
+    {number, certificate, duties, remarks}: Discrepancy, party: string, names: Names): Task {
+  const dispute = duties.find(({duty}) => duty === 'dispute');
+  const hasFindings = duties.some(({duty}) => duty === 'discrepancy');
+  const times = [
+    hasFindings ? certificate?.['acknowledgement_at'] : '', dispute ? certificate?.['dispute_at'] : '',
+    ...remarks.map(({at}) => at)
+  ];
+  const isExport = certificate?.['exporter'] === party;
+  return {
+    id: number,
+    subject: number,
+    address: `/certificate/${number}`,
+    country: countryOf(certificate?.[isExport ? 'importer' : 'exporter'] ?? duties[0]?.['partner'], names),
+    company: names.companies.ofTrader(remarks[0]?.trader ?? certificate?.['importer_trader']),
+    centicarats: numberOf(certificate?.['weight_centicarats']),
+    details: [
+      ...hasFindings && certificate ? findings(certificate) : [],
+      ...dispute ? [translate('queue_dispute', {text: textOf(dispute['remarks'])})] : [],
+      ...remarks.map(({text}) => translate('queue_remark', {text}))
+    ],
+    date: times.map(textOf).sort().pop() ?? ''
+  };
+}
+
+function applicationTask(application: Application, names: Names): Task {
+  const {id, trader, event, consignee, submitted} = application;
+  return {
+    id: String(id),
+    subject: translate('application_title', {id}),
+    address: `/application/${id}`,
+    country: countryOf(event['importer'], names),
+    company: names.companies.ofTrader(trader),
+    centicarats: applicationWeight(application),
+    details: [consignee?.name].filter(Boolean),
+    date: submitted
+  };
+}
+
+function enrolmentTask({id, trader, name, state, replaces, created}: Invitation): Task {
+  const kind = replaces ? 'queue_replacement_key' : 'queue_new_key';
+  return {
+    id: String(id),
+    subject: name || trader,
+    address: `/traders/${encodeURIComponent(trader)}`,
+    what: translate(state === 'needs_second_approval' ? 'queue_second_approval' : kind),
+    date: created
+  };
+}
+
+function draftTask(draft: Draft): Task {
+  const action = textOf(draft.event['action']);
+  return {
+    id: String(draft.id),
+    subject: textOf(draft.event['number']),
+    what: actionLabel(action),
+    details: [draft.by],
+    date: draft.at,
+    draft
+  };
+}
+
+/// Returns the rows of one list.
+export function tasksOf(work: Work, list: ListName, party: string, names: Names): Task[] {
+  switch (list) {
+    case 'applications':
+      return work.applications.map((one) => applicationTask(one, names));
+    case 'discrepancies':
+      return work.discrepancies.map((one) => discrepancyTask(one, party, names));
+    case 'enrolments':
+      return work.enrolments.map(enrolmentTask);
+    case 'drafts':
+      return work.drafts.map(draftTask);
+    default:
+      return work[list].map((duty) => dutyTask(duty, work, names));
+  }
+}

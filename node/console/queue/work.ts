@@ -1,0 +1,147 @@
+// Loads the pending work of the signed-in key, and sorts it into the lists of the work queue. Duties come from the
+// ledger. Applications, enrolments, remarks and drafts are private records of the participant's own node.
+import {Ledger, Refusal, Row} from '../api/ledger';
+import {Application, applications, Invitation, invitations, isOwnOfficer, Remark, remarks} from '../api/office';
+import {forEachConcurrently} from '../parts/batches';
+import {Draft, sharedDrafts} from '../parts/drafts';
+
+export const listNames =
+    ['arrivals', 'to_ship', 'applications', 'discrepancies', 'overdue', 'enrolments', 'drafts', 'other'] as const;
+export type ListName = typeof listNames[number];
+
+/// Rows of the view `work_queue`: duties, with the columns of the certificates that they are about.
+export interface Duties {
+  rows: Row[];
+  office?: string;  ///< the office whose duties these are; absent if they are those of the whole participant
+}
+
+interface OfficeRecords {
+  applications: Application[];
+  enrolments: Invitation[];
+  remarks: Remark[];
+  drafts: Draft[];
+  isIncomplete: boolean;  ///< true if the node has such records, but failed to return some
+}
+
+/// Everything that traders have reported about one certificate.
+export interface Discrepancy {
+  number: string;
+  certificate: Row|undefined;  ///< its row of `certificates`; absent beyond `lookupsMax`
+  duties: Row[];
+  remarks: Remark[];
+}
+
+export interface Work extends Omit<OfficeRecords, 'remarks'> {
+  duties: Duties;
+  arrivals: Row[];
+  to_ship: Row[];
+  discrepancies: Discrepancy[];
+  overdue: Row[];
+  other: Row[];
+}
+
+/// The duties that have a list of their own.
+const listOfDuty: Partial<Record<string, ListName>> = {
+  'to arrive': 'arrivals',
+  'to confirm': 'arrivals',
+  'held': 'arrivals',
+  'to ship': 'to_ship',
+  'discrepancy': 'discrepancies',
+  'dispute': 'discrepancies',
+};
+
+/// At most this many certificates with a discrepancy are requested. The others are listed without their details.
+const lookupsMax = 100;
+
+/// Loads the duties of the signed-in key, earliest due first. An office gets only its own, unless `isWholeParticipant`.
+export async function loadDuties(ledger: Ledger, isWholeParticipant = false): Promise<Duties> {
+  const {party = '', kind, holder = ''} = ledger.key ?? {};
+  const load = (view: string, office?: string) =>
+      ledger.query(view, {participant: party, ...office ? {office} : {}, order: 'due'})
+          .then((rows): Duties => office ? {rows, office} : {rows});
+  const orElse = (reasons: string[], next: () => Promise<Duties>) => (error: unknown) => {
+    if (error instanceof Refusal && reasons.includes(error.reason)) return next();
+    throw error;
+  };
+  const office = kind === 'body' && !isWholeParticipant ? holder : undefined;
+  // An applicant for membership may read only `today`. The local console may also relay to a node of an older release,
+  // which has no view `work_queue`, and may reject the condition `office`.
+  return load('work_queue', office)
+      .catch(orElse(['NOT_FOUND', 'NOT_A_PARTICIPANT'], () => load('today', office)))
+      .catch(orElse(['BAD_REQUEST'], () => load('today')));
+}
+
+/// Loads the private records that wait for `office`, or for any office. The ledger's duties must stay usable without
+/// them, so a refused request yields an empty list.
+async function loadOfficeRecords(ledger: Ledger, office: string|undefined): Promise<OfficeRecords> {
+  let isIncomplete = false;
+  const orNone = <T>(request: Promise<T[]>) => request.catch((error: unknown): T[] => {
+    if (!(error instanceof Refusal)) throw error;
+    isIncomplete ||= error.reason !== 'NOT_FOUND';  // a node of an older release has no such records
+    return [];
+  });
+  if (!isOwnOfficer(ledger)) return {applications: [], enrolments: [], remarks: [], drafts: [], isIncomplete};
+  const [applied, invited, remarked, drafts] = await Promise.all([
+    office && !ledger.key?.exporting ? [] : orNone(applications(ledger, {state: 'submitted'})),
+    orNone(invitations(ledger)), orNone(remarks(ledger)), sharedDrafts(ledger).catch(() => [])
+  ]);
+  // Any office can give a second approval, or approve a trader that the root key invited.
+  const isWaiting = ({state, office: inviter, participant}: Invitation) => state === 'needs_second_approval' ||
+      (state === 'submitted' && (!office || inviter === office || inviter === participant));
+  return {applications: applied, enrolments: invited.filter(isWaiting), remarks: remarked, drafts, isIncomplete};
+}
+
+/// Returns true if a trader's remarks on a certificate are the work of the office that `duties` belong to.
+function concernsOffice({number, certificate}: Discrepancy, party: string, {rows, office}: Duties): boolean {
+  if (!office || !certificate || rows.some(({about}) => about === number)) return true;
+  if (certificate['exporter'] === party) return certificate['issuing_body'] === office;
+  // Goods that await their receipt are a duty of some office, and here it is another one.
+  if (['shipped', 'arrived', 'held'].includes(String(certificate['state']))) return false;
+  return (certificate['receiving_body'] ?? office) === office;
+}
+
+async function discrepanciesOf(ledger: Ledger, duties: Duties, remarked: Remark[]): Promise<Discrepancy[]> {
+  const reported = duties.rows.filter(({duty}) => listOfDuty[String(duty)] === 'discrepancies');
+  const numbers = [...new Set([...reported.map(({about}) => String(about)), ...remarked.map(({number}) => number)])];
+  const certificates = new Map<string, Row|undefined>();
+  await forEachConcurrently(numbers.slice(0, lookupsMax), async (number) => {
+    certificates.set(number, (await ledger.query('certificates', {number}))[0]);
+  });
+  const discrepancyOf = (number: string): Discrepancy => ({
+    number,
+    certificate: certificates.get(number),
+    duties: reported.filter(({about}) => about === number),
+    remarks: remarked.filter((remark) => remark.number === number)
+  });
+  return numbers.map(discrepancyOf).filter((one) => concernsOffice(one, ledger.key?.party ?? '', duties));
+}
+
+/// The work that was last loaded through each page's connection to the node.
+const loaded = new WeakMap<Ledger, Work>();
+
+/// Loads the private records, and sorts them and `duties` into lists.
+export async function loadWork(ledger: Ledger, duties: Duties): Promise<Work> {
+  const {remarks: remarked, ...records} = await loadOfficeRecords(ledger, duties.office);
+  const listed = (name: ListName) => duties.rows.filter(({duty}) => (listOfDuty[String(duty)] ?? 'other') === name);
+  const isEnrolment = ({duty, about}: Row) =>
+      duty === 'key to approve' && records.enrolments.some(({public_key: key}) => key === about);
+  const work = {
+    ...records,
+    duties,
+    arrivals: listed('arrivals'),
+    to_ship: listed('to_ship'),
+    discrepancies: await discrepanciesOf(ledger, duties, remarked),
+    overdue: duties.rows.filter((row) => Number(row['days_late'] ?? 0) > 0),
+    other: listed('other').filter((row) => !isEnrolment(row))
+  };
+  loaded.set(ledger, work);
+  return work;
+}
+
+/// Returns the number of tasks for the navigation. Overdue tasks count once, in their own lists. On the work queue,
+/// this needs no request.
+export async function pendingCount(ledger: Ledger): Promise<number> {
+  const shown = location.pathname === '/today' ? loaded.get(ledger) : undefined;
+  const work = shown ?? await loadWork(ledger, await loadDuties(ledger));
+  return listNames.reduce((all, name) => all + (name === 'overdue' ? 0 : work[name].length), 0);
+}
