@@ -50,34 +50,50 @@ function locked(secret, typed) {
 
 async function unlock(typed) {
   await browser.type('#passphrase', typed);
-  await browser.press('Sign in with passphrase');
+  await browser.press('Sign in');
 }
-const isClosed = () => browser.until('the key is closed', async () => !(await browser.text()).includes('Signed in as'));
+const isClosed = () => browser.find('.account a[href="/signin"]');
+/// Follows a link in the navigation, without a reload.
+async function open(path) {
+  await browser.click(`.nav a[href="${path}"]`);
+  await browser.find(`.nav a[href="${path}"][aria-current]`);
+}
+
+test('a page that needs a key signs in and continues, and /signin leads to the first page of the role', async () => {
+  const path = () => browser.run('return location.pathname + location.search');
+  await browser.go(`http://${nodes.IN}/new?from=link`);
+  await browser.type('.sign-in #key-file', file);
+  await browser.find('[name=importer]');
+  assert.equal(await path(), '/new?from=link');
+  await browser.go(`http://${nodes.IN}/signin`);
+  await browser.until('the work queue opens', async () => await path() === '/today');
+  await browser.signIn(nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
+  assert.equal(await path(), '/my');
+});
 
 test('a passphrase must be long enough and entered twice', async () => {
   await browser.signIn(nodes.IN, file);
-  await browser.click('.key summary');
-  await browser.type('#passphrase', 'parrot');
-  await browser.type('#passphrase-again', 'parrot');
-  await browser.click('.key form button');
-  await browser.see('at least 10 characters');
-  await browser.type('#passphrase', passphrase);
-  await browser.type('#passphrase-again', `${passphrase}s`);
-  await browser.click('.key form button');
-  await browser.see('The passphrases do not match');
-  await browser.type('#passphrase-again', passphrase);
-  await browser.click('.key form button');
-  await browser.until('it is kept', () => browser.run('return !document.querySelector(".key form")'));
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.press('Save this key in this browser');
+  await browser.type('#new-passphrase', 'parrot');
+  await browser.type('#new-passphrase-again', 'parrot');
+  await browser.press('Save key');
+  await browser.see('Enter a passphrase of at least 10 characters');
+  await browser.type('#new-passphrase', passphrase);
+  await browser.type('#new-passphrase-again', `${passphrase}s`);
+  await browser.press('Save key');
+  await browser.see('The two passphrases are different');
+  await browser.type('#new-passphrase-again', passphrase);
+  await browser.press('Save key');
+  await browser.see('Your key is saved in this browser');
+  await browser.seeHolder('IN-AUTHORITY');
 });
 
 test('the signed-in key survives navigation and is not stored in plain text', async () => {
-  await browser.press('Figures');
-  await browser.see('Anomalies');
+  await open('/node');
   await browser.reload();
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.seeHolder('IN-AUTHORITY');
   await browser.go(`http://${nodes.IN}/`);
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.seeHolder('IN-AUTHORITY');
   const stored = await inStore(`
     const all = keys.getAll();
     all.onsuccess = () => {
@@ -96,7 +112,7 @@ test('the signed-in key survives navigation and is not stored in plain text', as
 
 test('closing the browser signs out despite session restore, and the passphrase signs in again', async () => {
   await browser.go(home);
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.seeHolder('IN-AUTHORITY');
   const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
   const contentOf = ({path, name}) => readFileSync(join(path, name));
   // Browsers write page storage to disk a few seconds late, and the driver does not wait for that.
@@ -113,26 +129,26 @@ test('closing the browser signs out despite session restore, and the passphrase 
   await browser.see('You were signed out automatically');
   await isClosed();
   await unlock('seven green carrots');
-  await browser.see('The passphrase is incorrect. Try again');
+  await browser.see('The passphrase is incorrect');
   await unlock(passphrase);
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.seeHolder('IN-AUTHORITY');
 });
 
 test('signing out applies to all tabs, including suspended ones', async () => {
   const first = await browser.openWindow();
-  await browser.go(`http://${nodes.IN}/figures`);
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.go(`http://${nodes.IN}/new`);
+  await browser.seeHolder('IN-AUTHORITY');
   const second = await browser.call('GET', `${browser.session}/window`);
   await browser.toWindow(first);
   await browser.command('Page.setWebLifecycleState', {state: 'frozen'});
   await browser.toWindow(second);
-  await browser.press('Sign out');
+  await browser.signOut();
   await browser.find('#passphrase');
   await browser.signIn(nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
   await browser.toWindow(first);
   await browser.command('Page.setWebLifecycleState', {state: 'active'});
-  await browser.see('Signed in as: IN · IN-TRADER-01');
-  await browser.press('Sign out');
+  await browser.seeHolder('IN-TRADER-01');
+  await browser.signOut();
   await browser.find('#passphrase');
   await browser.toWindow(second);
   await browser.find('#passphrase');
@@ -140,7 +156,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   await browser.call('DELETE', `${browser.session}/window`);
   await browser.toWindow(first);
   // A page restored from the history must be signed out too.
-  await browser.press('Figures');
+  await open('/node');
   await browser.back();
   await browser.find('#passphrase');
   assert.ok(!(await browser.text()).includes('were signed out automatically'));
@@ -159,13 +175,12 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
   await browser.signIn(proxy.address.slice('http://'.length), file);
   await passes(29 * 60);
   await browser.click('h1');
-  await browser.press('Figures');
-  await browser.see('Anomalies');
+  await open('/node');
   await passes(2 * 60);
-  await browser.press('Work queue');
-  await browser.see('Received since yesterday');
+  await open('/today');
+  await browser.seeHolder('IN-AUTHORITY');
   await passes(31 * 60);
-  await browser.see('This happens after 30 minutes of inactivity');
+  await browser.see('This happens after 30 minutes without activity');
   await isClosed();
 
   await browser.signIn(proxy.address.slice('http://'.length), file);
@@ -181,7 +196,7 @@ test('without shared workers, a reload signs out', async () => {
       await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: 'delete window.SharedWorker'});
   await browser.signIn(nodes.IN, file);
   await browser.press('New certificate');
-  await browser.see('Issue a certificate');
+  await browser.find('[name=importer]');
   await browser.reload();
   await browser.see('You were signed out automatically');
   await isClosed();
@@ -195,16 +210,16 @@ test('an encrypted key file needs its passphrase', async () => {
   writeFileSync(lockedFile, `# the key of an office\nkimberlite-key-passphrase-v1 ${form}\n`);
   await browser.go(`http://${nodes.IN}/today`);
   await browser.type('#key-file', lockedFile);
-  await browser.see('Passphrase of locked.key');
+  await browser.see('Passphrase for locked.key');
   await browser.type('#file-passphrase', 'Überraschung im Mai');
-  await browser.press('Sign in with passphrase');
-  await browser.see('The passphrase is incorrect. Enter the one');
+  await browser.press('Sign in');
+  await browser.see('The passphrase is incorrect');
   // The same passphrase with decomposed accents (NFD), as some keyboards send it.
   await browser.run(
       'document.querySelector("#file-passphrase").value = arguments[0]', 'Überraschung im März'.normalize('NFD'));
-  await browser.press('Sign in with passphrase');
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
-  await browser.press('Sign out');
+  await browser.press('Sign in');
+  await browser.seeHolder('IN-AUTHORITY');
+  await browser.signOut();
   await browser.find('#key-file');
   writeFileSync(lockedFile, `kimberlite-key-passphrase-v1 ${form.slice(8)}\n`);
   await browser.type('#key-file', lockedFile);
@@ -227,12 +242,14 @@ test('keys saved by an earlier release still work, and its sessions are deleted'
   await browser.run(`document.cookie = 'kimberlite-session=${'7'.repeat(64)}; path=/; samesite=strict'`);
   await browser.go(home);
   await unlock(passphrase);
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.seeHolder('IN-AUTHORITY');
   assert.deepEqual(await browser.cookies(), []);
   const places = await inStore('keys.getAllKeys().onsuccess = ({target}) => done(target.result);');
   assert.deepEqual(places, [`kept ${chainId} ${publicKey}`]);
-  await browser.press('Sign out');
-  await browser.press('Remove this key from the browser');
+  await browser.signOut();
+  await browser.press('Remove this key from this browser');
+  await browser.see('you need its key file or backup file');
+  await browser.press('Remove key');
   await browser.until('it is forgotten', () => browser.run('return !document.querySelector("#passphrase")'));
 });
 
@@ -253,10 +270,12 @@ test('an unprotected key from an earlier release still works, with a warning', a
      });`,
       chainId, seed, publicKey);
   await browser.go(`http://${nodes.IN}/new`);
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
-  await browser.see('An earlier version of this site kept your key unprotected');
+  await browser.seeHolder('IN-AUTHORITY');
+  await browser.see('Anyone who uses this browser can sign with your key');
   await browser.find('[name=importer]');
+  await browser.press('Protect your key');
+  await browser.see('An earlier version of Kimberlite stored your key without a passphrase');
   await browser.type('#key-file', file);
   await browser.until('it is protected', async () => !(await browser.text()).includes('An earlier version'));
-  await browser.see('Signed in as: IN · IN-AUTHORITY');
+  await browser.seeHolder('IN-AUTHORITY');
 });
