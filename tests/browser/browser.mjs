@@ -175,13 +175,17 @@ export class Browser {
       return one ? (isFolded ? 2 : 1) : 0;`;
     this.clicks += await this.until(`"${text}" to press`, () => this.run(press, text));
   }
-  choose(name, value) {
-    this.clicks += 2;  // one opens the list, and one selects
-    return this.run(
-        `const select = document.querySelector('[name="' + arguments[0] + '"]');
-       select.value = arguments[1];
-       for (const event of ['input', 'change']) select.dispatchEvent(new Event(event, {bubbles: true}));`,
-        name, value);
+  async choose(name, value) {
+    // A radio button takes one click. A list takes one to open it, and one to select.
+    const choose = `const all = [...document.querySelectorAll('[name="' + arguments[0] + '"]')];
+      const radio = all.findLast((one) => one.type === 'radio' && one.value === arguments[1]);
+      if (radio) return radio.click(), 1;
+      const select = all.findLast((one) => one.type !== 'radio');
+      if (!select) return 0;
+      select.value = arguments[1];
+      for (const event of ['input', 'change']) select.dispatchEvent(new Event(event, {bubbles: true}));
+      return 2;`;
+    this.clicks += await this.until(`${value} to choose in ${name}`, () => this.run(choose, name, value));
   }
   /// Replaces the field's text. If the page redraws the field meanwhile, types into the new one.
   async type(selector, text) {

@@ -1,197 +1,240 @@
-// The batch form that records one event for several certificates: the weights of arrivals, or the seals of shipments.
+// The form that collects one event for each of several certificates: the weights of arrivals, or the seals of
+// shipments. bulk/batch_review.ts checks and signs its entries.
+import {CompanyNames, Side} from '../api/company_names';
 import {Ledger, Row as Parcel} from '../api/ledger';
 import {plainAmount, typedList} from '../formats/values';
-import {certificateLink, papersLink} from '../parts/certificate_link';
+import {Input} from '../forms/inputs';
+import {acknowledgementIn} from '../parts/comparison';
 import {isConfidential} from '../parts/confidentiality';
-import {fieldInput} from '../parts/form';
-import {Field, Fields, hundredths, Json} from '../proof/wire';
-import {append, Child, h, replace} from '../ui/dom';
-import {actionLabel, amount, count, TextKey, translate, translateName} from '../words/words';
-
-import {dryRunRows, openRows, Row} from './register_rows';
-import {signRows} from './register_signing';
+import {Fields, hundredths} from '../proof/wire';
+import {Child, h} from '../ui/dom';
+import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
+import {icon} from '../ui/icons';
+import {tag} from '../ui/status';
+import {Column, dataTable} from '../ui/table';
+import {amount, translate} from '../words/words';
 
 export interface BatchKind {
-  text: TextKey;
-  side: 'exporter'|'importer';
-  states: string[];  ///< the certificate states that the form lists
-  field: string;     ///< the field that the user fills in for each row
-  read(typed: string): Json;
+  event: string;
+  noun: 'receipts'|'shipments'|'arrivals';  ///< selects the texts
+  side: Side;
+  states: string[];  ///< the certificate states that the batch can include
   shared: string[];  ///< the optional fields that the user fills in once for all rows
 }
 
-/// The supported batch forms, by event name. The node fills in all other fields, as it does for a single event.
-export const batchKinds: Record<string, BatchKind> = {
-  'receipt.confirm': {
-    text: 'several_receive',
+/// The supported batches. The node fills in all other fields, as it does for a single event.
+export const batchKinds: BatchKind[] = [
+  {
+    event: 'receipt.confirm',
+    noun: 'receipts',
     side: 'importer',
-    states: ['arrived', 'shipped'],
-    field: 'carats',
-    read: (typed) => plainAmount(typed, 'carats'),
-    shared: ['receipt_date', 'late_cause'],
+    states: ['arrived', 'shipped', 'held'],
+    shared: ['cause', 'receipt_date', 'late_cause']
   },
-  'cert.ship': {
-    text: 'several_ship',
-    side: 'exporter',
-    states: ['issued'],
-    field: 'seals',
-    read: typedList,
-    shared: ['ship_date', 'late_cause'],
-  },
-};
+  {event: 'cert.ship', noun: 'shipments', side: 'exporter', states: ['issued'], shared: ['ship_date', 'late_cause']},
+  {event: 'cert.arrive', noun: 'arrivals', side: 'importer', states: ['shipped'], shared: []},
+];
 
-export interface Line {
+export interface Batch {
+  ledger: Ledger;
+  kind: BatchKind;
+  countries: Map<string, string>;  ///< participants' names by code
+  companies: CompanyNames;
+  isSelection: boolean;  ///< true if the user chose the rows, and therefore expects all of them to be signed
+}
+
+/// What the user entered for one certificate.
+export interface Entry {
   parcel: Parcel;
-  input: HTMLInputElement;
-  usd: HTMLInputElement;  ///< the value in dollars; shown if the weight differs or the declared value is unknown
-  note: HTMLElement;
+  event?: Fields;        ///< absent if the row was left empty
+  centicarats?: number;  ///< the measured weight
+  sealsIntact?: boolean;
 }
 
-/// Renders the input for the value in dollars if `isWanted` is set or the input already has text. Otherwise returns
-/// null.
-function valueField(usd: HTMLInputElement, isWanted = false): HTMLElement|null {
-  return isWanted || usd.value.trim() !== '' ? h('label', {}, translate('usd'), ' ', usd) : null;
+export const numberOf = ({parcel}: {parcel: Parcel}) => String(parcel['number']);
+
+/// Returns the columns that identify a certificate: its number with the other country, and the user's own trader.
+export function identityColumns<Row extends {parcel: Parcel}>({kind: {side}, countries, companies}: Batch):
+    Column<Row>[] {
+  const country = ({parcel}: Row) => countries.get(String(parcel[side === 'importer' ? 'exporter' : 'importer']));
+  return [
+    {
+      label: translate('batch_certificate'),
+      isUnlabelled: true,
+      cell: (row) => [h('b', {class: 'whole'}, numberOf(row)), h('small', {}, country(row))]
+    },
+    {label: translate(`batch_${side}`), cell: ({parcel}) => companies.of(parcel, side)},
+  ];
 }
 
-/// Names the certificates that have warnings. The preview needs this, because their rows may be out of view.
-function warnedRows(rows: Row[]): HTMLElement|null {
-  const numbers = rows.filter(({warnings}) => warnings.length > 0).map(({event}) => event['number']);
-  if (numbers.length === 0) return null;
-  return h('p', {class: 'warning'}, translate('several_warned'), ' ', h('bdi', {}, numbers.join(', ')));
+export function declaredColumn<Row extends {parcel: Parcel}>(): Column<Row> {
+  return {label: translate('batch_declared'), isNumber: true, cell: ({parcel}) => amount(parcel['weight_centicarats'])};
+}
+
+/// Returns the column with the weight that the importing trader reported, and any report of broken seals.
+export function reportedColumn<Row extends {parcel: Parcel}>(): Column<Row> {
+  const cell = ({parcel}: Row): Child => {
+    const report = acknowledgementIn(parcel);
+    if (!report) return h('span', {class: 'soft'}, translate('not_reported'));
+    return [
+      amount(report.centicarats),
+      report.sealsIntact ? null : h('div', {}, tag('attention', translate('batch_seals_broken')))
+    ];
+  };
+  return {label: translate('batch_reported'), isNumber: true, cell};
+}
+
+/// Returns the result of `parse`. If that throws, appends the error for the line's control to `errors`.
+function parsed<T>(line: Line, control: HTMLInputElement, errors: FieldError[], parse: (text: string) => T): T|
+    undefined {
+  try {
+    return control.value.trim() === '' ? undefined : parse(control.value);
+  } catch (error) {
+    errors.push({control, message: translate('error_in_field', {field: numberOf(line), problem: messageOf(error)})});
+    return undefined;
+  }
+}
+
+/// The controls of one row.
+class Line {
+  readonly input: HTMLInputElement;
+  private readonly usd: HTMLInputElement;
+  private readonly usdField: HTMLElement;
+  readonly seals: ReturnType<typeof choiceField>;
+  readonly cell: HTMLElement;
+
+  constructor(private readonly batch: Batch, readonly parcel: Parcel) {
+    const number = numberOf(this);
+    const isReceipt = batch.kind.noun === 'receipts';
+    const common = {autocomplete: 'off', size: isReceipt ? 10 : 24, inputmode: isReceipt && 'decimal'};
+    this.input = h('input', {...common, name: number, change: () => this.offerValue()});
+    this.usd = h('input', {...common, name: `usd-${number}`});
+    this.usdField = field(translate('batch_value'), this.usd);
+    this.usdField.classList.add('value');
+    const answers: [string, string][] = [['yes', translate('compare_intact')], ['no', translate('compare_broken')]];
+    this.seals = choiceField(translate('batch_seals_of', {number}), `seals-${number}`, answers);
+    const main = field(translate(isReceipt ? 'batch_weight_of' : 'batch_seals_of', {number}), this.input);
+    for (const label of [main, this.seals.element]) label.firstElementChild?.classList.add('sr');
+    this.cell = h('div', {}, main, this.usdField);
+    this.offerValue();
+  }
+
+  private weight(errors: FieldError[]): string|undefined {
+    return parsed(this, this.input, errors, (text) => plainAmount(text, 'weight_centicarats'));
+  }
+
+  /// Shows the input for the value if the weight differs from the declared one, or if the declared value is unknown.
+  private offerValue(): void {
+    const isReceipt = this.batch.kind.noun === 'receipts';
+    const weight = this.weight([]);
+    const differs = weight !== undefined && Number(hundredths(weight)) !== this.parcel['weight_centicarats'];
+    const isUnknown = isConfidential(this.batch.ledger) && this.parcel['value_cents'] === undefined;
+    this.usdField.hidden = !isReceipt || !(differs || isUnknown || this.usd.value !== '');
+  }
+
+  /// Returns what was entered, and appends the row's errors to `errors`.
+  read(errors: FieldError[]): Entry {
+    const {parcel} = this;
+    const event = {action: this.batch.kind.event, number: numberOf(this)};
+    if (this.batch.kind.noun === 'shipments') {
+      const seals = parsed(this, this.input, errors, typedList);
+      return seals ? {parcel, event: {...event, seals}} : {parcel};
+    }
+    const carats = this.weight(errors);
+    const usd = parsed(this, this.usd, errors, (text) => plainAmount(text, 'value_cents'));
+    const answer = this.seals.value();
+    if (this.input.value.trim() !== '' && !answer)
+      errors.push({control: this.seals.element, message: translate('batch_seals_missing', {number: numberOf(this)})});
+    const seals = answer ? {sealsIntact: answer === 'yes'} : {};
+    if (!carats) return {parcel, ...seals};
+    return {parcel, ...seals, centicarats: Number(hundredths(carats)), event: {...event, carats, ...usd ? {usd} : {}}};
+  }
 }
 
 export class BatchForm {
-  private readonly problem = h('p', {class: 'error', role: 'alert'});
-  private readonly preview = h('section', {'aria-live': 'polite'});
-  private readonly shared: [string, ReturnType<typeof fieldInput>][];
+  readonly element: HTMLFormElement;
+  private lines: Line[];
 
-  /// `fields` are the event's fields that the network's rules version has.
+  /// `shared` has the inputs for the kind's shared fields. `review` gets the valid entries and the shared values.
   constructor(
-      private readonly ledger: Ledger, private readonly name: string, private readonly kind: BatchKind,
-      private readonly lines: Line[], fields: Field[]) {
-    this.shared =
-        fields.filter(({json}) => kind.shared.includes(json)).map((field) => [field.json, fieldInput(ledger, field)]);
+      private readonly batch: Batch, parcels: Parcel[], private readonly shared: Map<string, Input>,
+      private readonly review: (entries: Entry[], shared: Fields) => Promise<void>) {
+    this.lines = parcels.map((parcel) => new Line(batch, parcel));
+    const allIntact =
+        h('button', {type: 'button', id: 'all-seals', click: () => this.answerAllIntact()}, icon('check'),
+          translate('batch_all_intact'));
+    const more =
+        h('details', {}, h('summary', {}, translate('batch_more_details')),
+          h('div', {class: 'stack'}, [...shared.values()].map(({element}) => element)));
+    const content = [
+      dataTable(this.columns(), this.lines), batch.kind.noun === 'receipts' ? h('div', {}, allIntact) : null,
+      shared.size > 0 ? more : null
+    ];
+    this.element = formCard(content, translate('go_on'), () => this.submit(), translate('check_follows'));
+    this.element.classList.add('several');
+    this.element.addEventListener('keydown', (event) => this.moveOnEnter(event));
   }
 
-  form(who: (code: Parcel[string]) => string): HTMLElement {
-    const {side, field} = this.kind;
-    const other = side === 'importer' ? 'exporter' : 'importer';
-    const isReceipt = side === 'importer';
-    const head = (name: string, kind = '') => h('th', {scope: 'col', class: kind}, name);
-    const row = ({parcel, input, note}: Line) =>
-        h('tr', {},
-          h('td', {}, certificateLink(parcel['number']),
-            h('small', {}, [who(parcel[other]), parcel[`${side}_trader`]].filter(Boolean).join(' · '))),
-          isReceipt ? h('td', {}, String(parcel['seals'] ?? '')) : null,
-          h('td', {class: 'n'}, amount(parcel['weight_centicarats'])), h('td', {}, input, note));
-    return h(
-        'form', {
-          novalidate: true,
-          // The preview holds the values from before the change, so it must not be signed any more.
-          input: () => replace(this.preview),
-          submit: (event) => {
-            event.preventDefault();
-            void this.goOn().catch((error: unknown) => replace(this.problem, String(error)));
-          }
-        },
-        h('table', {class: 'wide several'},
-          h('thead', {},
-            h('tr', {}, head(translateName('number')), isReceipt ? head(translateName('seals')) : null,
-              head(translate('declared'), 'number'), head(translateName(field)))),
-          h('tbody', {}, this.lines.map(row))),
-        this.shared.map(([, {element}]) => element), this.problem, h('button', {type: 'submit'}, translate('go_on')),
-        this.preview);
+  get size(): number {
+    return this.lines.length;
   }
 
-  /// Returns the events of the rows that are filled in, and shows parse errors in their rows.
-  private typed(): Fields[] {
-    const events: Fields[] = [];
-    const shared: Fields = {};
-    for (const [name, input] of this.shared) {
-      const value = input.read();
-      if (value !== undefined) shared[name] = value;
-    }
-    for (const {parcel, input, usd, note} of this.lines) {
-      replace(note, valueField(usd));
-      if (input.value.trim() === '') continue;
-      try {
-        const found = usd.value.trim() !== '' ? {usd: plainAmount(usd.value, 'usd')} : {};
-        events.push({
-          action: this.name,
-          number: String(parcel['number']),
-          [this.kind.field]: this.kind.read(input.value),
-          ...found,
-          ...shared
-        });
-      } catch (error) {
-        append(note, h('p', {class: 'error'}, error instanceof Error ? error.message : String(error)));
-      }
-    }
-    return events;
+  /// Moves the focus to a certificate's input, or to the first one.
+  focus(number?: string): void {
+    const {input} = this.lines.find((line) => !number || numberOf(line) === number) ?? {};
+    input?.focus();
+    input?.select();
   }
 
-  private async goOn(): Promise<void> {
-    replace(this.problem);
-    replace(this.preview);
-    const events = this.typed();
-    const isFaulty = this.lines.some(({note}) => note.querySelector('.fault'));
-    if (isFaulty || events.length === 0) return replace(this.problem, isFaulty ? '' : translate('several_none'));
-    const rows = await dryRunRows(this.ledger, events.map((event, line) => ({line, event})), () => undefined);
-    this.showNotes(rows);
-    const open = openRows(rows);
-    if (open.length === 0) return;
-    const heading = h('h2', {tabindex: -1}, translate('preview'));
-    const sign: HTMLButtonElement =
-        h('button', {type: 'button', click: () => void this.sign(sign, open)},
-          translate('several_sign', {count: count(open.length)}));
-    replace(
-        this.preview, heading, h('p', {class: 'lead'}, `${actionLabel(this.name, '')}: ${count(open.length)}`),
-        this.sumOf(open), warnedRows(open), h('p', {class: 'soft'}, translate('preview_text')),
-        h('p', {class: 'row'}, sign));
-    heading.focus();
+  focusShared(name: string): void {
+    this.element.querySelector('details')?.setAttribute('open', '');
+    this.shared.get(name)?.element.querySelector('input')?.focus();
   }
 
-  /// Shows each row's refusal or warnings beside its input.
-  private showNotes(rows: Row[]): void {
-    const found = new Map(rows.map((row) => [row.event['number'], row]));
-    for (const {parcel, usd, note} of this.lines) {
-      const row = found.get(String(parcel['number']));
-      const notes: Child = row?.fault ? h('p', {class: 'error'}, row.fault) :
-                                        row?.warnings.map((warning) => h('p', {class: 'warning'}, warning));
-      const isAnother = this.kind.field === 'carats' && row !== undefined && !row.fault &&
-          Number(hundredths(String(row.event['carats']))) !== parcel['weight_centicarats'];
-      const isUnknown = this.kind.field === 'carats' && row !== undefined && isConfidential(this.ledger) &&
-          parcel['value_cents'] === undefined;
-      replace(note, notes, valueField(usd, isAnother || isUnknown));
+  /// Removes the rows of certificates that need no further entry.
+  remove(numbers: string[]): void {
+    for (const line of this.lines)
+      if (numbers.includes(numberOf(line))) line.cell.closest('tr')?.remove();
+    this.lines = this.lines.filter((line) => !numbers.includes(numberOf(line)));
+  }
+
+  private columns(): Column<Line>[] {
+    const known = [...identityColumns<Line>(this.batch), declaredColumn<Line>()];
+    if (this.batch.kind.noun === 'shipments')
+      return [...known, {label: translate('field_seals'), cell: ({cell}) => cell}];
+    return [
+      ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({cell}) => cell},
+      {label: translate('compare_seals'), cell: ({seals, parcel}) => [seals.element, h('small', {}, parcel['seals'])]}
+    ];
+  }
+
+  /// Answers "intact" in every row that has no answer yet, so that an answer "broken" is never overwritten.
+  private answerAllIntact(): void {
+    for (const {seals} of this.lines) {
+      const intact = seals.element.querySelector('input');
+      if (intact && !seals.value()) intact.checked = true;
     }
   }
 
-  private sumOf(rows: Row[]): Child {
-    if (this.kind.field !== 'carats') return null;
-    const sum = (name: string) => rows.reduce((all, {event}) => all + Math.round(Number(event[name]) * 100), 0);
-    return h('p', {}, translate('sum', {carats: amount(sum('carats')), usd: amount(sum('usd'))}));
+  /// Scales and barcode readers end their input with Enter, so Enter moves to the next row.
+  private moveOnEnter(event: KeyboardEvent): void {
+    const at = this.lines.findIndex(({input}) => input === event.target);
+    const next = this.lines[at + 1]?.input ?? this.element.querySelector<HTMLElement>('#all-seals');
+    if (event.key !== 'Enter' || at < 0 || !next) return;
+    event.preventDefault();
+    next.focus();
   }
 
-  private async sign(button: HTMLButtonElement, rows: Row[]): Promise<void> {
-    button.disabled = true;
-    try {
-      await signRows(this.ledger, rows, () => undefined);
-    } catch (error) {
-      button.disabled = false;
-      return replace(this.problem, translate('failed', {why: error instanceof Error ? error.message : String(error)}));
-    }
-    const done = rows.filter(({onLedger}) => onLedger);
-    const refused = rows.filter(({fault}) => fault);
-    replace(
-        this.preview,
-        done.length > 0 ? h('p', {class: 'verdict good'}, translate('sent'), ' ',
-                            translate('register_signed', {count: count(done.length)})) :
-                          null,
-        h('p', {}, papersLink(done.map(({event}) => String(event['number'])), this.kind.side === 'importer')),
-        h('p', {}, done.map(({event}) => [certificateLink(String(event['number'])), ' '])));
-    this.showNotes(refused);
-    const numbers = new Set(done.map(({event}) => event['number']));
-    for (const {parcel, input} of this.lines)
-      if (numbers.has(String(parcel['number']))) input.disabled = true;
+  private async submit(): Promise<FieldError[]> {
+    const errors: FieldError[] = [];
+    const entries = this.lines.map((line) => line.read(errors));
+    const rowErrors = errors.length;
+    const shared = [...this.shared].map(([name, input]) => [name, input.read(errors)]).filter(([, value]) => value);
+    if (errors.length > rowErrors) this.element.querySelector('details')?.setAttribute('open', '');
+    if (errors.length > 0) return errors;
+    const given = entries.filter(({event, sealsIntact}) => event || sealsIntact === false);
+    if (given.length === 0) return [{control: this.lines[0]?.input, message: translate('several_none')}];
+    await this.review(this.batch.isSelection ? entries : given, Object.fromEntries(shared) as Fields);
+    return [];
   }
 }

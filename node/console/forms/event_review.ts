@@ -106,7 +106,7 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
     const after =
         state ? [h('span', {class: 'soft'}, translate('status_after_signing')), stateTag(String(state))] : null;
     return [
-      hidesFields ? null : card(action ?? actionLabel(kind.name, kind.help), table, after),
+      hidesFields ? null : card(action ?? actionLabel(kind.name), table, after),
       valueField in signed ? alertBox('done', h('p', {class: 'checked'}, translate('encryption_checked'))) : null
     ];
   });
@@ -145,7 +145,7 @@ async function reviewPrepared(
     if (await shareDraft(ledger, {...first.event, ...options.draftFields})) leave(translate('draft_shared'));
   };
   const key = first.kind.name.replace('.', '_');
-  const action = options.action ?? actionLabel(first.kind.name, first.kind.help);
+  const action = options.action ?? actionLabel(first.kind.name);
   showReview(ledger, step, {
     title: options.title,
     warnings: [

@@ -2,10 +2,9 @@
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
 import {Ledger, refusalFrom} from '../api/ledger';
-import {Fields, fromHex, toHex} from '../proof/wire';
-
 import {signWithoutPrices} from '../parts/encryption';
 import {SavedInput} from '../parts/saved_input';
+import {Fields, fromHex, toHex} from '../proof/wire';
 
 /// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.
 const unansweredMax = 20;

@@ -1,45 +1,107 @@
-// The page that records one event for several certificates, one per row: /several/receipt.confirm for the weights of
-// arrivals, and /several/cert.ship for the seals of shipments.
-import {Ledger} from '../api/ledger';
-import {BatchForm, batchKinds, Line} from '../bulk/batch_form';
+// The page that records one event for several certificates: /several/receipt.confirm for the weights of arrivals,
+// /several/cert.ship for the seals of shipments, and /several/cert.arrive. `?numbers=A,B` selects the certificates.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger, Row} from '../api/ledger';
+import {checkEntries} from '../bulk/batch_checks';
+import {Batch, BatchForm, BatchKind, batchKinds, Entry} from '../bulk/batch_form';
+import {batchReview, Exits} from '../bulk/batch_review';
 import {localizedNames} from '../parts/check';
 import {afterPriceWarning} from '../parts/confidentiality';
-import {formFields} from '../parts/form';
+import {fieldInputs} from '../parts/form';
+import {showReview} from '../parts/review';
 import {carriesValue} from '../proof/prices';
-import {append, h, replace} from '../ui/dom';
-import {actionLabel, translate, translateName} from '../words/words';
+import {Fields} from '../proof/wire';
+import {Child, h, link, replace} from '../ui/dom';
+import {backLink, emptyState, pageHead} from '../ui/layout';
+import {navigate, redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {closeStep, openStep, showNotice} from '../ui/step';
+import {translate, translateCount} from '../words/words';
+
+const toQueue = () => backLink('/today', translate('batch_back_to_queue'));
+
+/// Returns the certificates that wait for the event, in the order of `numbers` if any are selected. Held goods need a
+/// decision of their own, so they are included only if they are selected.
+async function loadParcels(ledger: Ledger, {side, states}: BatchKind, numbers: string[]): Promise<Row[]> {
+  const wanted = states.filter((state) => state !== 'held' || numbers.length > 0);
+  const party = ledger.key?.party ?? '';
+  const all = (await Promise.all(wanted.map((state) => ledger.query('parcels', {[side]: party, state})))).flat();
+  return numbers.length === 0 ? all : numbers.flatMap((number) => all.filter((row) => row['number'] === number));
+}
+
+function finish(notice: Child): void {
+  navigate('/today');
+  showNotice(notice);
+}
+
+/// Arrivals need no input, so their page is the review itself.
+async function showArrivals(batch: Batch, place: HTMLElement, parcels: Row[]): Promise<void> {
+  const entries =
+      parcels.map((parcel) => ({parcel, event: {action: batch.kind.event, number: String(parcel['number'])}}));
+  const recorded: Exits['recorded'] = (_, notice, isFinished) => {
+    if (isFinished) return finish(notice);
+    redraw();
+    showNotice(notice);
+  };
+  showReview(batch.ledger, place, batchReview(batch, await checkEntries(batch, entries, {}), {}, {recorded}));
+}
+
+async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promise<void> {
+  const {ledger, kind} = batch;
+  const noun = kind.noun === 'receipts' ? 'receipts' : 'shipments';
+  const heading = () =>
+      pageHead(translateCount(`batch_title_${noun}`, form.size), {lead: translate(`batch_text_${noun}`)});
+  const review = async (entries: Entry[], shared: Fields, notice?: Child) => {
+    const checked = await checkEntries(batch, entries, shared);
+    const step = openStep(translate(`batch_back_${noun}`));
+    const leaveTo = (focus: () => void) => {
+      closeStep(step);
+      focus();
+    };
+    const recorded: Exits['recorded'] = (numbers, text, isFinished) => {
+      const rest = entries.filter(({parcel}) => !numbers.includes(String(parcel['number'])));
+      form.remove(numbers);
+      closeStep(step);
+      if (isFinished || form.size === 0) return finish(text);
+      replace(place, heading(), form.element);
+      showNotice(text);
+      if (rest.length > 0) void review(rest, shared, text);
+    };
+    showReview(ledger, step, batchReview(batch, checked, shared, {
+                 change: (number) => leaveTo(() => form.focus(number)),
+                 changeReason: () => leaveTo(() => form.focusShared('cause')),
+                 recorded
+               }));
+    if (notice) showNotice(notice);
+  };
+  const schema = await ledger.schema();
+  const event = schema.events.find(({name}) => name === kind.event);
+  const form: BatchForm =
+      new BatchForm(batch, parcels, event ? fieldInputs(ledger, schema, event, kind.shared) : new Map(), review);
+  const open = () => {
+    replace(place, heading(), form.element);
+    form.focus();
+  };
+  if (!carriesValue(schema, event)) return open();
+  const warning = h('div');
+  replace(place, heading(), warning);
+  await afterPriceWarning(ledger, warning, open);
+}
 
 export async function showSeveral(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
-  const kind = batchKinds[name];
-  const party = ledger.key?.party;
-  if (!kind || !party) return replace(page, h('h1', {}, name), h('p', {}, translate('nothing')));
-  const [schema, known, ...found] = await Promise.all([
-    ledger.schema(), localizedNames(ledger),
-    ...kind.states.map((state) => ledger.query('parcels', {[kind.side]: party, state}))
-  ]);
-  const lines = found.flat().map((parcel): Line => ({
-                                   parcel,
-                                   input: h('input', {
-                                     name: String(parcel['number']),
-                                     autocomplete: 'off',
-                                     'aria-label': `${translateName(kind.field)} ${parcel['number']}`,
-                                     inputmode: kind.field === 'carats' ? 'decimal' : undefined
-                                   }),
-                                   usd: h('input', {inputmode: 'decimal', autocomplete: 'off'}),
-                                   note: h('div', {})
-                                 }));
-  replace(page, h('h1', {}, actionLabel(name, '')), h('p', {}, translate(lines.length > 0 ? kind.text : 'nothing')));
-  if (lines.length === 0) return;
-  const event = schema.events.find((one) => one.name === name);
-  const batch = new BatchForm(ledger, name, kind, lines, event ? formFields(ledger, schema, event) : []);
-  const place = h('div');
-  const open = () => {
-    replace(place, batch.form((code) => known.get(String(code)) ?? String(code)));
-    lines[0]?.input.focus();
-  };
-  append(page, place);
-  if (carriesValue(schema, event))
-    await afterPriceWarning(ledger, place, open);
-  else
-    open();
+  const kind = batchKinds.find(({event}) => event === name);
+  const numbers = [...new Set(new URLSearchParams(location.search).get('numbers')?.split(',').filter(Boolean))];
+  const [parcels, countries, companies] = await Promise.all(
+      [kind ? loadParcels(ledger, kind, numbers) : [], localizedNames(ledger), loadCompanyNames(ledger)]);
+  if (!kind || parcels.length === 0) {
+    const empty = emptyState(translate('batch_empty'), link('/today', translate('batch_back_to_queue')));
+    return replace(page, pageHead(translate('batch_empty_title')), h('div', {class: 'card'}, empty));
+  }
+  const gone = numbers.filter((number) => !parcels.some((row) => row['number'] === number));
+  const place = h('div', {class: 'stack'});
+  replace(
+      page, toQueue(),
+      gone.length > 0 ? alertBox('attention', translate('batch_gone', {numbers: gone.join(', ')})) : null, place);
+  const batch = {ledger, kind, countries, companies, isSelection: numbers.length > 0};
+  await (kind.noun === 'arrivals' ? showArrivals : showForm)(batch, place, parcels);
 }

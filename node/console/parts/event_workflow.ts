@@ -2,16 +2,17 @@
 // signs.
 import {Ledger} from '../api/ledger';
 import {reviewEvent, reviewExactEvents} from '../forms/event_review';
+import {loadFigures, withoutMeasurements} from '../forms/receipts';
 import {carriesValue} from '../proof/prices';
-import {EventKind, Fields} from '../proof/wire';
-import {h, replace} from '../ui/dom';
+import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
 import {pageHead} from '../ui/layout';
-import {closeStep} from '../ui/step';
+import {closeStep, openStep} from '../ui/step';
 import {actionLabel, moment, translate} from '../words/words';
 
 import {complete} from './completion';
 import {afterPriceWarning} from './confidentiality';
-import {eventForm, Presets} from './form';
+import {EventForm, eventForm, Presets} from './form';
 import {parameterDefaults} from './parameter_defaults';
 import {reviewPresets} from './review_texts';
 import {SavedInput} from './saved_input';
@@ -19,55 +20,71 @@ import {SavedInput} from './saved_input';
 export {reviewEvent, reviewEvents, reviewExactEvents} from '../forms/event_review';
 export {fieldErrorOf} from '../forms/refusals';
 
-/// Shows an event's form, followed by its review and signature. Calls `done` once the event is on the ledger.
-export async function startEvent(
-    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: (event: Fields) => void): Promise<void> {
-  const schema = await ledger.schema();
-  const kind = schema.events.find((one) => one.name === name);
-  if (!kind) return;
-  const given = reviewPresets(ledger, schema, name, presets);
-  const about = given.about ?? (given.hidden?.includes('number') ? String(given.values['number']) : '');
-  const title = () => heading(kind, given.label);
-  const typed = await SavedInput.open(ledger, name, about);
-  const signed = (event: Fields) => {
-    typed.forget();
-    closeStep(place);
-    replace(place);
-    done(event);
-  };
-  const open = (before: Fields) => {
-    const values = {...given.values, ...before};
-    const form = eventForm(ledger, schema, kind, {...given, values}, async (filled) => {
-      const typed = given.finish ? given.finish(filled.read()) : filled.read();
-      await reviewEvent(ledger, typed, {done: signed, action: given.label});
-    });
-    if (!given.draft) form.element.addEventListener('input', () => typed.save({...before, ...form.typed()}));
-    replace(place, title(), form.element);
-    place.querySelector<HTMLElement>('input,select,button')?.focus();
-  };
-  const begin = async () => given.draft ? open({}) : withSavedInput(typed, place, open, title());
-  if (carriesValue(schema, kind))
-    await afterPriceWarning(ledger, place, begin);
-  else
-    await begin();
+/// Shows a form below its heading and `above`, in one column, and moves the focus to its first field.
+function showForm(place: HTMLElement, heading: HTMLElement, form: EventForm, above?: Child): void {
+  replace(place, h('div', {class: 'narrow stack'}, heading, above, form.element));
+  form.element.querySelector<HTMLElement>('input,select,button')?.focus({preventScroll: true});
 }
 
-/// Proposes an event in a motion: shows the event's form, and then the form of the motion that carries it.
-export async function propose(
-    ledger: Ledger, place: HTMLElement, name: string, done: (event: Fields) => void): Promise<void> {
+/// Removes a form whose event is on the ledger, so that it cannot be signed again if the page is slow to redraw.
+function closeForm(place: HTMLElement): void {
+  closeStep(place);
+  replace(place);
+}
+
+/// Shows an event's form in `place`, followed by its review. Calls `done` once the event is on the ledger.
+export async function startEvent(
+    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: (event: Fields) => void): Promise<void> {
+  replace(place, h('p', {}, translate('loading')));
   const schema = await ledger.schema();
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
-  const form = eventForm(ledger, schema, kind, {values: {}, hidden: ['motion']}, async (filled) => {
-    const [completed] = await complete(ledger, [filled.read()]);
+  const given = withoutMeasurements(name, reviewPresets(ledger, schema, name, presets));
+  const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
+  const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
+  const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});
+  const [saved, figures] = await Promise.all(
+      [SavedInput.open(ledger, name, given.about ?? number), loadFigures(ledger, name, given.values['number'])]);
+  const signed = (event: Fields) => {
+    saved.forget();
+    closeForm(place);
+    done(event);
+  };
+  const review = async (filled: EventForm) => {
+    const typed = given.finish ? given.finish(filled.read()) : filled.read();
+    await reviewEvent(ledger, typed, {done: signed, action: given.label, content: figures?.(typed)});
+  };
+  const open = (before: Fields) => {
+    const form = eventForm(ledger, schema, kind, {...given, values: {...given.values, ...before}}, review);
+    const above = figures && h('div', {}, figures(form.read()));
+    form.element.addEventListener('input', () => {
+      if (!given.draft) saved.save({...before, ...form.typed()});
+      if (above) replace(above, figures(form.read()));
+    });
+    showForm(place, heading(), form, above);
+  };
+  const begin = async () => given.draft ? open({}) : withSavedInput(saved, place, open, heading());
+  await (carriesValue(schema, kind) ? afterPriceWarning(ledger, place, begin) : begin());
+}
+
+/// Proposes an event in a motion: shows the event's form with the initial `values`, and then the form of the motion
+/// that carries it.
+export async function propose(
+    ledger: Ledger, place: HTMLElement, name: string, done: (event: Fields) => void,
+    values: Fields = {}): Promise<void> {
+  const schema = await ledger.schema();
+  const kind = schema.events.find((one) => one.name === name);
+  if (!kind) return;
+  const signed = (event: Fields) => {
+    closeForm(place);
+    done(event);
+  };
+  const form = eventForm(ledger, schema, kind, {values, hidden: ['motion']}, async (filled) => {
+    const [[completed], closes] = await Promise.all([complete(ledger, [filled.read()]), earliestClosingTime(ledger)]);
     const finish = (motion: Fields) => ({...motion, event: {...completed?.event, motion: motion['id'] ?? ''}});
-    await startEvent(
-        ledger, place, 'motion.open',
-        {values: {closes: await earliestClosingTime(ledger)}, hidden: ['subject'], finish}, done);
+    await startEvent(ledger, openStep(), 'motion.open', {values: {closes}, hidden: ['subject'], finish}, signed);
   });
-  replace(place, heading(kind), form.element);
-  place.querySelector<HTMLElement>('input,select,button')?.focus();
-  place.scrollIntoView({block: 'nearest'});
+  showForm(place, pageHead(actionLabel(kind.name), {lead: translate('motion_follows')}), form);
 }
 
 /// Returns the earliest closing time that is valid for a motion opened within the next hour.
@@ -112,8 +129,4 @@ export async function openDraft(
   if (typeof action !== 'string') throw new Error(translate('draft_bad'));
   if ('body' in values) values['body'] = ledger.key?.holder ?? '';
   await startEvent(ledger, place, action, {values, hidden: ['body'], draft: true}, signed);
-}
-
-function heading(kind: EventKind, label = actionLabel(kind.name, kind.help)): HTMLElement {
-  return pageHead(label);
 }

@@ -2,4 +2,5 @@
 // tests/browser/parameter_defaults.test.mjs compares these values with proto/parameter_defaults.h.
 export const parameterDefaults = {
   objection_days: 10,
+  tolerance_basis_points: 50,
 };

@@ -1,6 +1,7 @@
 // Assembles all English texts of the web console from the files in en/.
 import {actionTexts} from './en/actions';
 import {anomalyTexts} from './en/anomalies';
+import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
 import {confidentialityTexts} from './en/confidentiality';
 import {dutyTexts} from './en/duties';
@@ -42,6 +43,7 @@ export const english = {
   ...shipmentTexts,
   ...frameTexts,
   ...formsTexts,
+  ...batchTexts,
   ...fieldTexts,
   ...queueTexts,
   ...issuingTexts,

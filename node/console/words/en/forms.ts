@@ -1,5 +1,23 @@
 // The English texts of generated forms and the review before signing.
 export const formsTexts = {
+  choice_missing: 'Select an answer for “{field}”.',
+  line_missing: 'Add at least one line to “{field}”.',
+  error_in_field: '{field}: {problem}',
+  hexadecimal_wanted: 'Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.',
+  date_incomplete: 'Enter a complete and valid date.',
+  separate_with_semicolons: 'Separate several entries with semicolons.',
+  unit_carats: 'carats',
+  unit_dollars: 'US dollars',
+  // The hint of a field that the node fills in is `default_FIELD`, or else `default_value`.
+  default_value: 'Leave this empty to use the recorded details.',
+  default_issue_date: 'Leave this empty for today.',
+  default_expiry_date: 'Leave this empty for the standard period of validity.',
+  default_release: 'Leave this empty for the release that this node runs.',
+  nothing_to_fill_in: 'There is nothing to fill in.',
+  check_follows: 'You can check everything before you sign.',
+  motion_follows: 'This needs a decision by the participants. You open the motion in the next step.',
+  figures_compared: 'Declared and measured',
+
   check_title: 'Check before you sign',
   nothing_recorded_yet: 'Nothing has been recorded yet.',
   warnings_title: 'Read these {count} warnings before you sign',

@@ -1,0 +1,160 @@
+// The review of a batch: the entries that are left out, the warnings, a table of all entries, and the signature.
+import {fieldLabel} from '../forms/labels';
+import {papersLink} from '../parts/certificate_link';
+import {startEvent} from '../parts/event_workflow';
+import {OmittedRow, Review, Signing} from '../parts/review';
+import {Fields, Json} from '../proof/wire';
+import {Child, h} from '../ui/dom';
+import {card, facts} from '../ui/layout';
+import {tag} from '../ui/status';
+import {openStep} from '../ui/step';
+import {Column, dataTable} from '../ui/table';
+import {amount, count, day, language, translate, translateCount} from '../words/words';
+
+import {Checked, differenceOf} from './batch_checks';
+import {Batch, declaredColumn, identityColumns, numberOf, reportedColumn} from './batch_form';
+import {signRows} from './register_signing';
+
+/// The ways to leave the review.
+export interface Exits {
+  /// Returns to a certificate's input. Absent if the batch has no form.
+  change?: (number: string) => void;
+  changeReason?: () => void;
+  /// Called when these certificates have an event on the ledger. `isFinished` is false if other entries still wait for
+  /// the user's signature.
+  recorded: (numbers: string[], notice: Child, isFinished: boolean) => void;
+}
+
+const button = (text: Child, click: () => void, style?: string) =>
+    h('button', {type: 'button', class: style, click}, text);
+
+function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): OmittedRow[] {
+  const {omission} = entry;
+  if (!omission) return [];
+  const number = numberOf(entry);
+  const {change, changeReason} = exits;
+  const done = () => exits.recorded([number], translate('sent'), false);
+  const start = (event: string, label: string) => () =>
+      void startEvent(ledger, openStep(), event, {values: {number}, hidden: ['number', 'exporter'], label}, done);
+  const remedies = {
+    shortfall: () => button(translate('batch_shortfall'), start('receipt.confirm', translate('batch_shortfall'))),
+    hold: () => button(translate('batch_hold'), start('receipt.hold', translate('batch_hold'))),
+    reason: () => changeReason && button(translate('batch_enter_reason'), changeReason),
+  };
+  const changeText =
+      kind.noun === 'receipts' && entry.sealsIntact !== false ? 'batch_change_weight' : 'batch_change_seals';
+  const actions =
+      [change && button(translate(changeText), () => change(number)), omission.remedy && remedies[omission.remedy]()];
+  return [{title: omission.title, text: omission.text, actions}];
+}
+
+function resultTag({omission, warnings}: Checked): HTMLElement {
+  if (omission) return tag('blocked', translate('batch_left_out'));
+  return warnings.length > 0 ? tag('attention', translate('batch_ready_warned')) :
+                               tag('done', translate('batch_ready'));
+}
+
+const signedAmount = (centicarats: number) =>
+    h('bdi', {dir: 'ltr'},
+      `${
+          centicarats < 0     ? '−' :
+              centicarats > 0 ? '+' :
+                                ''}${amount(Math.abs(centicarats))}`);
+
+function sealsText({parcel, event, sealsIntact}: Checked): Child {
+  const seals = (event?.['seals'] as string[] | undefined)?.join('; ') ?? parcel['seals'];
+  if (sealsIntact === undefined) return seals;
+  return [translate(sealsIntact ? 'compare_intact' : 'compare_broken'), h('small', {}, seals)];
+}
+
+function weightColumns(sum: (value: (entry: Checked) => number) => number): Column<Checked>[] {
+  const difference = (entry: Checked) => entry.centicarats === undefined ?
+      null :
+      h(entry.omission ? 'b' : 'span', {class: entry.omission && 'bad'}, signedAmount(differenceOf(entry)));
+  return [
+    reportedColumn(), {
+      label: translate('batch_weighed'),
+      isNumber: true,
+      cell: ({centicarats}) => centicarats === undefined ? null : amount(centicarats),
+      total: amount(sum(({centicarats = 0}) => centicarats))
+    },
+    {label: translate('batch_difference'), isNumber: true, cell: difference, total: signedAmount(sum(differenceOf))}
+  ];
+}
+
+/// Returns the column of the values that will be signed, if the user has entered any.
+function valueColumns(ready: Checked[], sum: (value: (entry: Checked) => number) => number): Column<Checked>[] {
+  if (!ready.some(({event}) => event?.['usd'])) return [];
+  const cents = ({row}: Checked) => Math.round(Number(row?.event['usd'] ?? 0) * 100);
+  const cell = (entry: Checked) => entry.row && amount(cents(entry));
+  return [{label: translate('batch_value'), isNumber: true, cell, total: amount(sum(cents))}];
+}
+
+function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Exits): HTMLElement {
+  const sum = (value: (entry: Checked) => number) => ready.reduce((total, entry) => total + value(entry), 0);
+  const changeButton = (entry: Checked) => button(
+      [translate('batch_change'), h('span', {class: 'sr'}, ` ${numberOf(entry)}`)], () => change?.(numberOf(entry)),
+      'link noprint');
+  const changeColumn =
+      {label: '', header: h('span', {class: 'sr'}, translate('batch_change')), isUnlabelled: true, cell: changeButton};
+  const columns: Column<Checked>[] = [
+    ...identityColumns<Checked>(batch).map(
+        (column, at) => at === 0 ? {...column, total: translate('batch_total')} : column),
+    {label: translate('compare_seals'), cell: sealsText},
+    {...declaredColumn(), total: amount(sum(({parcel}) => Number(parcel['weight_centicarats'])))},
+    ...batch.kind.noun === 'receipts' ? [...weightColumns(sum), ...valueColumns(ready, sum)] : [],
+    {label: translate('batch_result'), cell: resultTag}, ...change ? [changeColumn] : []
+  ];
+  return dataTable(columns, all);
+}
+
+function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exits: Exits): Signing {
+  const rows = ready.flatMap(({row}) => row ?? []);
+  const omitted = new Intl.ListFormat(language).format(all.filter(({omission}) => omission).map(numberOf));
+  const send: Signing['send'] = async (progress) => {
+    await signRows(ledger, rows, (done) => progress(done, rows.length));
+    const numbers = ready.filter(({row}) => row?.onLedger).map(numberOf);
+    if (numbers.length === 0) throw new Error(rows[0]?.fault);
+    const papers = kind.noun === 'arrivals' ? null : papersLink(numbers, kind.noun === 'receipts');
+    exits.recorded(
+        numbers, [translateCount(`batch_signed_${kind.noun}`, numbers.length), ' ', papers],
+        numbers.length === rows.length);
+  };
+  return {
+    label: translateCount(`batch_sign_${kind.noun}`, ready.length),
+    meaning: [
+      translate(`batch_meaning_${kind.noun}`),
+      omitted ? [' ', h('b', {}, translate('batch_not_included', {numbers: omitted}))] : null
+    ],
+    send,
+    mayBeRecorded: () => rows.some(({signed, fault}) => signed && !fault),
+  };
+}
+
+/// Renders the fields that go into every event, such as the date of a late entry. A reason appears in the warnings of
+/// the entries that need it.
+function sharedFacts({kind}: Batch, shared: Fields): HTMLElement|null {
+  const fact = ([name, value]: [string, Json]):
+      [string, Child] => [fieldLabel(kind.event, name), name.endsWith('_date') ? day(String(value)) : String(value)];
+  const all = Object.entries(shared).filter(([name]) => name !== 'cause').map(fact);
+  return all.length > 0 ? facts(all) : null;
+}
+
+/// Returns the review of checked entries. `shared` has the fields that the user entered once for all of them.
+export function batchReview(batch: Batch, all: Checked[], shared: Fields, exits: Exits): Review {
+  const ready = all.filter(({omission}) => !omission);
+  const omitted = all.flatMap((entry) => omittedRow(batch, entry, exits));
+  const warned = ready.filter(({warnings}) => warnings.length > 0);
+  const counts = {ready: count(ready.length), omitted: count(omitted.length)};
+  return {
+    title: translate(`batch_check_${batch.kind.noun}`),
+    lead: omitted.length > 0 ? translate('batch_lead', counts) : undefined,
+    omitted:
+        {title: translateCount('batch_omitted', omitted.length), note: translate('batch_omitted_note'), rows: omitted},
+    warningsTitle: translateCount('batch_warned', warned.length),
+    warnings: warned.map((entry) => [h('b', {}, numberOf(entry)), ': ', entry.warnings.join(' ')]),
+    content: card(
+        translateCount('batch_all', all.length), [entryTable(batch, all, ready, exits), sharedFacts(batch, shared)]),
+    signing: ready.length > 0 ? signingOf(batch, all, ready, exits) : undefined,
+  };
+}

@@ -1,0 +1,40 @@
+// The parts of generated forms that concern the goods as they arrived.
+import {Ledger} from '../api/ledger';
+import {comparison} from '../parts/comparison';
+import {Presets} from '../parts/form';
+import {Fields, hundredths, Json} from '../proof/wire';
+import {card} from '../ui/layout';
+import {translate} from '../words/words';
+
+/// The events that state a weight that somebody has measured.
+const measuringEvents = ['receipt.acknowledge', 'receipt.confirm', 'receipt.record', 'receipt.supplement'];
+/// The events whose weight is the office's figure for the whole shipment.
+const confirmingEvents = ['receipt.confirm', 'receipt.record'];
+const comparingEvents = [...confirmingEvents, 'receipt.hold', 'receipt.refuse', 'receipt.supplement'];
+
+/// Makes the user enter a measured weight and an answer about seals. A prefilled value would be signed unread, and the
+/// node would fill an empty weight with the declared one. A draft keeps what the colleague measured.
+export function withoutMeasurements(event: string, presets: Presets): Presets {
+  if (!measuringEvents.includes(event)) return presets;
+  const values = presets.draft ? presets.values : {...presets.values, carats: null, seals_intact: null};
+  return {...presets, values, required: [...presets.required ?? [], 'carats']};
+}
+
+/// For an office's event on arrived goods, returns a function that renders the declared figures beside the importer's
+/// and those of the typed event. Returns undefined for other events, and for an unknown certificate.
+export async function loadFigures(
+    ledger: Ledger, event: string, number: Json|undefined): Promise<((typed: Fields) => HTMLElement)|undefined> {
+  if (!comparingEvents.includes(event) || !number) return undefined;
+  const query = {number: String(number), limit: 1};
+  const [[certificate], [parcel]] =
+      await Promise.all([ledger.query('certificates', query), ledger.query('parcels', query)]);
+  if (!certificate) return undefined;
+  const measured = ({carats, parcels}: Fields) => carats ?
+      {centicarats: Number(hundredths(String(carats))), parcels: Number(parcels ?? certificate['parcels'])} :
+      {};
+  return (typed) => card(
+             translate('figures_compared'),
+             comparison(
+                 {...certificate, seals: parcel?.['seals']},
+                 confirmingEvents.includes(event) ? measured(typed) : undefined));
+}
