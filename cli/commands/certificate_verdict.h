@@ -8,7 +8,8 @@
 
 namespace kimberlite::cli {
 
-/// Prints one line with the verdict's title, its explanation and the instruction for the officer.
+/// Prints one line with the verdict's title, its explanation and the instruction for the officer. For a confirmed
+/// import, two more lines address the holder of a receipt.
 void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment);
 
 /// Returns an object with the keys "verdict", "title", "text" and "order", with the same values as /v1/check.

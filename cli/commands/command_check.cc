@@ -1,6 +1,7 @@
 // The command `check`, which checks the QR code of a printed certificate: SITE/#NUMBER.ENVELOPE.SEED. Both encoded
 // parts are base64url without padding. The seed exists only on a network with confidential values, and never leaves
-// this machine.
+// this machine. The code of an import receipt has two more parts, IMPORTER and TOKEN, and may lack the envelope (see
+// node/console/trader/receipt_code.ts).
 #include <absl/strings/escaping.h>
 #include <absl/strings/str_split.h>
 
@@ -19,6 +20,8 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/envelope.pb.h"
+#include "node/guidance/import_receipt.h"
+#include "proto/base/decimal.h"
 #include "proto/base/printable.h"
 #include "proto/envelope.h"
 #include "proto/event.h"
@@ -28,6 +31,10 @@ namespace kimberlite::cli {
 namespace {
 
 namespace json = boost::json;
+
+constexpr std::size_t kReceiptCodeParts = 5;
+constexpr std::string_view kNameAdvice =
+    "This command does not verify the importer's name. To verify it, open the code's address in a browser.\n";
 
 /// The content of a QR code whose signature is valid for the key that it contains.
 struct PrintedCode {
@@ -45,12 +52,12 @@ struct LedgerReport {
   std::optional<v1::CertificateRecord> certificate;
 };
 
-Result<PrintedCode> parse_printed_code(const std::string& text, const GenesisDocument& genesis) {
-  const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
+Result<PrintedCode> parse_printed_code(const std::vector<std::string>& parts, const GenesisDocument& genesis) {
   PrintedCode code;
   std::string signed_bytes;
-  if (parts.size() < 2 || parts.size() > 3 || !absl::WebSafeBase64Unescape(parts[1], &signed_bytes) ||
-      (parts.size() == 3 && !absl::WebSafeBase64Unescape(parts[2], &code.seed)))
+  if (parts.size() < 2 || (parts.size() > 3 && parts.size() != kReceiptCodeParts) ||
+      !absl::WebSafeBase64Unescape(parts[1], &signed_bytes) ||
+      (parts.size() > 2 && !absl::WebSafeBase64Unescape(parts[2], &code.seed)))
     return fail(Reason::BAD_REQUEST, "CODE",
                 "this is not the full text of a certificate's QR code. Scan it again, and put the text in quotes. To "
                 "check only a number, run `kimberlite show NUMBER`.");
@@ -137,10 +144,40 @@ bool was_corrected_since(const PrintedCode& code, const Result<LedgerReport>& re
                              [](const auto& step) { return step.event() == "cert.correct"; });
 }
 
+/// Checks the code of a receipt that has no envelope. The reader must have access to the certificate.
+ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::string>& parts) {
+  const auto config = load_client_config(context.options);
+  if (!config) return context.report(config.error());
+  const auto record = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) {
+    RemoteState state([&node](const std::string& key) { return node.value(key); });
+    return state.read([&](const StateReader& records) {
+      return guidance::find_checked_certificate(records, parts.front(), std::nullopt).value_or(v1::CertificateRecord());
+    });
+  });
+  if (!record) return context.report(record.error());
+  std::string token;
+  if (!absl::WebSafeBase64Unescape(parts.back(), &token) || !guidance::is_receipt_token(*record, token))
+    return context.report({Reason::PROOF_INVALID, "CODE",
+                           "the code does not belong to a receipt on this ledger. Scan it again. If the result is the "
+                           "same, do not accept the receipt."},
+                          ExitCode::kVerificationFailed);
+  const std::string carats = format_hundredths(record->received_centicarats());
+  if (context.options.json)
+    context.out << json::object{{"number", record->number()},
+                                {"receipt", guidance::describe_receipt(*record)},
+                                {"received_carats", carats}}
+                << '\n';
+  else
+    context.out << guidance::describe_receipt(*record) << "\nWeight received: " << carats << " ct\n" << kNameAdvice;
+  return ExitCode::kOk;
+}
+
 ExitCode check_printed_code(const Context& context, const std::string& text) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto code = parse_printed_code(text, *genesis);
+  const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
+  if (parts.size() == kReceiptCodeParts && parts[1].empty()) return check_unsigned_receipt(context, parts);
+  const auto code = parse_printed_code(parts, *genesis);
   if (!code)
     return context.report(
         code.error(), code.error().reason == Reason::BAD_REQUEST ? ExitCode::kUsage : ExitCode::kVerificationFailed);
@@ -164,6 +201,9 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
   const bool lacks_value = fields.contains("usd") && fields.at("usd").is_null();
   const bool has_false_seed = lacks_value && !code->seed.empty();
   const bool was_corrected = was_corrected_since(*code, report);
+  const bool is_receipt = code->event().has_receipt_confirm();
+  const std::string receipt =
+      is_receipt && on_ledger && report->certificate ? guidance::describe_receipt(*report->certificate) : "";
   if (context.options.json) {
     json::object response{{"number", code->number},
                           {"envelope_id", code->envelope->id().hex()},
@@ -173,10 +213,17 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
                           {"corrected", was_corrected},
                           {"event", std::move(fields)}};
     if (on_ledger) response["paper"] = to_json(report->assessment);
+    if (!receipt.empty()) response["receipt"] = receipt;
     context.out << response << '\n';
   } else {
-    if (on_ledger)
+    if (!receipt.empty())
+      context.out << receipt << '\n' << kNameAdvice;
+    else if (on_ledger)
       print_verdict(context.out, report->assessment);
+    else if (is_receipt)
+      context.out << "The office " << printable(office) << " signed this receipt, but "
+                  << (is_answered ? "THE LEDGER HAS NOT ACCEPTED IT" : "no node confirmed that it still stands")
+                  << ". Ask the office before you accept it.\n";
     else
       context.out << "The office " << printable(office) << " signed this code. "
                   << (is_answered
@@ -188,7 +235,8 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
                   << code->number << "`\n";
     if (lacks_value)
       fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, *code, *genesis, report);
-    context.out << "\nThe printed certificate must show these signed values:\n\n";
+    context.out << (is_receipt ? "\nThe office signed these values when it confirmed the import:\n\n"
+                               : "\nThe printed certificate must show these signed values:\n\n");
     record_fields(std::move(fields)).print(context.out);
   }
   if (has_false_seed)

@@ -100,7 +100,10 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
                       {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
                       {"signers", std::move(signers)},
                       {"recoveries", recoveries_to_json(proven.recoveries)}};
-  if (const auto assessment = assess_proven_certificate(proven, genesis)) object["paper"] = to_json(*assessment);
+  if (const auto assessment = assess_proven_certificate(proven, genesis)) {
+    object["paper"] = to_json(*assessment);
+    if (!assessment->receipt.empty()) object["receipt"] = assessment->receipt;
+  }
   if (proven.value) {
     if (const auto message = parse_state_value(proven.key, *proven.value)) {
       values.reveal(**message);

@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "node/guidance/certificate_ids.h"
+#include "node/guidance/import_receipt.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/weight_history.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/incident.h"
+#include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
@@ -68,7 +70,9 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
 }
 
 void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
-  if (other.verdict > worst.verdict) worst = std::move(other);
+  if (other.verdict <= worst.verdict) return;
+  other.receipt = std::move(worst.receipt);
+  worst = std::move(other);
 }
 
 /// Returns the verdict that reports of a duplicate cause, which is VALID if none is open.
@@ -123,6 +127,7 @@ CertificateAssessment assessment_with(v1::PaperVerdict verdict) {
 CertificateAssessment assess_record(const v1::CertificateRecord& certificate, TimeMs now) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
   CertificateAssessment worst = make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
+  if (ledger::is_confirmed(certificate)) worst.receipt = describe_receipt(certificate);
   // Only unshipped certificates expire. Goods that were shipped in time may arrive after the expiry date.
   if (may_follow("cert.expire", certificate.state()) && day_of(now) > certificate.expiry_day()) {
     CertificateAssessment expired = make_assessment(v1::PAPER_VERDICT_EXPIRED);

@@ -25,6 +25,8 @@ struct CertificateAssessment {
   /// The office that entered the event on behalf of a side that is not connected. `party` and `signer` are then that
   /// side's code. Otherwise it is empty.
   std::string recorded_by = {};
+  /// What the holder of an import receipt needs to know (import_receipt.h). It is empty unless the import is confirmed.
+  std::string receipt = {};
 };
 
 /// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.

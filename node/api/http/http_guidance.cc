@@ -14,6 +14,7 @@
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/certificate_ids.h"
+#include "node/guidance/import_receipt.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/printed_certificate.h"
 #include "node/guidance/vouching.h"
@@ -37,6 +38,7 @@ using tables::QueryResult;
 struct CheckRequest {
   std::string number;
   std::optional<std::int64_t> stated_centicarats;
+  std::string receipt_token;
 };
 
 Result<CheckRequest> parse_check_request(const tables::Query& query) {
@@ -52,9 +54,15 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
         return fail(Reason::BAD_AMOUNT, "carats",
                     "expected the weight in carats shown on the printed certificate, such as 490.00");
       check.stated_centicarats = *weight;
+    } else if (condition.column == "receipt_token") {
+      check.receipt_token = from_hex(condition.value).value_or("");
+      if (check.receipt_token.size() != guidance::kReceiptTokenBytes)
+        return fail(Reason::BAD_REQUEST, "receipt_token",
+                    "expected the 32 hex digits of the token in a receipt's QR code. Scan the code again.");
     } else {
       return fail(Reason::BAD_REQUEST, condition.column,
-                  "unknown parameter. Use only number and carats, as in /v1/check?number=BW-0000001&carats=490.00.");
+                  "unknown parameter. Use only number, carats and receipt_token, as in "
+                  "/v1/check?number=BW-0000001&carats=490.00.");
     }
   }
   if (check.number.empty())
@@ -115,6 +123,20 @@ void add_vouchers(Row& row, const std::optional<v1::CertificateRecord>& certific
   row.add("vouching", std::move(sentences));
 }
 
+/// Adds the status of the import receipt. The importing trader and the weights are added only for the right token.
+void add_receipt(Row& row, const v1::CertificateRecord& certificate, std::string_view token) {
+  row.add("receipt", std::string(guidance::receipt_status(certificate)));
+  row.add("receipt_date", guidance::receipt_date(certificate));
+  row.add("receipt_unchecked", certificate.unchecked() ? "yes" : "");
+  row.add("receipt_revised", guidance::is_receipt_revised(certificate) ? "yes" : "");
+  row.add("receipt_dispute", std::string(guidance::dispute_status(certificate)));
+  if (!guidance::is_receipt_token(certificate, token)) return;
+  row.add("importer", certificate.importer());
+  row.add("importer_trader", certificate.importer_trader());
+  row.add("weight_centicarats", std::to_string(certificate.weight_centicarats()));
+  row.add("received_centicarats", std::to_string(certificate.received_centicarats()));
+}
+
 }  // namespace
 
 Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query) {
@@ -170,6 +192,7 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
           found ? absl::StrJoin(guidance::resolve_number(*snapshot, printed_number_of(check.number), ""), ", ") : "");
   add_vouchers(row, found);
   row.add("recorded_by", assessment.recorded_by);
+  add_receipt(row, certificate, check.receipt_token);
   return std::move(row).take();
 }
 
