@@ -13,17 +13,21 @@ const timeoutMs = 4_000;
 const gatewayErrors = [502, 503, 504];
 const cachedPaths = /^\/($|public\.js$|console\.svg$|words\/)/;
 
-async function respond(request: Request): Promise<Response> {
+/// The public page can verify only the signature in a receipt's code, so it never replaces that page for being slow.
+const receiptPath = '/receipt/';
+
+async function respond(request: Request, mayBeLate: boolean): Promise<Response> {
   const cached = await caches.match(request.mode === 'navigate' ? '/' : request);
   if (!cached) return fetch(request);
-  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(cached), timeoutMs));
   const fetched = fetch(request).then((given) => gatewayErrors.includes(given.status) ? cached : given, () => cached);
-  return Promise.race([fetched, late]);
+  if (mayBeLate) return fetched;
+  return Promise.race([fetched, new Promise<Response>((resolve) => setTimeout(() => resolve(cached), timeoutMs))]);
 }
 
 addEventListener('fetch', (event) => {
   const {request, respondWith} = event as FetchEvent;
   const {origin, pathname} = new URL(request.url);
-  if (request.method === 'GET' && origin === location.origin && cachedPaths.test(pathname))
-    respondWith.call(event, respond(request));
+  const isReceipt = pathname === receiptPath;
+  if (request.method === 'GET' && origin === location.origin && (isReceipt || cachedPaths.test(pathname)))
+    respondWith.call(event, respond(request, isReceipt));
 });

@@ -5,6 +5,8 @@ import {officerName} from '../parts/officer';
 import {LayoutEditor} from '../printing/layout_editor';
 import {dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
 import {h, replace} from '../ui/dom';
+import {pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
@@ -14,6 +16,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
       participants.reduce((one, other) => String(other['name']).length > String(one['name']).length ? other : one);
   const today = dayOnly(ledger.status.ledger_time);
   const goods = (hs: string, carats: number) => ({hs, weight_centicarats: carats * 100, value_cents: carats * 10_000});
+  const company = {name: translate('form_sample_company'), address: translate('form_sample_address')};
   const certificate = {
     number: `${party}-0000000`,
     exporter: party,
@@ -31,6 +34,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     ledger,
     certificate,
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
+    companies: {exporter: company, importer: company},
     mark: translate('draft_mark'),
     qrFragment: certificate.number,
     officer: officerName(ledger) || translate('form_officer'),
@@ -40,8 +44,10 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
 
 export async function showLayoutEditor(ledger: Ledger, page: HTMLElement): Promise<void> {
   const {key} = ledger;
-  if (!key?.exporting) return replace(page, h('h1', {}, translate('form_title')), h('p', {}, translate('key_wanted')));
+  if (!key?.exporting)
+    return replace(page, pageHead(translate('form_title')), alertBox('progress', translate('form_exporters_only')));
   const setting = new LayoutEditor(key.party, sampleSheet(ledger, key, await ledger.query('participants')));
   page.classList.add('form-page');
-  replace(page, h('h1', {class: 'noprint'}, translate('form_title')), setting.element);
+  replace(page, h('div', {class: 'noprint'}, pageHead(translate('form_title'))), setting.element);
+  setting.fit();
 }

@@ -1,104 +1,24 @@
-// Printable certificates and receipts. They show the fields that the scheme requires, in English and in the user's
-// language, with a QR code that opens the public page. An invalid certificate is watermarked.
+// Printable certificates and receipts, with a QR code that verifies them. An invalid certificate is watermarked.
+import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {forEachConcurrently} from '../parts/batches';
 import {isConfidential} from '../parts/confidentiality';
 import {officerField, officerName, signsFor} from '../parts/officer';
-import {loadCertificate, originsIn} from '../parts/origins';
+import {loadCertificate} from '../parts/origins';
 import {loadContents} from '../printing/contents';
-import {FormLayout, loadLayout} from '../printing/form_layout';
+import {fitForm} from '../printing/fitting';
+import {foreignPartyControl} from '../printing/foreign_party';
+import {loadLayout} from '../printing/form_layout';
 import {drawForm} from '../printing/preprinted_sheet';
-import {bilingual, dayOnly, dollars, figure, namesOnPaper, originsOnPaper, qrCodeImage, Sheet, translateBilingual} from '../printing/sheet';
+import {fitsQrCode, namesOnPaper, Sheet} from '../printing/sheet';
+import {certificateSheet, receiptSheet} from '../printing/standard_sheets';
+import {receiptFragment, receiptToken, registeredImporter} from '../trader/receipt_code';
 import {Child, h, link, replace} from '../ui/dom';
-import {count, TextKey, translate, translateName, translateSchemaText} from '../words/words';
+import {backLink, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {TextKey, translate, translateSchemaText} from '../words/words';
 
-function field(name: TextKey, ...value: Child[]): HTMLElement {
-  return h('div', {}, h('dt', {}, translateBilingual(name)), h('dd', {}, ...value));
-}
-
-const printedNumber = ({certificate}: Sheet) => String(certificate['printed_number'] ?? certificate['number']);
-
-function headOf(sheet: Sheet, title: TextKey): HTMLElement {
-  return h(
-      'header', {},
-      h('div', {}, h('h1', {}, translateBilingual(title)), h('p', {class: 'number-large'}, printedNumber(sheet))),
-      qrCodeImage(sheet) ?? h('p', {class: 'code doubt'}, translateBilingual('paper_no_address')));
-}
-
-/// Renders the signature line and the footer. If `stamp` is given, it labels a space for a stamp beside the signature.
-function footOf({ledger, officer}: Sheet, stamp?: Child): Child {
-  const {public_address: address, ledger_time: time} = ledger.status;
-  const printed = `${dayOnly(time)} ${time.slice(11, 16)} UTC`;
-  return [
-    h('div', {class: 'signing'},
-      h('p', {class: 'signature'}, '______________________________', h('span', {class: 'officer'}, officer)),
-      stamp ? h('p', {class: 'stamp'}, stamp) : null),
-    h('footer', {},
-      address ? translateBilingual('paper_check', {address, time: printed}) :
-                translateBilingual('paper_printed', {time: printed}))
-  ];
-}
-
-const weightAndValue = (weight: Row[string], value: Row[string]): Child[] =>
-    [h('td', {class: 'n'}, figure(weight), ' ', translateBilingual('carats')),
-     h('td', {class: 'n'}, dollars(value, 'US$ '))];
-
-const confidentialNote = ({confidential}: Sheet) => confidential ? h('p', {}, confidential) : null;
-
-function certificateSheet(sheet: Sheet): HTMLElement {
-  const {certificate, kinds, who} = sheet;
-  const goods = (row: Row) =>
-      h('tr', {}, h('td', {}, bilingual(() => `HS ${translateName(String(row['hs']))}`)),
-        weightAndValue(row['weight_centicarats'], row['value_cents']));
-  const origins = field('paper_origin', originsOnPaper(sheet));
-  origins.classList.toggle('origins', originsIn(certificate).codes.length > 2);
-  return h(
-      'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'paper_title'),
-      h('dl', {}, field('paper_exporter', who(certificate['exporter']), ` · ${certificate['exporter_trader'] ?? ''}`),
-        field('paper_importer', who(certificate['importer']), ` · ${certificate['importer_trader'] ?? ''}`), origins,
-        field('paper_issued', dayOnly(certificate['issue_date'])),
-        field('paper_expiry', dayOnly(certificate['expiry_date'])),
-        field('paper_authority', String(certificate['issuing_body'])), field('parcels', count(certificate['parcels']))),
-      h('table', {}, kinds.map(goods),
-        h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_total')),
-          weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
-      confidentialNote(sheet), h('p', {}, translateBilingual('paper_text')), footOf(sheet));
-}
-
-/// Renders the import confirmation, which the importing authority returns and which banks accept as a receipt. It lists
-/// the received goods above the declared goods.
-function receiptSheet(sheet: Sheet): HTMLElement {
-  const {certificate, who} = sheet;
-  const id = String(certificate['number']);
-  return h(
-      'article', {class: 'sheet', 'data-mark': sheet.mark}, headOf(sheet, 'receipt_title'),
-      h('table', {},
-        h('tr', {class: 'sum'}, h('td', {}, translateBilingual('paper_received')),
-          weightAndValue(certificate['received_centicarats'], certificate['received_value_cents'])),
-        h('tr', {}, h('td', {}, translateBilingual('receipt_declared')),
-          weightAndValue(certificate['weight_centicarats'], certificate['value_cents']))),
-      confidentialNote(sheet),
-      h('dl', {}, field('receipt_day', dayOnly(certificate['receipt_date'] ?? certificate['received'])),
-        field('paper_confirmed_by', who(certificate['importer']), ` · ${certificate['receiving_body'] ?? ''}`),
-        field('parcels', `${count(certificate['received_parcels'])} / ${count(certificate['parcels'])}`),
-        field('paper_importer', String(certificate['importer_trader'] ?? '')),
-        field(
-            'paper_exporter', who(certificate['exporter']),
-            certificate['exporter_trader'] ? ` · ${certificate['exporter_trader']}` : '')),
-      h('p', {}, translateBilingual('receipt_text', {number: printedNumber(sheet)})),
-      certificate['printed_number'] ? h('p', {}, translateBilingual('receipt_recorded', {id})) : null,
-      footOf(sheet, translateBilingual('paper_stamp')));
-}
-
-/// Renders only the certificate's fields, for printing on the exporter's preprinted form.
-function preprintedFormSheet(sheet: Sheet, form: FormLayout): HTMLElement {
-  const {ledger, certificate} = sheet;
-  return h(
-      'div', {}, h('h1', {class: 'noprint'}, certificate['number']),
-      h('p', {class: 'help noprint'}, translate('form_print_text')),
-      ledger.status.public_address ? null : h('p', {class: 'warning noprint'}, translate('paper_no_address')),
-      drawForm(form, sheet));
-}
+const wantsReceipt = () => location.search === '?receipt';
 
 /// Returns true if the user's key is an exporting key of the participant that issued the certificate.
 function isIssuer({key}: Ledger, {exporter}: Row): boolean {
@@ -108,24 +28,61 @@ function isIssuer({key}: Ledger, {exporter}: Row): boolean {
 /// Returns why the certificate or its receipt cannot be printed, or undefined if it can. A document that another
 /// authority issued on paper must never be printed, because the print would look like a second original.
 function whyUnprintable(certificate: Row, receipt: boolean): TextKey|undefined {
-  if (receipt) return certificate['receipt_vouched_by'] === 'exporter_only' ? 'paper_recorded_receipt' : undefined;
-  return certificate['printed_number'] ? 'paper_recorded' : undefined;
+  if (!receipt) return certificate['printed_number'] ? 'paper_recorded' : undefined;
+  if (!certificate['received']) return 'paper_no_receipt';
+  return certificate['receipt_vouched_by'] === 'exporter_only' ? 'paper_recorded_receipt' : undefined;
 }
 
 /// Renders links to the certificate's other printable documents.
 function otherPapers({ledger, certificate}: Sheet): Child {
-  const {number, exporter, received} = certificate;
+  const {number, exporter} = certificate;
   const isIssued = !whyUnprintable(certificate, false);
   const issuer = isIssued && isIssuer(ledger, certificate);
   const papers: [string, TextKey, boolean][] = [
     [`/paper/${number}`, 'paper', isIssued],
-    [`/paper/${number}?receipt`, 'paper_part', received !== undefined && !whyUnprintable(certificate, true)],
+    [`/paper/${number}?receipt`, 'print_receipt', !whyUnprintable(certificate, true)],
     [`/paper/${number}?form`, 'form_paper', issuer && loadLayout(String(exporter)) !== undefined],
     ['/form', 'form_title', issuer]
   ];
   const here = location.pathname + location.search;
   const others = papers.filter(([address, , offered]) => offered && address !== here);
-  return others.map(([address, text]) => link(address, translate(text)));
+  return h('p', {class: 'row other-papers noprint'}, others.map(([address, text]) => link(address, translate(text))));
+}
+
+/// A document, and the notices about it that appear only on the screen.
+interface Drawn {
+  content: HTMLElement;
+  notices: TextKey[];
+}
+
+/// Renders the receipt with the importer's registered name, which its code then carries. If the code would be too long,
+/// it omits the envelope.
+async function drawReceipt(sheet: Sheet): Promise<Drawn> {
+  const {ledger, certificate, companies} = sheet;
+  const number = String(certificate['number']);
+  const [importer, token = ''] =
+      await Promise.all([registeredImporter(ledger, certificate), receiptToken(ledger, number)]);
+  const whole = {...sheet, qrPath: '/receipt/', qrFragment: receiptFragment(sheet.qrFragment, importer, token)};
+  const content = receiptSheet({
+    ...whole,
+    qrFragment: fitsQrCode(whole) ? whole.qrFragment : receiptFragment(number, importer, token),
+    companies: importer ? {...companies, importer: {address: '', ...companies.importer, name: importer.name}} :
+                          companies
+  });
+  return {content, notices: importer ? [] : ['paper_name_unverifiable']};
+}
+
+/// Renders the certificate, or only its fields if the URL asks for the exporter's preprinted form.
+function drawCertificate(sheet: Sheet): Drawn {
+  const {ledger, certificate, companies} = sheet;
+  const onForm = location.search === '?form';
+  const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
+  if (!form) return {content: certificateSheet(sheet), notices: onForm ? ['form_unset'] : []};
+  const notices: TextKey[] = ['form_print_text'];
+  if (!ledger.status.public_address) notices.push('paper_no_address');
+  const printsCompanies = form.places['exporter_company']?.printed || form.places['importer_company']?.printed;
+  if (!printsCompanies && (companies.exporter || companies.importer)) notices.push('form_no_companies');
+  return {content: h('div', {class: 'scroll', tabindex: 0}, drawForm(form, sheet)), notices};
 }
 
 interface Paper {
@@ -135,19 +92,19 @@ interface Paper {
 }
 
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
-async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
+async function paperOf(ledger: Ledger, number: string, companies: CompanyNames): Promise<Paper> {
   const [certificate, kinds, participants, [checked], schema] = await Promise.all([
     loadCertificate(ledger, number), ledger.query('certificates_hs', {key: number}), ledger.query('participants'),
     ledger.query('check', {number}), ledger.schema()
   ]);
-  const none = (why: Child): Paper => ({element: h('div', {}, h('h1', {}, number), why), signs: false});
-  if (!certificate) return none(h('p', {}, translate('nothing')));
+  const none = (why: TextKey): Paper =>
+      ({element: alertBox('attention', h('b', {}, number), h('p', {}, translate(why))), signs: false});
+  if (!certificate) return none('paper_not_found');
   // A certificate cannot be printed without its plaintext value, which this user may not read.
-  if (!isConfidential(ledger) && certificate['value_cents'] === undefined)
-    return none(h('p', {class: 'warning'}, translate('members_other')));
-  const receipt = location.search === '?receipt' && certificate['received'] !== undefined;
+  if (!isConfidential(ledger) && certificate['value_cents'] === undefined) return none('members_other');
+  const receipt = wantsReceipt();
   const unprintable = whyUnprintable(certificate, receipt);
-  if (unprintable) return none(h('p', {class: 'warning'}, translate(unprintable)));
+  if (unprintable) return none(unprintable);
   const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
   const {names, who} = namesOnPaper(participants);
@@ -156,31 +113,53 @@ async function paperOf(ledger: Ledger, number: string): Promise<Paper> {
   const sheet: Sheet = {
     ledger,
     ...contents,
+    companies:
+        {exporter: companies.details(certificate, 'exporter'), importer: companies.details(certificate, 'importer')},
     mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',
     officer: signs ? officerName(ledger) : '',
     names,
     who
   };
-  const onForm = location.search === '?form';
-  const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
-  const paper = receipt ? receiptSheet(sheet) : form ? preprintedFormSheet(sheet, form) : certificateSheet(sheet);
-  if (onForm && !form) notices.push('form_unset');
-  const above = notices.map((text) => h('p', {class: 'warning noprint', role: 'status'}, translate(text)));
-  return {sheet, element: h('div', {}, above, paper), signs};
+  const drawn = receipt ? await drawReceipt(sheet) : drawCertificate(sheet);
+  const above =
+      h('div', {class: 'stack noprint'}, foreignPartyControl(ledger, certificate, companies),
+        [...notices, ...drawn.notices].map((text) => alertBox('progress', translate(text))));
+  return {sheet, element: h('div', {class: 'paper stack'}, above, drawn.content), signs};
 }
 
-/// Shows the documents of `numbers`, a comma-separated list of certificates. Each is printed on its own page.
-export async function showPaper(ledger: Ledger, page: HTMLElement, numbers: string): Promise<void> {
+/// Fits the values into the boxes of a preprinted form. If they cannot fit, says so, and keeps the form from being
+/// printed. Returns true if the document can be printed.
+function prepareToPrint({sheet, element}: Paper): boolean {
+  const form = element.querySelector<HTMLElement>('.own-form');
+  const problem = form && fitForm(form);
+  if (!problem) return sheet !== undefined;
+  form.classList.add('noprint');
+  element.prepend(
+      h('div', {role: 'alert'}, alertBox('blocked', h('b', {}, sheet?.certificate['number']), h('p', {}, problem))));
+  return false;
+}
+
+/// Shows the documents of `list`, a comma-separated list of certificates. Each is printed on its own page.
+export async function showPaper(ledger: Ledger, page: HTMLElement, list: string): Promise<void> {
+  const numbers = list.split(',');
+  const companies = await loadCompanyNames(ledger, numbers.map((number) => ({number})));
   const papers: Paper[] = [];
-  await forEachConcurrently([...numbers.split(',').entries()], async ([at, number]) => {
-    papers[at] = await paperOf(ledger, number);
+  await forEachConcurrently([...numbers.entries()], async ([at, number]) => {
+    papers[at] = await paperOf(ledger, number, companies);
   });
-  const [first] = papers;
+  const only = papers.length === 1 ? papers[0]?.sheet : undefined;
   const signed = papers.filter(({signs}) => signs).map(({element}) => element);
+  const button = h('button', {type: 'button', class: 'primary', click: () => print()}, translate('paper_print'));
+  const title = translate(wantsReceipt() ? 'paper_receipt_page' : 'paper_certificate_page');
+  const back = ledger.key?.kind === 'trader' ? backLink('/my', translate('nav_my')) :
+                                               only && backLink(`/certificate/${list}`, list);
+  page.classList.add('paper-page');
   replace(
-      page, papers.map(({element}) => element), signed.length > 0 ? officerField(ledger, ...signed) : null,
-      h('p', {class: 'row noprint'},
-        papers.some(({sheet}) => sheet) ? h('button', {type: 'button', click: () => print()}, translate('print')) :
-                                          null,
-        papers.length === 1 && first?.sheet ? otherPapers(first.sheet) : null));
+      page,
+      h('div', {class: 'stack noprint'}, back, pageHead(title, {actions: button}),
+        signed.length > 0 ? officerField(ledger, ...signed) : null),
+      papers.map(({element}) => element), only && otherPapers(only));
+  const printable = papers.map(prepareToPrint);
+  const isRefused = papers.some(({sheet}, at) => sheet && !printable[at]);
+  button.disabled = isRefused || !printable.includes(true);
 }

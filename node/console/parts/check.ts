@@ -7,7 +7,7 @@ import {participantName, TextKey, translate} from '../words/words';
 import {foundId, recordButton, recordList} from './border_check';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
-import {showVerdict, verdictByName, verdictOf, worst} from './verdict';
+import {showVerdict, verdictOf, worst} from './verdict';
 import {vouchingNotes} from './vouching';
 
 /// Returns the participants' localised names, by code.
@@ -39,22 +39,30 @@ function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
            }, translate('weight_label')), input, h('button', {type: 'submit'}, translate('weight_compare')), problem);
 }
 
-/// Checks a certificate and shows the verdict in `place`. `scanned` is its QR code, unless the number was typed.
+/// Renders advice for the holder of an import receipt, if the row of /v1/check is about a certificate that has or had
+/// one. The verdict's instruction is meant only for border officers.
+export function receiptHint({receipt = 'none', id}: Row): HTMLElement|null {
+  if (receipt === 'none') return null;
+  return h('p', {}, translate('receipt_holder'), ' ', h('a', {href: `/receipt/#${id}`}, translate('receipt_verify')));
+}
+
+/// Checks a certificate and shows the verdict in `place`. `scanned` is its QR code, unless the number was typed. The
+/// code of a receipt from an earlier release is forwarded to the page for receipts.
 export async function showChecked(
     ledger: Ledger, place: Element, number: string, scanned?: ScannedCode): Promise<void> {
+  // The service worker shows the public page in place of the receipt's page while the browser is offline.
+  if (location.pathname.startsWith('/receipt')) return location.reload();
   const [[row], known] = await Promise.all([ledger.query('check', {number}), localizedNames(ledger)]);
   if (!row) throw new Error(translate('no_answer'));
   const code: QrCheckResult =
       scanned?.envelope ? await checkQrCode(ledger, scanned, row, known) : {asksWeight: true, below: []};
+  if (code.receipt) return location.replace(`/receipt/#${number}.${scanned?.envelope}.${scanned?.seed}`);
+  const rescan = code.isIncomplete ? h('p', {class: 'order'}, translate('code_unreadable')) : null;
   const draw = async(result: Row, ...more: Child[]): Promise<void> => {
     let verdict = verdictOf(result, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
-    // The verdict "used" means that the goods were already received. That is expected when the scanned document is a
-    // receipt, so show the verdict for receipts instead.
-    if (code.receipt && verdict.name === 'used') {
-      const {title, order, colour} = verdictByName(await ledger.schema(), 'receipt');
-      verdict = {...verdict, title, order, colour};
-    }
+    if (code.isIncomplete && verdict.colour === 'green')
+      verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
     const compare = async(carats: string): Promise<void> => {
       const [again] = await ledger.query('check', {number, carats});
       if (again) await draw(again, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
@@ -62,9 +70,9 @@ export async function showChecked(
     const id = foundId(result);
     const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
     replace(
-        place, showVerdict(verdict, ...more), vouchingNotes(result['vouched_by'], result['receipt_vouched_by']),
-        recordButton(ledger, result), id && code.asksWeight ? weightForm(compare) : null, code.below,
-        recordList(result) ?? history);
+        place, showVerdict(verdict, rescan, receiptHint(result), ...more),
+        vouchingNotes(result['vouched_by'], result['receipt_vouched_by']), recordButton(ledger, result),
+        id && code.asksWeight ? weightForm(compare) : null, code.below, recordList(result) ?? history);
   };
   await draw(row);
 }

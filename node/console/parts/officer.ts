@@ -2,6 +2,7 @@
 // signature line.
 import {Ledger, Row} from '../api/ledger';
 import {h} from '../ui/dom';
+import {field} from '../ui/fields';
 import {translate} from '../words/words';
 
 const storageKeyOf = ({key}: Ledger) => `kimberlite-officer ${key?.publicKey}`;
@@ -24,6 +25,6 @@ export function officerField(ledger: Ledger, ...papers: HTMLElement[]): HTMLElem
     for (const place of papers.flatMap((paper) => [...paper.querySelectorAll('.officer')]))
       place.textContent = input.value.trim();
   };
-  const input = h('input', {name: 'officer', autocomplete: 'name', value: officerName(ledger), input: show});
-  return h('p', {class: 'asked noprint'}, h('label', {}, h('span', {}, translate('officer')), input));
+  const input = h('input', {name: 'officer', size: 32, autocomplete: 'name', value: officerName(ledger), input: show});
+  return h('div', {class: 'noprint'}, field(translate('officer'), input));
 }

@@ -15,19 +15,20 @@ import {confidentialText} from './vouching';
 /// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
 export interface QrCheckResult {
   verdict?: Verdict;
-  receipt?: boolean;     ///< true if the code is from a receipt and not a certificate
-  asksWeight?: boolean;  ///< true if the user must type the printed weight to compare it
+  receipt?: boolean;       ///< true if the code is from a receipt, which was then not checked
+  isIncomplete?: boolean;  ///< true if the code is truncated
+  asksWeight?: boolean;    ///< true if the user must type the printed weight to compare it
   below: Child[];
 }
 
-const unreadable = () => ({asksWeight: true, below: [h('p', {class: 'warning'}, translate('code_unreadable'))]});
+export const isReceipt = ({kind}: QrPayload) => kind.name === 'receipt.confirm';
 
 /// The length of a seed in base64url.
 const seedCharacters = 43;
 
 /// Opens the confidential value of a QR code's event with the code's seed. Returns the event with its dollars, or else
 /// the text that explains why they are missing.
-function openSignedValue({event, chainId}: QrPayload, seed: string): Fields|TextKey {
+export function openSignedValue({event, chainId}: QrPayload, seed: string): Fields|TextKey {
   if (!seed) return 'code_value_absent';
   if (seed.length < seedCharacters) return 'code_unreadable';
   const opened = openValue(event['encrypted_value'] as Fields, chainId, toHex(fromBase64Url(seed)));
@@ -36,7 +37,7 @@ function openSignedValue({event, chainId}: QrPayload, seed: string): Fields|Text
 
 /// Renders the signed values that the printed certificate must match, or the fields in `correction` if the exporter has
 /// corrected them. `known` maps participant codes to names.
-function signedValues(
+export function signedValues(
     schema: Schema, payload: QrPayload, seed: string, known: Map<string, string>, correction?: Fields): HTMLElement {
   const nameOf = (code: Json) => known.get(String(code)) ?? String(code);
   const {event, participant} = payload;
@@ -55,14 +56,16 @@ function signedValues(
         h('p', opened === 'code_value_wrong' ? {class: 'verdict red', role: 'alert'} : {class: 'warning'}, why, h('br'),
           confidentialText(value, nameOf(exporter), nameOf(importer)));
   }
-  return h(
-      'section', {}, note, h('h2', {}, translate('seal_title')),
-      h('p', {}, translate('seal_text', {who: nameOf(participant)})), eventTable(schema, payload.kind, shown, known));
+  const introduction = isReceipt(payload) ?
+      h('h2', {}, translate('receipt_signed')) :
+      [h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who: nameOf(participant)}))];
+  return h('section', {}, note, introduction, eventTable(schema, payload.kind, shown, known));
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
-function verifyPayload(schema: Schema, {number, envelope}: ScannedCode, cache: {network: string, chainId: string}):
-    QrPayload|Verdict|undefined {
+export function verifyPayload(
+    schema: Schema, {number, envelope}: ScannedCode, cache: {network: string, chainId: string}): QrPayload|Verdict|
+    undefined {
   try {
     const payload = decodeQrPayload(schema, envelope);
     const {network} = cache;
@@ -103,18 +106,19 @@ export async function checkQrCode(
   const {network_name: network, chain_id: chainId} = ledger.status;
   const schema = await ledger.schema();
   const payload = verifyPayload(schema, code, {network, chainId});
-  if (!payload) return unreadable();
+  if (!payload) return {isIncomplete: true, asksWeight: true, below: []};
   if (!('event' in payload)) return {verdict: payload, below: []};
+  if (isReceipt(payload)) return {receipt: true, below: []};
   // Skip the envelope lookup if the node lacks the certificate because it is behind the network. Such a node may lack a
   // genuine envelope too.
   const isBehind = checked['verdict'] === 'cannot_tell' && checked['genuine'] === 'unknown';
   if (!isBehind && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
-  const receipt = payload.kind.name === 'receipt.confirm';
-  if (receipt || !checked['corrected']) return {receipt, below: [signedValues(schema, payload, code.seed, known)]};
+  const isIncomplete = code.seed !== '' && code.seed.length < seedCharacters;
+  if (!checked['corrected']) return {isIncomplete, below: [signedValues(schema, payload, code.seed, known)]};
   const {event, whole} = await corrected(ledger, schema, payload);
   const since = h('p', {class: 'warning'}, translate('code_corrected', {day: day(checked['corrected'])}));
-  return {asksWeight: !whole, below: [since, signedValues(schema, payload, code.seed, known, event)]};
+  return {isIncomplete, asksWeight: !whole, below: [since, signedValues(schema, payload, code.seed, known, event)]};
 }
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.

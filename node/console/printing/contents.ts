@@ -3,14 +3,13 @@
 import {Ledger, Row} from '../api/ledger';
 import {isConfidential} from '../parts/confidentiality';
 import {isLocalConsole} from '../parts/local_console';
-import {fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../parts/openings';
+import {CertificateRows, fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../parts/openings';
 import {territoryName} from '../parts/origins';
 import {ownEnvelope, QrEventName, toBase64Url} from '../parts/qr_payload';
 import {confidentialText} from '../parts/vouching';
 import {TextKey} from '../words/words';
 
-import {qrBytesMax} from './qr_encoder';
-import {bilingual, qrAddress, Sheet} from './sheet';
+import {bilingual, fitsQrCode, Sheet} from './sheet';
 
 export interface Contents extends Pick<Sheet, 'certificate'|'kinds'|'qrFragment'|'confidential'> {
   notices: TextKey[];  ///< shown on the screen only
@@ -20,9 +19,29 @@ type Rows = Pick<Sheet, 'ledger'|'certificate'|'kinds'|'names'>;
 /// The largest envelope with plaintext values, in bytes, whose URL the node can draw (QR version 25, with 997 bytes).
 const plaintextEnvelopeBytesMax = 690;
 
-async function plaintextContents({ledger, certificate, kinds}: Rows, action: QrEventName): Promise<Contents> {
+/// Returns the envelope whose figures the document shows, or undefined if there is none. After a supplement, no single
+/// event has the received totals, and a receipt that only the trader has confirmed has no office's envelope.
+async function printedEnvelope({ledger, certificate}: Rows, action: QrEventName): Promise<Uint8Array|undefined> {
   const number = String(certificate['number']);
-  const signed = ledger.status.public_address ? await ownEnvelope(ledger, number, action) : undefined;
+  if (action === 'receipt.confirm') {
+    const history = await ledger.query('certificates_history', {key: number, order: '-entry'});
+    const latest = history.find(({event}) => event === action || event === 'receipt.supplement');
+    if (certificate['unchecked'] || latest?.['event'] !== action) return undefined;
+  }
+  return ownEnvelope(ledger, number, action);
+}
+
+/// Returns the rows with exact dollars. JSON numbers round the largest amounts, which a record has as text.
+async function withExactDollars(rows: Rows): Promise<CertificateRows> {
+  const {number, value_cents: declared, received_value_cents: received = 0} = rows.certificate;
+  if ([declared, received].every(Number.isSafeInteger)) return rows;
+  return withDollarsOf(await rows.ledger.record(`certificate/${number}`) ?? {}, rows);
+}
+
+async function plaintextContents(rows: Rows, action: QrEventName): Promise<Contents> {
+  const {certificate, kinds} = await withExactDollars(rows);
+  const number = String(certificate['number']);
+  const signed = rows.ledger.status.public_address ? await printedEnvelope(rows, action) : undefined;
   const fits = signed && signed.length <= plaintextEnvelopeBytesMax;
   return {certificate, kinds, qrFragment: fits ? `${number}.${toBase64Url(signed)}` : number, notices: []};
 }
@@ -36,18 +55,18 @@ function isAddressOfParty({status, key}: Ledger, {exporter, importer}: Row): boo
 /// Returns the code's fragment, and a notice about what it reveals. The code has a seed only if the signed value equals
 /// `printedCents`, so that it never reveals another total, such as the one before a correction.
 async function confidentialCode(
-    {ledger, certificate}: Rows, action: QrEventName, seeds: Seeds,
-    printedCents: Row[string]): Promise<[string, TextKey?]> {
+    rows: Rows, action: QrEventName, seeds: Seeds, printedCents: Row[string]): Promise<[string, TextKey?]> {
+  const {ledger, certificate} = rows;
+  const withoutEnvelope = action === 'cert.issue' ? 'paper_code_number_only' : 'paper_code_no_value';
   const number = String(certificate['number']);
   if (!ledger.status.public_address) return [number];
-  const signed = await ownEnvelope(ledger, number, action);
-  if (!signed) return [number, 'paper_code_number_only'];
+  const signed = await printedEnvelope(rows, action);
+  if (!signed) return [number, withoutEnvelope];
   const envelope = toBase64Url(signed);
   const mayReveal = printedCents !== undefined && isAddressOfParty(ledger, certificate);
   const seed = mayReveal ? seedFor(await ledger.schema(), envelope, seeds, BigInt(printedCents)) : undefined;
   const fragment = [number, envelope, seed].filter(Boolean).join('.');
-  const fits = new TextEncoder().encode(qrAddress(ledger, fragment)).length <= qrBytesMax;
-  if (!fits) return [number, 'paper_code_number_only'];
+  if (!fitsQrCode({ledger, qrFragment: fragment})) return [number, withoutEnvelope];
   if (printedCents === undefined) return [fragment];
   return [fragment, seed ? 'paper_code_reveals' : 'paper_code_no_value'];
 }

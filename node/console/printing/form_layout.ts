@@ -88,7 +88,7 @@ export function readForm(text: string): FormLayout {
   const sheet = {width: number('width'), height: number('height'), points: number('points')};
   const places = formFields.map(({name, place}): [string, Place] => {
     const its = given[name];
-    return [name, its ? readPlace(name, its, sheet) : {...place, printed: false}];
+    return [name, its ? readPlace(name, its, sheet) : fitPlace(name, {...place, printed: false}, sheet)];
   });
   return {...sheet, places: Object.fromEntries(places)};
 }

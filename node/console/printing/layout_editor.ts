@@ -5,6 +5,7 @@ import {readTextFile} from '../parts/text_file';
 import {Child, h, replace} from '../ui/dom';
 import {TextKey, translate} from '../words/words';
 
+import {fitForm} from './fitting';
 import {defaultLayout, fitPlace, FormLayout, loadLayout, placeRanges, Range, readForm, sheetRanges, storeLayout, typedNumber, writeForm} from './form_layout';
 import {dragBox, Move, ruler, steerBox} from './layout_boxes';
 import {FormField, formFields} from './layout_fields';
@@ -39,9 +40,9 @@ async function canvasOf(file: File): Promise<HTMLCanvasElement> {
 }
 
 export class LayoutEditor {
-  readonly element = h('div');
+  readonly element = h('div', {class: 'stack'});
   private readonly workspace = h('div', {class: 'form-desk'});
-  private readonly problem = h('p', {class: 'fault noprint', role: 'alert'});
+  private readonly problem = h('p', {class: 'error noprint', role: 'alert'});
   private form: FormLayout;
   private scan: HTMLCanvasElement|undefined;
 
@@ -49,6 +50,13 @@ export class LayoutEditor {
   constructor(private readonly participant: string, private readonly sample: Sheet) {
     this.form = loadLayout(participant) ?? defaultLayout();
     this.draw();
+  }
+
+  /// Shrinks the sample's values as printing will, and displays an error if they cannot fit. Call it once `element` is
+  /// in the document.
+  fit(): void {
+    const sheet = this.workspace.querySelector<HTMLElement>('.own-form');
+    if (sheet?.isConnected) replace(this.problem, fitForm(sheet));
   }
 
   /// Runs `work`, and displays its error if it throws.
@@ -111,7 +119,7 @@ export class LayoutEditor {
     const button = (text: TextKey, click: () => void) => h('button', {type: 'button', click}, translate(text));
     const save = () => saveFile(`${this.participant}.form.json`, [writeForm(this.form)], 'application/json');
     return h(
-        'div', {class: 'noprint'}, h('p', {}, translate('form_text')),
+        'div', {class: 'card pad stack noprint'}, h('p', {}, translate('form_text')),
         h('p', {class: 'row'},
           fileButton(
               'form-scan', 'image/*', translate('form_scan'), (file) => void this.attempt(() => this.openScan(file))),
@@ -132,8 +140,9 @@ export class LayoutEditor {
         this.workspace,
         h('div', {class: 'ruled', dir: 'ltr'}, h('span', {class: 'ruler'}), ruler(width, true), ruler(height, false),
           sheet),
-        h('table', {class: 'noprint'}, h('tr', {}, heads.map((text) => h('th', {scope: 'col'}, text))),
+        h('table', {class: 'card noprint'}, h('tr', {}, heads.map((text) => h('th', {scope: 'col'}, text))),
           formFields.map((field) => this.fieldRow(field, sheet))));
+    this.fit();
   }
 
   /// Renders a field's row of inputs, and keeps the row and the field's box on the sheet in sync.
@@ -159,6 +168,7 @@ export class LayoutEditor {
       putBox(box, next);
       for (const of of ['left', 'top', 'width'] as const) inputs[of].value = String(next[of]);
       storeLayout(this.participant, this.form);
+      this.fit();
     };
     const label = [title, box.textContent].filter(Boolean).join(': ');
     const attributes = {tabindex: '0', role: 'button', 'aria-label': label, title};

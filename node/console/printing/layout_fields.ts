@@ -1,8 +1,8 @@
 // The fields that are printed on a preprinted form, each with its label, its content and its default position.
 import {Child, h} from '../ui/dom';
-import {count, inEnglish, translate, translateName} from '../words/words';
+import {translate, translateName} from '../words/words';
 
-import {dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet} from './sheet';
+import {companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet, unbroken, wholeNumber} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -30,7 +30,7 @@ function goods(hs: string, top: number): FormField[] {
   const ofKind = (show: (row: Sheet['certificate']) => Child) => ({kinds}: Sheet) =>
       kinds.filter((row) => String(row['hs']) === hs).map(show);
   return [
-    field(`hs_${hs}`, () => `HS ${code}`, [20, top, 30], ofKind(() => code)),
+    field(`hs_${hs}`, () => `HS ${code}`, [20, top, 30], ofKind(() => unbroken(code))),
     field(
         `carats_${hs}`, () => `${code}: ${translate('carats')}`, [60, top, 40],
         ofKind((row) => figure(row['weight_centicarats']))),
@@ -43,7 +43,9 @@ function goods(hs: string, top: number): FormField[] {
 const namedOriginsMax = 2;
 
 export const formFields: FormField[] = [
-  field('number', () => translateName('number'), [140, 25, 50], ({certificate}) => certificate['number']),
+  field(
+      'number', () => translateName('number'), [140, 25, 50],
+      ({certificate}) => unbroken(String(certificate['number']))),
   field('exporter', () => translate('paper_exporter'), [20, 60, 80], ({certificate,
                                                                        who}) => who(certificate['exporter'])),
   field(
@@ -54,15 +56,21 @@ export const formFields: FormField[] = [
   field(
       'importer_trader', () => translateName('importer_trader'), [110, 72, 80],
       ({certificate}) => certificate['importer_trader']),
+  field(
+      'exporter_company', () => translate('form_exporter_company'), [20, 77, 80],
+      (sheet) => companyOnPaper(sheet, 'exporter')),
+  field(
+      'importer_company', () => translate('form_importer_company'), [110, 77, 80],
+      (sheet) => companyOnPaper(sheet, 'importer')),
   field('origin', () => translate('paper_origin'), [20, 90, 80], (sheet) => originsOnPaper(sheet, namedOriginsMax)),
   field('authority', () => translate('paper_authority'), [110, 90, 80], ({certificate}) => certificate['issuing_body']),
   field(
-      'issued', () => translate('paper_issued'), [20, 105, 35], ({certificate}) => dayOnly(certificate['issue_date'])),
+      'issued', () => translate('paper_issued'), [20, 105, 35],
+      ({certificate}) => unbroken(dayOnly(certificate['issue_date']))),
   field(
-      'expiry', () => translate('paper_expiry'), [65, 105, 35], ({certificate}) => dayOnly(certificate['expiry_date'])),
-  field(
-      'parcels', () => translate('parcels'), [110, 105, 30],
-      ({certificate}) => inEnglish(() => count(certificate['parcels']))),
+      'expiry', () => translate('paper_expiry'), [65, 105, 35],
+      ({certificate}) => unbroken(dayOnly(certificate['expiry_date']))),
+  field('parcels', () => translate('parcels'), [110, 105, 30], ({certificate}) => wholeNumber(certificate['parcels'])),
   ...goods('710210', 125),
   ...goods('710221', 135),
   ...goods('710231', 145),

@@ -1,18 +1,22 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
+import {Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
+import {ForeignParty} from '../api/office';
 import {isConfidential} from '../parts/confidentiality';
 import {originsIn, originsText, territoryName} from '../parts/origins';
 import {Child, h, svg} from '../ui/dom';
-import {amount, inEnglish, TextKey, translate} from '../words/words';
+import {count, inEnglish, TextKey, translate} from '../words/words';
 
-import {encodeQr} from './qr_encoder';
+import {encodeQr, qrBytesMax} from './qr_encoder';
 
 export interface Sheet {
   ledger: Ledger;
   certificate: Row;
-  kinds: Row[];                ///< one row per kind of goods
-  mark: string;                ///< the watermark text; empty for none
-  qrFragment: string;          ///< the fragment (after "#") of the URL in the QR code
+  kinds: Row[];                                              ///< one row per kind of goods
+  mark: string;                                              ///< the watermark text; empty for none
+  qrFragment: string;                                        ///< the fragment (after "#") of the URL in the QR code
+  qrPath?: string;                                           ///< the path of that URL, unless it is the public page's
+  companies: Partial<Record<Side, ForeignParty|undefined>>;  ///< those that this node knows
   officer: string;             ///< the name printed below the signature line; may be empty
   names: Map<string, string>;  ///< the participants' English names, by code
   confidential?: Child;        ///< states who knows the value; set only if the user cannot open it
@@ -27,11 +31,19 @@ export function bilingual(words: () => string): Child {
 export const translateBilingual = (text: TextKey, values: Record<string, string> = {}): Child =>
     bilingual(() => translate(text, values));
 
+/// Renders a number, a date or a code, which never wraps.
+export const unbroken = (text: string) => h('span', {class: 'figure', dir: 'ltr'}, text);
+
 // Unlike texts, numbers and dates are not bilingual: numbers are printed in English format, and dates in ISO format.
-export const figure = (hundredths: Row[string]) => inEnglish(() => amount(hundredths));
+export const wholeNumber = (value: Row[string]) => unbroken(inEnglish(() => count(value)));
+/// Renders hundredths exactly. Floating point would round the largest amounts that the ledger allows.
+export function figure(hundredths: Row[string], prefix = ''): HTMLElement {
+  const all = BigInt(hundredths ?? 0);
+  return unbroken(`${prefix}${(all / 100n).toLocaleString('en')}.${String(all % 100n).padStart(2, '0')}`);
+}
 /// Renders an amount in cents after `prefix`, or the text `hidden` if it is confidential.
 export const dollars = (cents: Row[string], prefix = '', hidden = translateBilingual('paper_confidential')): Child =>
-    cents === undefined ? hidden : prefix + figure(cents);
+    cents === undefined ? hidden : figure(cents, prefix);
 export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
 
 /// Returns the participants' names, and a function that renders a participant's bilingual name from its code.
@@ -47,8 +59,21 @@ export function originsOnPaper({certificate, names}: Sheet, namedMax = Infinity)
   return bilingual(() => originsText(origins, (code) => territoryName(code, names)));
 }
 
+/// Renders the name and address of the company on one side, or returns null if this node does not know them.
+export function companyOnPaper({companies}: Sheet, side: Side): HTMLElement|null {
+  const company = companies[side];
+  if (!company) return null;
+  const address = company.address.split(/\s*\n\s*/).join(', ');
+  return h('span', {class: 'company'}, h('bdi', {}, company.name), h('bdi', {class: 'address'}, address));
+}
+
+type QrCode = Pick<Sheet, 'ledger'|'qrFragment'|'qrPath'>;
+
 /// Returns the URL that a QR code opens.
-export const qrAddress = ({status}: Ledger, fragment: string) => `${status.public_address}/#${fragment}`;
+const qrAddress = ({ledger, qrPath = '/', qrFragment}: QrCode) =>
+    `${ledger.status.public_address}${qrPath}#${qrFragment}`;
+
+export const fitsQrCode = (code: QrCode) => new TextEncoder().encode(qrAddress(code)).length <= qrBytesMax;
 
 /// The width of the blank margin that scanners need, in modules.
 const quietZone = 4;
@@ -71,11 +96,13 @@ function drawQrCode(text: string, label: string): Element {
 
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on
 /// paper.
-export function qrCodeImage({ledger, certificate, qrFragment}: Sheet): Element|undefined {
+export function qrCodeImage(sheet: Sheet): Element|undefined {
+  const {ledger, certificate, qrFragment, qrPath} = sheet;
   if (!ledger.status.public_address) return undefined;
   const number = String(certificate['number']);
-  const [text, label] = [qrAddress(ledger, qrFragment), qrAddress(ledger, number)];
-  // Such a code can contain a seed, which no node may receive, and can be too long for /v1/code.
-  if (isConfidential(ledger) && qrFragment !== number) return drawQrCode(text, label);
+  const [text, label] = [qrAddress(sheet), qrAddress({...sheet, qrFragment: number})];
+  // Such a code can contain a seed or a company's name, which must stay in the browser, and can be too long for
+  // /v1/code.
+  if (qrPath || (isConfidential(ledger) && qrFragment !== number)) return drawQrCode(text, label);
   return h('img', {src: `/v1/code?text=${encodeURIComponent(text)}`, alt: label, class: 'code'});
 }

@@ -1,0 +1,181 @@
+// The lists on a trader's page "My shipments".
+import {CompanyNames, Side} from '../api/company_names';
+import {Ledger, Row} from '../api/ledger';
+import {Application, Remark} from '../api/office';
+import {applicationLink, applicationTag, applicationWeight} from '../parts/applications';
+import {certificateLink, stateTag} from '../parts/certificate_link';
+import {startEvent} from '../parts/event_workflow';
+import {Child, h, link} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {card, countBadge, emptyState} from '../ui/layout';
+import {redraw} from '../ui/router';
+import {tag} from '../ui/status';
+import {openStep} from '../ui/step';
+import {Column, dataTable} from '../ui/table';
+import {carats, count, day, TextKey, translate, translateCount} from '../words/words';
+
+import {currentState, needsChanges} from './shipments';
+
+/// What the lists need besides their rows.
+export interface ListContext {
+  ledger: Ledger;
+  companies: CompanyNames;
+  countries: Map<string, string>;
+  discrepancies: Remark[];
+}
+
+/// A list of finished items shows this many rows, unless the URL's parameter `all` names it.
+const recentRowsMax = 5;
+
+/// Returns the rows to show of the list with this id.
+export function shownRows<Item>(id: string, rows: Item[]): Item[] {
+  return new URLSearchParams(location.search).get('all') === id ? rows : rows.slice(0, recentRowsMax);
+}
+
+/// Renders a card with the `shown` rows of a list of `total` rows, or with `empty` if there are none.
+function listCard<Item>(
+    id: string, title: TextKey, columns: Column<Item>[], shown: Item[], total: number, empty?: HTMLElement): Child {
+  if (total === 0 && !empty) return null;
+  const viewAll = shown.length < total ? link(`/my?all=${id}`, translate('my_view_all', {count: count(total)})) : null;
+  const element = card(
+      [translate(title), total > 0 ? [' ', countBadge(total)] : null], total > 0 ? dataTable(columns, shown) : empty,
+      viewAll);
+  element.id = id;
+  element.classList.add('trader-list');
+  return element;
+}
+
+/// Returns "From: Sample Gems NV, India". It omits the company if the node does not know its name.
+export function partnerText(
+    {companies, countries}: Pick<ListContext, 'companies'|'countries'>, shipment: Row, side: Side): string {
+  const country = countries.get(String(shipment[side])) ?? String(shipment[side]);
+  const company = companies.details(shipment, side)?.name;
+  if (!company) return translate(side === 'exporter' ? 'my_from' : 'my_to', {country});
+  return translate(side === 'exporter' ? 'my_from_company' : 'my_to_company', {company, country});
+}
+
+function shipmentColumn(context: ListContext, partner: Side): Column<Row> {
+  const cell = (row: Row) => [certificateLink(row['number']), h('small', {}, partnerText(context, row, partner))];
+  return {label: translate('my_shipment'), cell, isUnlabelled: true};
+}
+
+function weightColumn(label: TextKey, column: string): Column<Row> {
+  return {label: translate(label), cell: (row) => carats(row[column]), isNumber: true};
+}
+
+function sealsColumn(): Column<Row> {
+  const cell = (row: Row) => [row['seals'], h('small', {}, translateCount('my_parcels', Number(row['parcels'])))];
+  return {label: translate('my_seals'), cell};
+}
+
+/// Renders a shipment's state, and its open dispute or discrepancy.
+export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'discrepancies'>, row: Row): Child {
+  const state = currentState(ledger, row);
+  const awaitsOffice = row['acknowledgement_at'] && (state === 'shipped' || state === 'arrived');
+  const isDisputed = row['dispute_at'] && !row['dispute_closed'];
+  const isReported = discrepancies.some(({number}) => number === row['number']);
+  return h(
+      'span', {class: 'tags'}, awaitsOffice ? tag('waiting', translate('my_awaits_office')) : stateTag(state),
+      isDisputed ? tag('attention', translate('my_disputed')) : null,
+      isReported ? tag('attention', translate('my_discrepancy_reported')) : null);
+}
+
+function statusColumn(context: ListContext): Column<Row> {
+  return {label: translate('my_status'), cell: (row) => statusTags(context, row)};
+}
+
+function actionColumn<Item>(cell: (row: Item) => Child): Column<Item> {
+  const label = translate('my_action');
+  return {label, header: h('span', {class: 'sr'}, label), cell, isNumber: true, isUnlabelled: true};
+}
+
+const reportLink = ({number}: Row, text: TextKey) => link(`/my/${number}`, translate(text));
+
+export function receiptLink({number}: Row, style?: string): HTMLElement {
+  return h('a', {href: `/paper/${number}?receipt`, class: style}, icon('download'), translate('my_download_receipt'));
+}
+
+export function toConfirmList(context: ListContext, rows: Row[]): Child {
+  const confirm = (row: Row) =>
+      h('a', {href: `/my/${row['number']}`, class: row === rows[0] ? 'btn primary' : 'btn'}, translate('my_confirm'));
+  const columns = [
+    shipmentColumn(context, 'exporter'), weightColumn('my_declared', 'weight_centicarats'), sealsColumn(),
+    statusColumn(context), actionColumn(confirm)
+  ];
+  return listCard('to-confirm', 'my_to_confirm', columns, rows, rows.length);
+}
+
+export function incomingList(context: ListContext, rows: Row[]): Child {
+  const action = (row: Row) => row['acknowledgement_at'] ? reportLink(row, 'my_view_report') :
+                                                           link(`/certificate/${row['number']}`, translate('my_track'));
+  const columns = [
+    shipmentColumn(context, 'exporter'), weightColumn('my_declared', 'weight_centicarats'), sealsColumn(),
+    statusColumn(context), actionColumn(action)
+  ];
+  return listCard('incoming', 'my_incoming', columns, rows, rows.length, emptyState(translate('my_incoming_empty')));
+}
+
+export function receivedList(context: ListContext, rows: Row[]): Child {
+  const columns = [
+    shipmentColumn(context, 'exporter'), weightColumn('my_weighed', 'received_centicarats'),
+    {label: translate('my_confirmed_on'), cell: (row: Row) => day(row['received'])}, statusColumn(context),
+    actionColumn((row: Row) => h('div', {class: 'links'}, receiptLink(row), reportLink(row, 'my_view_figures')))
+  ];
+  const empty = emptyState(translate('my_received_empty'));
+  return listCard('received', 'my_received', columns, shownRows('received', rows), rows.length, empty);
+}
+
+function plainColumns(context: ListContext, partner: Side): Column<Row>[] {
+  return [
+    shipmentColumn(context, partner), weightColumn('my_declared', 'weight_centicarats'),
+    {label: translate('my_issued_on'), cell: (row) => day(row['issued'])}, statusColumn(context), actionColumn(() => '')
+  ];
+}
+
+export function sentList(context: ListContext, rows: Row[]): Child {
+  return listCard('sent', 'my_sent', plainColumns(context, 'importer'), shownRows('sent', rows), rows.length);
+}
+
+export function endedList(context: ListContext, rows: Row[]): Child {
+  return listCard('ended', 'my_ended', plainColumns(context, 'exporter'), shownRows('ended', rows), rows.length);
+}
+
+/// Lists the open applications first, followed by the latest others.
+export function applicationList({countries}: ListContext, all: Application[]): Child {
+  const isOpen = (one: Application) => one.state === 'submitted' || needsChanges(one);
+  const shown = [...all.filter(isOpen), ...shownRows('applications', all.filter((one) => !isOpen(one)))];
+  const destination = ({event, consignee}: Application) => {
+    const country = countries.get(String(event['importer'])) ?? '';
+    return translate(consignee.name ? 'my_to_company' : 'my_to', {company: consignee.name, country});
+  };
+  const weight = (one: Application) => {
+    const centicarats = applicationWeight(one);
+    return centicarats === undefined ? translate('not_reported') : carats(centicarats);
+  };
+  const name = (one: Application) =>
+      [applicationLink(one), h('small', {}, destination(one)), one.reason ? h('small', {}, one.reason) : null];
+  const open = (one: Application) =>
+      link(`/application/${one.id}`, translate(needsChanges(one) ? 'my_change_application' : 'my_view_application'));
+  const columns: Column<Application>[] = [
+    {label: translate('my_application'), cell: name, isUnlabelled: true},
+    {label: translate('my_weight'), cell: weight, isNumber: true},
+    {label: translate('my_submitted_on'), cell: ({submitted}) => day(submitted)},
+    {label: translate('my_status'), cell: ({state}) => applicationTag(state)}, actionColumn(open)
+  ];
+  const empty = emptyState(translate('my_applications_empty'), link('/apply', translate('apply_title')));
+  return listCard('applications', 'my_applications', columns, shown, all.length, empty);
+}
+
+export function purchaseList({ledger}: ListContext, notes: Row[]): Child {
+  const sign = ({id}: Row) => {
+    const presets = {values: {id: String(id)}, hidden: ['id']};
+    const click = () => void startEvent(ledger, openStep(), 'purchase.sign', presets, redraw);
+    return h('button', {type: 'button', 'data-event': 'purchase.sign', click}, translate('do_purchase_sign'));
+  };
+  const columns: Column<Row>[] = [
+    {label: translate('my_purchase'), cell: ({id}) => h('b', {}, id), isUnlabelled: true},
+    weightColumn('my_weight', 'weight_centicarats'),
+    {label: translate('my_recorded_on'), cell: ({noted}) => day(noted)}, actionColumn(sign)
+  ];
+  return listCard('purchases', 'my_bought', columns, notes, notes.length);
+}

@@ -1,0 +1,212 @@
+// The forms with which an importing trader confirms a delivery, corrects that report, reports a discrepancy, or
+// disputes the office's receipt.
+import {Ledger, Row} from '../api/ledger';
+import {addRemark, Remark} from '../api/office';
+import {plainAmount, plainCount} from '../formats/values';
+import {acknowledgementIn, comparison, confirmedIn} from '../parts/comparison';
+import {isConfidential} from '../parts/confidentiality';
+import {fieldErrorOf, reviewEvent} from '../parts/event_workflow';
+import {Fields, hundredths} from '../proof/wire';
+import {Child, h} from '../ui/dom';
+import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
+import {card, padded} from '../ui/layout';
+import {navigate} from '../ui/router';
+import {showNotice} from '../ui/step';
+import {carats, dollars, TextKey, translate, translateCount} from '../words/words';
+
+import {awaitsConfirmation} from './shipments';
+
+export interface Shipment {
+  ledger: Ledger;
+  certificate: Row;       ///< a row of the table `certificates`, with its `seals` as text
+  takesRemarks: boolean;  ///< true if this node keeps the records of the trader's own office
+}
+
+/// The limit of the field `cause` in the event `receipt.dispute`.
+const disputeBytesMax = 200;
+
+/// Returns the control's normalized text. If it is empty or invalid, adds an error to `errors`.
+function readValue(
+    control: HTMLInputElement|HTMLTextAreaElement, missing: TextKey, errors: FieldError[],
+    normalize = (text: string) => text): string {
+  try {
+    const text = control.value.trim();
+    if (!text) throw new Error(translate(missing));
+    return normalize(text);
+  } catch (error) {
+    errors.push({control, message: messageOf(error)});
+    return '';
+  }
+}
+
+function yesOrNo(legend: TextKey, name: string, hint?: string): ReturnType<typeof choiceField> {
+  return choiceField(translate(legend), name, [['yes', translate('my_yes')], ['no', translate('my_no')]], {hint});
+}
+
+/// The fields for what the trader found. The weight and the answer about the seals always start empty.
+class Findings {
+  private readonly weight = h('input', {name: 'carats', size: 12, inputmode: 'decimal', autocomplete: 'off'});
+  private readonly parcels = h('input', {name: 'parcels', size: 5, inputmode: 'numeric', autocomplete: 'off'});
+  private readonly value = h('input', {name: 'usd', size: 14, inputmode: 'decimal', autocomplete: 'off'});
+  private readonly seals: ReturnType<typeof choiceField>;
+  readonly element: HTMLElement;
+
+  constructor(private readonly shipment: Shipment) {
+    const {certificate} = shipment;
+    const {seals, parcels} = certificate;
+    const earlier = acknowledgementIn(certificate);
+    const weightHint =
+        earlier ? translate('my_weight_earlier', {weight: carats(earlier.centicarats)}) : translate('my_weight_hint');
+    this.parcels.value = String(earlier?.parcels ?? parcels);
+    this.seals = yesOrNo('my_seals_question', 'seals', seals ? translate('my_seals_hint', {seals}) : undefined);
+    this.element = h(
+        'div', {class: 'stack trader-findings'},
+        field(translate('my_weight_label'), this.weight, {hint: weightHint, unit: translate('carats')}),
+        this.seals.element,
+        field(translate('my_parcels_label'), this.parcels, {hint: translateCount('my_parcels_hint', Number(parcels))}),
+        this.valueField());
+  }
+
+  /// A trader's report has no value on a network with confidential values.
+  private valueField(): Child {
+    const {value_cents: declared, acknowledgement_value_cents: reported} = this.shipment.certificate;
+    if (isConfidential(this.shipment.ledger) || declared === undefined) return null;
+    if (reported !== undefined && reported !== declared) this.value.value = (Number(reported) / 100).toFixed(2);
+    const hint = translate('my_value_hint', {value: dollars(declared)});
+    return h(
+        'details', {open: this.value.value !== ''}, h('summary', {}, translate('my_value_differs')),
+        field(translate('my_value_label'), this.value, {hint, unit: translate('usd'), isOptional: true}));
+  }
+
+  /// Returns the event `receipt.acknowledge`, which is valid only if nothing was added to `errors`.
+  read(errors: FieldError[]): Fields {
+    const weight = readValue(this.weight, 'my_weight_missing', errors, (text) => plainAmount(text, '_centicarats'));
+    if (weight === '0.00') errors.push({control: this.weight, message: translate('my_weight_zero')});
+    if (!this.seals.value()) errors.push({control: this.seals.element, message: translate('my_seals_missing')});
+    const parcels = readValue(this.parcels, 'my_parcels_missing', errors, plainCount);
+    const usd = this.value.value.trim() &&
+        readValue(this.value, 'my_value_label', errors, (text) => plainAmount(text, '_cents'));
+    return {
+      action: 'receipt.acknowledge',
+      number: String(this.shipment.certificate['number']),
+      carats: weight,
+      parcels: Number(parcels),
+      seals_intact: this.seals.value() === 'yes',
+      ...usd ? {usd} : {}
+    };
+  }
+
+  /// Returns the controls by the names of the event's fields.
+  controls(): Record<string, HTMLElement> {
+    return {carats: this.weight, parcels: this.parcels, usd: this.value};
+  }
+}
+
+function finish(address: string, notice: TextKey, {number}: Row): void {
+  navigate(address);
+  showNotice(translate(notice, {number: String(number)}));
+}
+
+/// Returns a function that sends a remark to the office. It skips a remark that it has just sent, because the user may
+/// have to press "Sign" again.
+function remarkSender({ledger, certificate}: Shipment, kind: Remark['kind']): (text: string) => Promise<void> {
+  let sent = '';
+  return async (text) => {
+    if (!text || text === sent) return;
+    await addRemark(ledger, {number: String(certificate['number']), kind, text});
+    sent = text;
+  };
+}
+
+/// Opens the review of the trader's findings, or returns the node's refusal. `remark` is sent just before signing.
+async function reviewFindings(
+    {ledger, certificate}: Shipment, findings: Findings, event: Fields,
+    remark: {text: string, send: (text: string) => Promise<void>}): Promise<FieldError[]|void> {
+  const measured = {
+    centicarats: Number(hundredths(String(event['carats']))),
+    parcels: Number(event['parcels']),
+    sealsIntact: event['seals_intact'] === true
+  };
+  const content = [
+    card(
+        translate('my_figures_of', {number: String(certificate['number'])}),
+        comparison(certificate, confirmedIn(certificate), measured)),
+    remark.text ? card(translate('my_message'), padded(h('p', {class: 'remark'}, remark.text))) : null
+  ];
+  return reviewEvent(ledger, event, {
+           content,
+           hidesFields: event['usd'] === undefined,
+           beforeSigning: () => remark.send(remark.text),
+           done: () => finish('/my', 'my_report_signed', certificate)
+         })
+      .catch((error: unknown) => [fieldErrorOf(error, findings.controls())]);
+}
+
+/// Renders the form for the first report on a delivery, or for its correction.
+export function confirmationForm(shipment: Shipment): HTMLElement {
+  const findings = new Findings(shipment);
+  const comment = h('textarea', {name: 'comment', rows: 2});
+  const send = remarkSender(shipment, 'comment');
+  const submit = async () => {
+    const errors: FieldError[] = [];
+    const event = findings.read(errors);
+    return errors.length > 0 ? errors : reviewFindings(shipment, findings, event, {text: comment.value.trim(), send});
+  };
+  const commentField = field(translate('my_comment'), comment, {hint: translate('my_remark_hint'), isOptional: true});
+  return formCard(
+      [findings.element, shipment.takesRemarks ? commentField : null], translate('my_continue'), submit,
+      translate('my_nothing_sent'));
+}
+
+/// Renders the form for a discrepancy. If the goods came and the trader has not reported them yet, it also asks for the
+/// findings, which the trader then signs.
+export function discrepancyForm(shipment: Shipment): HTMLElement {
+  const {certificate} = shipment;
+  const arrived = awaitsConfirmation(certificate) ? yesOrNo('my_arrived_question', 'arrived') : undefined;
+  const findings = new Findings(shipment);
+  const description = h('textarea', {name: 'description', rows: 4});
+  const send = remarkSender(shipment, 'discrepancy');
+  const hasFindings = () => arrived?.value() === 'yes';
+  const submit = async () => {
+    const errors: FieldError[] = [];
+    if (arrived && !arrived.value()) errors.push({control: arrived.element, message: translate('my_arrived_missing')});
+    const event = hasFindings() ? findings.read(errors) : undefined;
+    const text = readValue(description, 'my_description_missing', errors);
+    if (errors.length > 0) return errors;
+    if (event) return reviewFindings(shipment, findings, event, {text, send});
+    await send(text);
+    return finish(`/my/${certificate['number']}`, 'my_discrepancy_sent', certificate);
+  };
+  const form = formCard(
+      [
+        arrived?.element, findings.element,
+        field(translate('my_description'), description, {hint: translate('my_remark_hint')})
+      ],
+      translate('my_send_report'), submit);
+  const adapt = () => {
+    findings.element.hidden = !hasFindings();
+    form.querySelector('[type=submit]')?.replaceChildren(translate(hasFindings() ? 'my_continue' : 'my_send_report'));
+  };
+  arrived?.element.addEventListener('change', adapt);
+  adapt();
+  return form;
+}
+
+export function disputeForm({ledger, certificate}: Shipment): HTMLElement {
+  const cause = h('textarea', {name: 'cause', rows: 3});
+  const number = String(certificate['number']);
+  const submit = async () => {
+    const errors: FieldError[] = [];
+    const text = readValue(cause, 'my_dispute_missing', errors, (typed) => typed.replace(/\s+/g, ' '));
+    if (new TextEncoder().encode(text).length > disputeBytesMax)
+      errors.push({control: cause, message: translate('my_dispute_long', {count: disputeBytesMax})});
+    if (errors.length > 0) return errors;
+    return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
+      content: card(translate('my_figures'), comparison(certificate)),
+      done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate)
+    });
+  };
+  return formCard(
+      field(translate('my_dispute_label'), cause, {hint: translate('my_dispute_hint')}), translate('my_continue'),
+      submit, translate('my_nothing_sent'));
+}
