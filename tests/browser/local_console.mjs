@@ -52,3 +52,10 @@ export class LocalConsole {
     if (this.process.exitCode === null && this.process.signalCode === null) await once(this.process, 'exit');
   }
 }
+
+/// Selects one of the local console's keys by its name in the list, such as "BW · BW-AUTHORITY".
+export async function selectKey(browser, name) {
+  const find =
+      'return [...document.querySelectorAll("#desk-key option")].find((one) => one.text === arguments[0])?.value';
+  await browser.choose('desk-key', await browser.until(`the key ${name}`, () => browser.run(find, name)));
+}

@@ -10,7 +10,8 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {LocalConsole} from './local_console.mjs';
+import {fillCertificate} from './certificate_form.mjs';
+import {LocalConsole, selectKey} from './local_console.mjs';
 import {keyFile} from './office.mjs';
 
 let browser, localConsole;
@@ -26,35 +27,29 @@ after(async () => {
 
 test('an officer signs without opening a key file', async () => {
   await localConsole.enter(browser);
-  const key = await browser.run(
-      'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "BW · BW-AUTHORITY").value');
-  await browser.choose('desk-key', key);
+  await selectKey(browser, 'BW · BW-AUTHORITY');
   await browser.press('New certificate');
   await browser.find('[name=importer]');
   const fields = {
     importer: 'IN',
     origin: 'BW',
-    weight_centicarats: '10',
-    value_cents: '700',
+    carats: '10',
+    usd: '700',
     parcels: '1',
     exporter_trader: 'BW-TRADER-01',
     importer_trader: 'IN-TRADER-01',
   };
-  for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
-  await browser.choose('basis', 'production');
-  await browser.choose('hs_lines[0].code', '710231');
-  await browser.type('[name="hs_lines[0].weight_centicarats"]', '10');
-  await browser.type('[name="hs_lines[0].value_cents"]', '700');
+  await fillCertificate(browser, fields);
   await browser.press('Continue');
-  await browser.see('Review before signing');
+  await browser.find('.review');
   // A printed preview must not be mistaken for a certificate.
   const paper = join(process.env.HOME_FOLDER, 'draft.pdf');
   writeFileSync(paper, await browser.print());
   const printed = execFileSync('pdftotext', ['-raw', paper, '-'], {encoding: 'utf8'});
   assert.match(printed, /D\s*R\s*A\s*F\s*T/, 'the sheet must have a watermark');
-  assert.doesNotMatch(printed, /Your key/, 'the surrounding page must not be printed');
-  await browser.press('Sign');
-  await browser.see('ship the goods');
+  assert.doesNotMatch(printed, /Work queue|Continue/, 'the surrounding page must not be printed');
+  await browser.click('.review button.primary');
+  await browser.find('#notice');
   await browser.until(
       'the local console logs the signature',
       () => /signed as BW\/BW-AUTHORITY: cert.issue BW-/.test(localConsole.output));

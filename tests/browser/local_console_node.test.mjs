@@ -242,6 +242,7 @@ test('the printable page works: its style, its links, its file for a spreadsheet
   await browser.press('today');
   await browser.until('the next page', () => browser.run('return location.pathname === "/v1/today"'));
   await browser.press('Node');
+  await browser.press('Sign in');
   await browser.find('#desk-key');
 });
 

@@ -88,9 +88,9 @@ test('the launch file works once and is then deleted', async () => {
     await browser.go(address);
     await browser.find('#desk-key');
     await other.go(address);
-    await other.see('This code is incorrect, has expired or was already used');
+    await other.see('This code is incorrect, expired or already used');
     await other.type('#desk-code', localConsole.code.toUpperCase().replace(/-/g, ' '));
-    await other.press('Continue');
+    await other.press('Sign in');
     await other.find('#desk-key');
   } finally {
     await other.close();
