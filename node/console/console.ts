@@ -153,7 +153,7 @@ function showUnhandled(event: PromiseRejectionEvent): void {
   event.preventDefault();
   const problem = h('p', {id: 'request-failed', class: 'error', role: 'alert'}, event.reason.message);
   document.getElementById(problem.id)?.remove();
-  document.querySelector('main')?.prepend(problem);
+  (document.querySelector('main > .step:last-child') ?? document.querySelector('main'))?.prepend(problem);
   problem.scrollIntoView({block: 'nearest'});
 }
 
