@@ -18,6 +18,4 @@ export const frameTexts = {
   more_actions: 'More actions',
   destructive_actions: 'Use with care',
   not_reported: 'Not reported',
-  carats_amount: '{amount} ct',
-  dollars_amount: 'US${amount}',
 };

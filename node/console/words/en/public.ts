@@ -78,6 +78,8 @@ export const publicEnglish = {
   measures: 'Measures in force',
   carats: 'carats',
   usd: 'US dollars',
+  carats_amount: '{amount} ct',
+  dollars_amount: 'US${amount}',
   confidential_known: 'Confidential: known to {parties}',
   history: 'History',
   receipt_holder: 'That instruction is for border officers. If you hold an import receipt, it does not apply to you.',
