@@ -8,6 +8,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
+import {fillCertificate} from './certificate_form.mjs';
 import {startNetwork} from './own_network.mjs';
 import {signedBy} from './qr_code.mjs';
 
@@ -46,9 +47,9 @@ async function fill(fields) {
 }
 async function preview() {
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  return textOf('.preview');
+  return textOf('.review');
 }
+const sign = () => browser.click('.review button.primary');
 /// Returns the suggestions of a field, each as "value label".
 async function suggestions(name) {
   await browser.click(`[name=${name}]`);
@@ -81,56 +82,58 @@ test('an importing officer goes from the check to the record, and on to the rece
   assert.deepEqual([await valueOf('number'), await valueOf('exporter')], [number, 'AO']);
   assert.deepEqual(await suggestions('exporter'), ['AO Angola: not connected', 'NA Namibia: not connected']);
   await fillRecord();
-  assert.match(await preview(), /Record printed certificate → arrived/);
-  await browser.press('Sign');
+  assert.match(await preview(), /Record printed certificate\s+New status\s+Arrived/);
+  await sign();
   await browser.find('[name=receipt_day]');
-  assert.match(await preview(), /Confirm receipt → received and confirmed/);
-  await browser.press('Sign');
+  await fill({weight_centicarats: '300'});
+  assert.match(await preview(), /Confirm receipt\s+New status\s+Received and confirmed/);
+  await sign();
   await browser.see('The importer vouches for the receipt.');
   await browser.see('Signatures verified in this browser');
   assert.match(await textOf('#vouching'), /Only the importer vouches for this certificate/);
-  assert.match(await textOf('.steps li'), /on behalf of another participant \(Angola\)/);
+  assert.match(await textOf('.log li:last-child'), /on behalf of another participant \(Angola\)/);
   assert.match(await browser.text(), /mixed: Angola, Namibia/);
 });
 
 test('the printed number finds the record, of which only the receipt can be printed', async () => {
   await open(`certificate/${number}`);
   await browser.see(ours);
-  await browser.press('To be completed by the importing authority');
+  await browser.press('Print import receipt');
   assert.equal(await textOf('.sheet .number-large'), number);
   await open(`paper/${ours}`);
   await browser.see('This certificate cannot be printed');
   assert.equal(await browser.run('return document.querySelector(".sheet")'), null);
-  await browser.type('[role=search] input', 'ao 0000123 in');
-  await browser.press('Search');
-  await browser.see(`Recorded from the printed certificate ${number}.`);
+  await browser.type('[role=search] input', 'ao 0000123 in\uE007');
+  await browser.see(`Number on the printed certificate\n${number}`);
 });
 
 test('a second record of the number is held, and its receipt needs a cause', async () => {
   await signIn('AE');
   await open(`import/${number}`);
   await fillRecord();
-  assert.match(await preview(), new RegExp(`→ held[^]*already been presented: ${ours}`));
-  await browser.press('Sign');
+  assert.match(await preview(), new RegExp(`already been presented: ${ours}[^]*New status\\s+Held`));
+  await sign();
   assert.match(await textOf('#presented-twice'), new RegExp(`${ours}[^]*${theirs}`));
-  await browser.press('Confirm receipt');
+  await browser.act('receipt.confirm');
+  await fill({weight_centicarats: '300'});
   await browser.press('Continue');
-  await browser.see('Fill in “reason”.');
+  await browser.find('[name=cause][aria-invalid]');
   await fill({cause: 'Angola says that ours is genuine'});
-  assert.match(await preview(), /received and confirmed/);
+  assert.match(await preview(), /Received and confirmed/);
   await open(`certificate/${number}`);
   assert.match(await textOf('.verdict.red'), /PRESENTED TWICE/);
   assert.match(await textOf('#records'), new RegExp(`${ours}[^]*${theirs}`));
   await browser.press(theirs);
   await browser.press('Correct the record');
   await fill({weight_centicarats: '301', cause: 'misread'});
-  assert.match(await preview(), /non-industrial · 301\.00 carats/);
+  assert.match(await preview(), /non-industrial · 301\.00 ct/);
+  await open(`certificate/${theirs}`);
   await browser.press('Void the record');
   await fill({cause: 'a typing error'});
   await preview();
   await browser.click('.final input');
-  await browser.press('Sign');
-  await browser.see('record voided');
+  await sign();
+  await browser.see('Record voided');
 });
 
 test('a register records and confirms, but never confirms goods on hold', async () => {
@@ -142,16 +145,17 @@ test('a register records and confirms, but never confirms goods on hold', async 
     'NA-0000002,Namibia,2007-03-01,2007-03-05,NA,50.00,4500.00,1,710231'
   ].join('\n'));
   await signIn('IN');
-  await browser.press('Record printed certificate');
+  await browser.press('Import spreadsheet');
   await browser.type('#register', file);
   await browser.see('This row first records the printed certificate.');
-  await browser.press('Sign the certificates (2)');
+  await browser.press('Sign 2 certificates');
   await browser.see('The certificate is recorded, but the goods are held.');
   assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
   assert.equal((await certificate('NA-0000002-IN')).state, 'held');
+  await open('import');
   await browser.type('#register', file);
   await browser.see('Already recorded: 1.');
-  assert.doesNotMatch(await browser.text(), /Sign the certificates/);
+  assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 });
 
 test('a register neither repeats a voided record nor confirms a record that it contradicts', async () => {
@@ -165,16 +169,18 @@ test('a register neither repeats a voided record nor confirms a record that it c
     ...['NA-0000003', 'NA-0000004'].map(
         (one) => `${one},Namibia,2007-03-01,2007-03-05,NA,50.00,${printed.usd},1,710231`)
   ].join('\n'));
+  await open('import');
   await browser.type('#register', file);
   await browser.see('The record NA-0000003-IN had the same details and was voided.');
   await browser.see('The issue date or the origins differ from the record NA-0000004-IN.');
-  assert.doesNotMatch(await browser.text(), /Sign the certificates/);
+  assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
   const corrected = join(network.home, 'true-import.csv');
   writeFileSync(corrected, readFileSync(file, 'utf8').split('\n').slice(0, 2).join('\n').replace('50.00', '60.00'));
+  await open('import');
   await browser.type('#register', corrected);
-  await browser.press('Sign the certificates (1)');
-  await browser.see('Certificates: 1.');
+  await browser.press('Sign 1 certificate');
+  await browser.see('Signed 1 certificate.');
   assert.equal((await certificate('NA-0000003-IN2')).received_centicarats, 6000);
 });
 
@@ -183,44 +189,43 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await open('events/ban.impose/AO');
   await fill({instrument: 'Regulation 7', hs_codes: '7102.31'});
   await browser.click('[name=covers_exports]');
-  assert.match(await preview(), /7102\.31 non-industrial\s+Includes its exports\s+yes/);
-  await browser.press('Sign');
+  assert.match(await preview(), /7102\.31 non-industrial\s+Also ban goods exported from this country.*\s+yes/);
+  await sign();
   await browser.see('Signed and recorded');
   await signIn('IN');
   await open('new');
-  await fill({importer: 'EC', weight_centicarats: '100', value_cents: '9000', parcels: '1'});
-  await browser.choose('basis', 'reexport');
-  await browser.choose('hs_lines[0].code', '710231');
+  await fillCertificate(browser, {importer: 'EC', basis: 'reexport', carats: '100', usd: '9000', parcels: '1'});
   for (const [at, [source, carats]] of [[number, '75'], ['OPEN-IN-01', '25']].entries()) {
-    await browser.click('fieldset[data-field=sources] > button');
+    await browser.click('#add-source');
     await fill({[`sources[${at}].number`]: source, [`sources[${at}].weight_centicarats`]: carats});
   }
-  await browser.see('Origin, from these sources: mixed: Angola, Namibia, unknown origin');
+  await browser.see('the origin as “mixed: Angola, Namibia, unknown origin”');
   assert.match(await textOf('#source-origins'), /bans these goods.*AO: Regulation 7/);
   await fill({importer: 'Namibia', importer_trader: 'buyer-7'});
   assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
-  await browser.press('Sign');
+  await sign();
   const shares = await textOf('#shares');
-  assert.match(shares, /in proportion to weight[^]*Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00/);
-  assert.match(shares, /importer only\s+75\.00[^]*opening stock\s+25\.00/);
+  assert.match(shares, /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*in proportion to weight/i);
+  assert.match(shares, /importer only\s+75\.00[^]*opening stock\s+25\.00/i);
   await browser.see('Signatures verified in this browser');
 });
 
 test('the exporter records what an unconnected importer did', async () => {
   office.send('IN', {action: 'cert.ship', number: 'IN-0000001', seals: ['S-1']});
-  await open('today');
-  await browser.see('import confirmations to request');
+  await open('today?list=other');
+  await browser.see('mport confirmations to request');
   await browser.press('IN-0000001');
   await browser.press('Record that the importer held the goods');
   await fill({cause: 'a broken seal'});
-  assert.match(await preview(), /Record that the importer held the goods → held/);
-  await browser.press('Sign');
+  assert.match(await preview(), /Record that the importer held the goods\s+New status\s+Held/);
+  await sign();
   await browser.see('on behalf of another participant (Namibia)');
   await browser.press('Record the import confirmation');
   await browser.find('[name=receipt_day]');
   await browser.choose('receipt_day', '2007-03-05');
+  await fill({weight_centicarats: '100'});
   await preview();
-  await browser.press('Sign');
+  await sign();
   await browser.see('Only the exporter vouches for the receipt.');
   await open('paper/IN-0000001?receipt');
   await browser.see('This receipt cannot be printed');
@@ -274,7 +279,7 @@ test('production is traced back to the licence', async () => {
     office.send('BW', event);
   await certificate(mined.number);
   await open(`certificate/${mined.number}`);
-  assert.match(await textOf('#mining'), /Production note\s+BW-P-1\s+60\.00 carats.*licence BW-L-1 · MINE-1/);
+  assert.match(await textOf('#mining'), /Production note\s+BW-P-1\s+60\.00 ct.*licence BW-L-1 · MINE-1/);
   assert.match(await textOf('#shares'), /BW-ORAPA\s+60\.00\s+100\.00%/);
 });
 
@@ -288,9 +293,9 @@ test('totals of an unconnected participant are partial, and roles need a connect
 });
 
 test('a participant proposes to list one that is not connected', async () => {
-  await browser.run(`
-    const list = [...document.querySelectorAll('section')].find((one) => /^Propose a motion/.test(one.innerText));
-    [...list.querySelectorAll('li')].find((one) => /add_unconnected/.test(one.innerText)).firstChild.click();`);
+  await open('scheme');
+  await browser.press('Propose a motion');
+  await browser.click('[data-proposal="participant.add_unconnected"]');
   const entry = (name) => `participants[0].${name}`;
   await fill({
     [entry('code')]: 'ZA',
@@ -302,7 +307,7 @@ test('a participant proposes to list one that is not connected', async () => {
   await browser.choose(entry('role'), 'both');
   await browser.press('Continue');
   await fill({id: 'MO-2'});
-  assert.match(await preview(), /ZA · South Africa · 1 · both · EU/);
+  assert.match(await preview(), /ZA · South Africa · Number of states represented: 1 · Producer and trader · EU/);
 });
 
 test('an exporter that has connected contests a record, and later attests it', async () => {
@@ -319,6 +324,7 @@ test('an exporter that has connected contests a record, and later attests it', a
   await certificate(ours);
 
   await signIn('IN');
+  await browser.press('Other tasks');
   await browser.see('We issued 30 carats');
   await open(`#${number}`);
   assert.match(await textOf('.verdict.red'), /CONTESTED/);
@@ -326,20 +332,21 @@ test('an exporter that has connected contests a record, and later attests it', a
   await browser.press('Respond to the exporter');
   await fill({text: 'The original states 300'});
   await preview();
-  await browser.press('Sign');
+  await sign();
   await browser.see('The importer responded on');
   await browser.see('Signatures verified in this browser');
   await open('new');
   await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');
-  await browser.until(
-      'the balance is frozen', async () => /AO-0000123-IN.*frozen/.test(await textOf('fieldset .rows')));
+  await fill({stock_filter: ours});
+  assert.match(await textOf('#stock-picker tbody'), /AO-0000123-IN[^]*Frozen/);
 
   await signIn('AO');
-  assert.match(await textOf('main details'), /recorded certificates to attest[^]*AO-0000124-BW/);
+  await open('today?list=other');
+  assert.match(await textOf('main table'), /ecorded certificates to attest[^]*AO-0000124-BW/);
   await open(`certificate/${ours}`);
   await browser.press('Attest the certificate');
   await preview();
-  await browser.press('Sign');
+  await sign();
   await browser.see('The exporter vouches for this certificate.');
 });

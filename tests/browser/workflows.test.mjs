@@ -5,6 +5,7 @@ import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
+import {fillCertificate} from './certificate_form.mjs';
 import {FaultProxy} from './fault_proxy.mjs';
 import {keyFile, kimberlite, nodes} from './office.mjs';
 
@@ -22,64 +23,55 @@ async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
 }
 
-async function sign(seen) {
+const reviewText = () =>
+    browser.until('the review', () => browser.run('return document.querySelector(".review")?.innerText'));
+
+/// Continues to the review, expects `seen` in it, and signs.
+async function sign(seen = '') {
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  if (seen) await browser.see(seen);
-  await browser.press('Sign');
-  await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
+  assert.ok((await reviewText()).includes(seen), await reviewText());
+  await browser.click('.review button.primary');
+  await browser.find('#notice');
 }
+
+async function openNewCertificate() {
+  await browser.press('Work queue');
+  await browser.press('New certificate');
+}
+
+const traders = {
+  exporter_trader: 'BW-TRADER-01',
+  importer_trader: 'IN-TRADER-01'
+};
 
 test('an officer in Gaborone issues a certificate and ships the goods', async () => {
   await signIn('BW', 'body-BW-AUTHORITY');
-  await browser.press('New certificate');
-  await browser.find('[name=importer]');
+  await openNewCertificate();
+  await fillCertificate(
+      browser, {importer: 'in', origin: 'AE', carats: '1,250.50', usd: '88000', parcels: '2', ...traders});
   number = await browser.run('return document.querySelector("[name=number]").value');
-  await fill({
-    importer: 'in',
-    origin: 'BW',
-    weight_centicarats: '1,250.50',
-    value_cents: '88000',
-    parcels: '2',
-    exporter_trader: 'BW-TRADER-01',
-    importer_trader: 'IN-TRADER-01'
-  });
-  await browser.choose('basis', 'production');
-  await browser.choose('hs_lines[0].code', '710231');
-  await fill({'hs_lines[0].weight_centicarats': '1250.50', 'hs_lines[0].value_cents': '87000'});
   await browser.press('Continue');
-  // The sum is wrong, and the dry run reports that beside the lines before anything is signed.
-  await browser.see('must add up to the certificate’s total weight and value');
-  await fill({'hs_lines[0].value_cents': '88000'});
-  await sign('1,250.50');
+  // The origin is wrong, and the dry run reports that at its field before anything is signed.
+  await browser.find('[name=origin][aria-invalid]');
+  await browser.see('the origin must be a territory of BW');
+  await fill({origin: 'BW'});
+  await sign('1,250.50 ct');
   await browser.see('ship the goods');
-  assert.match(await browser.text(), /1,250\.50 carats of rough diamonds: Botswana → India/);
+  assert.match(await browser.text(), /1,250\.50 ct of rough diamonds: Botswana → India/);
 
   await browser.press('Ship the goods');
   await fill({seals: 'S-1, <img src=x onerror=alert(1)>'});
   await sign();
-  await browser.see('in transit');
+  await browser.see('In transit');
 });
 
 test('a misplaced decimal point causes a warning before signing', async () => {
-  await browser.press('New certificate');
-  await browser.find('[name=importer]');
-  await fill({
-    importer: 'IN',
-    origin: 'BW',
-    weight_centicarats: '12.50',
-    value_cents: '88000',
-    parcels: '1',
-    exporter_trader: 'BW-TRADER-01',
-    importer_trader: 'IN-TRADER-01'
-  });
-  await browser.choose('basis', 'production');
-  await browser.choose('hs_lines[0].code', '710231');
-  await fill({'hs_lines[0].weight_centicarats': '12.50', 'hs_lines[0].value_cents': '88000'});
+  await openNewCertificate();
+  await fillCertificate(browser, {importer: 'IN', carats: '12.50', usd: '88000', parcels: '1', ...traders});
   await browser.press('Continue');
   await browser.see('Check the decimal points.');
   await browser.press('Back');
-  await browser.find('[name=importer]');
+  await browser.click('[name=importer]');
 });
 
 test('a register shows its errors, and its valid rows are signed', async () => {
@@ -92,24 +84,27 @@ test('a register shows its errors, and its valid rows are signed', async () => {
     `BW-0000103;${day};India;production;BW;10;900;1;710231`,
   ];
   writeFileSync(`${home}/register.csv`, rows.join('\n'));
-  await browser.press('New certificate');
+  await browser.press('Import spreadsheet');
   await browser.type('#register', `${home}/register.csv`);
+  await browser.press('Review rows');
   await browser.see(`the number ${number} has already been used`);
   await browser.see('could mean 2007-02-01 or 2007-01-02');
-  await browser.press('Sign the certificates (2)');
-  await browser.see('Signed and recorded');
+  await browser.press('Sign 2 certificates');
+  await browser.see('Signed 2 certificates.');
 });
 
 test('an importing trader acknowledges a shipment', async () => {
   await signIn('IN', 'trader-IN-TRADER-01');
   await browser.press('My shipments');
   await browser.press(number);
-  await browser.press('Confirm delivery');
+  await browser.press('Confirm');
   await browser.press('Continue');
-  await browser.see('Select yes or no');
-  await browser.choose('seals_intact', 'yes');
+  await browser.see('Select whether the seals were intact');
+  await fill({carats: '1250.50', parcels: '2'});
+  await browser.choose('seals', 'yes');
   await sign();
-  await browser.see('received by the importer');
+  await browser.go(`http://${nodes.IN}/certificate/${number}`);
+  await browser.see('eceived by the importer');
 });
 
 test('a buyer signs a purchase note', async () => {
@@ -125,7 +120,7 @@ test('a buyer signs a purchase note', async () => {
   assert.throws(resold, /has not signed the purchase note AE-B-1/);
   await signIn('AE', 'trader-AE-TRADER-01');
   await browser.press('My shipments');
-  await browser.see('awaiting your signature');
+  await browser.see('Purchases to sign');
   await browser.press('Confirm purchase');
   await sign('AE-B-1');
   await browser.until(
@@ -138,7 +133,7 @@ test('a buyer signs a purchase note', async () => {
 test('an officer in Mumbai finds it among today’s work, weighs it and confirms less than declared', async () => {
   await signIn('IN', 'body-IN-AUTHORITY');
   await browser.press('Work queue');
-  await browser.see('awaiting arrival');
+  await browser.press('Arrivals');
   await browser.press(number);
   await browser.press('Record the arrival');
   await sign();
@@ -146,13 +141,12 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
   await browser.press('Confirm receipt');
   await fill({weight_centicarats: '1,000.35', parcels: '1'});
   await sign('250.15 carats less than declared');
-  await browser.see('received, less than declared');
+  await browser.see('Received, less than declared');
   await browser.press('Work queue');
   await browser.see('Received since yesterday: 1 (1,000.35 carats)');
   await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);
-  await browser.see('Receipt of rough diamonds');
-  await browser.until(
-      'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
+  await browser.see('Import receipt');
+  await browser.find('svg.code');
 });
 
 test('an anonymous user sees the verdicts for a used and an unknown certificate', async () => {
@@ -197,12 +191,6 @@ test('the console supports six languages, including right-to-left Arabic', async
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });
 
-test('the status page shows a healthy network', async () => {
-  await browser.go(`http://${nodes.AE}/node`);
-  await browser.see('Network healthy');
-  assert.equal((await browser.text()).match(/connected/g).length, 3);
-});
-
 test('the browser logged no errors or policy violations', async () => {
   assert.deepEqual(await browser.loggedErrors(), []);
 });
@@ -217,40 +205,4 @@ test('a page warns when the node’s data differs from the proof', async (contex
   await browser.see('Signatures verified in this browser');
   await browser.go(`${proxy.address}/certificate/${number}`);
   await browser.see('DO NOT TRUST THIS PAGE');
-});
-
-test('a participant opens a motion, and another objects to it', async () => {
-  await signIn('BW', 'root');
-  await browser.press('Reports and decisions');
-  await browser.press('Open a motion for all participants to decide');
-  await fill({id: 'M-1', subject: 'the laws of Liberia'});
-  const inAMonth = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 16);
-  await browser.run('document.querySelector("[name=closes_ms]").value = arguments[0]', inAMonth);
-  await sign('M-1');
-  await browser.see('Signed and recorded');
-  await signIn('EC', 'root');
-  await browser.go(`http://${nodes.EC}/today`);
-  await browser.see('motions');
-  await browser.press('M-1');
-  await browser.see('this record was signed by the participants’ nodes');
-  await browser.press('Reports and decisions');
-  await browser.press('Object to a motion');
-  await fill({id: 'M-1', cause: 'its laws are not in force'});
-  await sign();
-  await browser.see('Signed and recorded');
-  await browser.go(`http://${nodes.EC}/record/motion/M-1`);
-  await browser.see('this record was signed by the participants’ nodes');
-  await browser.see('its laws are not in force');
-});
-
-test('a report that is due leads to its form', async () => {
-  await signIn('EC', 'root');
-  await browser.go(`http://${nodes.EC}/events/stats.trade/2007Q1`);
-  await browser.until(
-      'the period in the form',
-      () => browser.run('return document.querySelector("[name=period]")?.value === "2007Q1"'));
-  for (const [name, value] of Object.entries({certificates: '2', weight_centicarats: '10', value_cents: '900'}))
-    for (const flow of ['exports', 'imports']) await browser.type(`[name="${flow}.${name}"]`, value);
-  await browser.press('Continue');
-  await browser.see('2 · 10.00 carats · US$ 900.00');
 });

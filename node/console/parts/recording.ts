@@ -2,10 +2,15 @@
 import {Row} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
+import {alertBox} from '../ui/status';
 import {moment, TextKey, translate} from '../words/words';
 
 import {Action, Actions} from './actions';
 import {recordList} from './border_check';
+
+function warningBox(id: string, title: TextKey, ...content: Child[]): HTMLElement {
+  return h('section', {id}, alertBox('blocked', h('h2', {}, translate(title)), content));
+}
 
 /// Renders the exporter's contest and the importer's response. Returns null if the certificate is not contested.
 function contest(certificate: Row): HTMLElement|null {
@@ -13,9 +18,8 @@ function contest(certificate: Row): HTMLElement|null {
   if (!raised) return null;
   const quoted = (text: TextKey, time: Row[string], column: string) =>
       h('p', {}, translate(text, {time: moment(time)}), ' ', h('bdi', {}, certificate[column]));
-  return h(
-      'section', {id: 'contest', class: 'verdict red'}, h('strong', {}, translate('contest_title')),
-      quoted('contest_raised', raised, 'contest_cause'),
+  return warningBox(
+      'contest', 'contest_title', quoted('contest_raised', raised, 'contest_cause'),
       responded ? quoted('contest_responded', responded, 'contest_response') : null,
       h('p', {}, translate('contest_frozen')));
 }
@@ -26,8 +30,8 @@ export function recordWarnings(certificate: Row, checked: Row = {}): Child {
   return [
     contest(certificate),
     certificate['presented_twice'] ?
-        h('section', {id: 'presented-twice', class: 'verdict red'}, h('strong', {}, translate('twice_title')),
-          h('p', {}, translate('advice_presented_twice')), recordList(checked)) :
+        warningBox(
+            'presented-twice', 'twice_title', h('p', {}, translate('advice_presented_twice')), recordList(checked)) :
         null
   ];
 }
