@@ -1,18 +1,20 @@
 // Starts a separate network for tests that cannot use the shared one. It points HOME_FOLDER and NODES at the new
 // network, so office.mjs must be imported afterwards.
 import {execFileSync} from 'node:child_process';
-import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, writeFileSync} from 'node:fs';
+import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmdirSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 
 const codes = ['AE', 'BW', 'EC', 'IN'];
 
 /// The shared network leaves nine blocks of ten ports free above BASE_PORT. Creating a folder claims one of them, also
-/// against test files that run at the same time.
+/// against test files that run at the same time. The claim ends with the test file, which must stop its network.
 function claimBasePort() {
   for (let offset = 10; offset < 100; offset += 10) {
-    const made = mkdirSync(join(process.env.HOME_FOLDER, `ports-${offset}`), {recursive: true});
-    if (made) return Number(process.env.BASE_PORT) + offset;
+    const claim = join(process.env.HOME_FOLDER, `ports-${offset}`);
+    if (!mkdirSync(claim, {recursive: true})) continue;
+    process.on('exit', () => rmdirSync(claim));
+    return Number(process.env.BASE_PORT) + offset;
   }
   throw new Error('no ports are left for another network');
 }
