@@ -30,6 +30,11 @@ add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/gener
 target_link_libraries(kimberlite_tables
   PUBLIC kimberlite_proto kimberlite_access PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
 
+file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc)
+add_library(kimberlite_office STATIC ${office_sources})
+target_link_libraries(kimberlite_office
+  PUBLIC kimberlite_proto kimberlite_tables Boost::headers PRIVATE kimberlite_ledger kimberlite_warnings)
+
 file(GLOB register_sources CONFIGURE_DEPENDS registers/*.cc registers/*/*.cc)
 # Embeds the list of column headings that offices use in their registers.
 set(headings "${CMAKE_SOURCE_DIR}/proto/text/headings.json")
@@ -52,9 +57,9 @@ file(GLOB runtime_sources CONFIGURE_DEPENDS runtime/*/*.cc)
 add_library(kimberlite_runtime STATIC ${runtime_sources})
 target_link_libraries(kimberlite_runtime
   PUBLIC kimberlite_proto kimberlite_consensus kimberlite_storage kimberlite_ledger kimberlite_net kimberlite_access
-         kimberlite_tables
+         kimberlite_tables kimberlite_office
          spdlog::spdlog tomlplusplus::tomlplusplus prometheus-cpp::core
-  PRIVATE kimberlite_warnings)
+  PRIVATE kimberlite_warnings absl::time)
 
 # Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers and two
 # style sheets.

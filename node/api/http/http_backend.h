@@ -17,6 +17,10 @@
 #include "proto/validator_set.h"
 #include "storage/store.h"
 
+namespace kimberlite::office {
+struct Notice;
+}
+
 namespace kimberlite::runtime {
 class Node;
 }
@@ -74,6 +78,11 @@ struct HttpBackend {
   std::function<std::shared_ptr<const Keyring>()> keyring = [] { return std::make_shared<const Keyring>(Digest{}); };
   /// Returns the path of the SQLite file with the private notes that officers attach to certificates and keys.
   std::function<std::filesystem::path()> notes;
+  /// Returns the path of the SQLite file with the office's private records (node/office/).
+  std::function<std::filesystem::path()> office = {};
+  /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.
+  std::function<bool(const office::Notice&)> send_notice = {};
+  Digest chain_id = {};
   /// Parses an uploaded register (an office's spreadsheet of certificates) in a separate process and returns the JSON
   /// result, like `registers::run_reader_process`.
   std::function<Result<std::string>(std::string_view request)> read_register;

@@ -13,6 +13,7 @@
 #include "node/api/http/http_completion.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_notes.h"
+#include "node/api/http/http_office.h"
 #include "node/api/http/http_register.h"
 #include "node/api/http/http_trade_draft.h"
 #include "node/api/http/http_values.h"
@@ -223,7 +224,7 @@ ApiResponse handle_qr_code(const ApiRequest& request) {
 
 bool accepts_post(std::string_view path) {
   return path == kEnvelopePath || path == kEnvelopesPath || is_dry_run_path(path) || path == kCompletePath ||
-         path == kRegisterPath || path == kNotesPath;
+         path == kRegisterPath || path == kNotesPath || is_office_post_path(path);
 }
 
 std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, const ApiRequest& request,
@@ -238,6 +239,7 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
   if (path == kEnvelopesPath && request.is_post) return handle_envelopes(backend, request);
   if (path == kTradeDraftPath) return handle_trade_draft(backend, request);
   if (path == kNotesPath) return handle_notes(backend, request);
+  if (path.starts_with(kOfficePrefix)) return handle_office(backend, request);
   if (path == kActionsPath) return handle_actions(backend, request);
   if (path == "/v1/code") return handle_qr_code(request);
   if (path == "/v1/schema") return json_response(schema_to_json());

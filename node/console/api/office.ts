@@ -107,8 +107,9 @@ export function companies(ledger: Ledger): Promise<Companies> {
 }
 
 /// Adds or changes a company. A trader can change only its own e-mail address, telephone number and `wants_mail`.
-export async function saveCompany(ledger: Ledger, company: Company): Promise<void> {
-  await post(ledger, 'companies', company);
+/// With `isNew`, the node refuses a pseudonym that already has a company.
+export async function saveCompany(ledger: Ledger, company: Company, {isNew = false} = {}): Promise<void> {
+  await post(ledger, 'companies', {...company, is_new: isNew});
 }
 
 /// The maximum number of certificates in one request for foreign parties.
@@ -120,7 +121,7 @@ export async function foreignParties(ledger: Ledger, numbers: string[]): Promise
       .parties;
 }
 
-/// Stores a certificate's foreign party. Only for officers.
+/// Stores the foreign party of a certificate that is on the ledger. Empty texts remove it. Only for officers.
 export async function saveForeignParty(ledger: Ledger, number: string, party: ForeignParty): Promise<void> {
   await post(ledger, 'foreign-parties', {number, ...party});
 }
@@ -130,26 +131,28 @@ export async function invitations(ledger: Ledger): Promise<Invitation[]> {
   return (await get<{invitations: Invitation[]}>(ledger, 'invitations')).invitations;
 }
 
-/// Invites a saved company to create a key, and cancels its other open invitations. The node keeps only a digest of the
-/// token, so it cannot show the link again. Only for officers.
+/// Invites a saved company to create a key, and cancels its other invitations whose keys are not on the ledger. The
+/// node keeps only a digest of the token, so it cannot show the link again. Only for officers.
 export function invite(ledger: Ledger, trader: string, replaces?: string):
     Promise<{invitation: Invitation, token: string, mailed: boolean}> {
   return post(ledger, 'invitations', {trader, replaces});
 }
 
-/// Cancels an invitation, or rejects the key that was submitted for it. Only for officers.
+/// Cancels an invitation, or rejects the key that was submitted for it. A key that is already on the ledger must be
+/// revoked instead. Only for officers.
 export async function cancelInvitation(ledger: Ledger, id: number): Promise<void> {
   await post(ledger, 'invitations', {cancel: id});
 }
 
 /// Returns the invitation that a link's token opens. With `key`, submits that key first, which works only once; sending
-/// the same key again is harmless. Needs no sign-in.
+/// the same key again is harmless. Needs no sign-in. Once the link is cancelled or past its expiry, `name` and
+/// `private_digest` are empty, unless its key is waiting for approval.
 export async function enrolment(
     ledger: Ledger, token: string, key?: {public_key: string, proof: string}): Promise<Invitation> {
   return (await post<{invitation: Invitation}>(ledger, 'enrolment', {token, ...key})).invitation;
 }
 
-/// Returns applications, newest first: all of them to an officer, and its own to a trader.
+/// Returns all open and the 500 newest closed applications, newest first. A trader gets only its own.
 export async function applications(
     ledger: Ledger, filter: {id?: string, state?: ApplicationState} = {}): Promise<Application[]> {
   return (await get<{applications: Application[]}>(ledger, 'applications', filter)).applications;
@@ -179,6 +182,9 @@ export function declineApplication(
 
 /// Links an application to the number that the officer is about to sign. Call it before signing, so that a lost
 /// response cannot leave an issued certificate's application in the queue. Only for officers.
+///
+/// The revision stays the same, so the call can be repeated. For 15 minutes, the application cannot be changed,
+/// withdrawn or declined. For 24 hours, it cannot get another number, unless another certificate takes this one.
 export function reserveNumber(
     ledger: Ledger, {id, revision}: Application, number: string, consignee: ForeignParty): Promise<Application> {
   return changeApplication(ledger, {action: 'reserve', id, revision, number, consignee});

@@ -26,6 +26,7 @@ MAY_INCLUDE = {
     "node/guidance": TEXTS | {"node/ledger"},
     "node/access": TEXTS | {"node/ledger"},
     "node/tables": TEXTS | {"node/access", "node/ledger"},
+    "node/office": TEXTS | {"node/ledger", "node/tables"},
     "node/registers": TEXTS,
     "node/console": PROTOCOL,
     "node/net": PROTOCOL,
@@ -46,10 +47,21 @@ add_layers(
     {
         "node/runtime/blocks": {"storage", "consensus", "node/ledger"},
         "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"},
+        "node/runtime/mail": {"node/tables", "node/office"},
     },
     {"node/runtime/sync": {"storage", "consensus", "node/ledger", "node/net"}},
     {"node/runtime/core": {"storage", "consensus", "node/ledger", "node/net", "node/access"}},
-    {"node/runtime/daemon": {"storage", "consensus", "node/ledger", "node/net", "node/access", "node/tables"}},
+    {
+        "node/runtime/daemon": {
+            "storage",
+            "consensus",
+            "node/ledger",
+            "node/net",
+            "node/access",
+            "node/tables",
+            "node/office",
+        }
+    },
 )
 MAY_INCLUDE["node/api"] = TEXTS | {
     "storage",
@@ -58,13 +70,22 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "node/net",
     "node/access",
     "node/tables",
+    "node/office",
     "node/console",
     "node/registers",
     "node/runtime/machine",
+    "node/runtime/mail",
     "node/runtime/peers",
     "node/runtime/daemon",
 }
-MAY_INCLUDE["node"] = TEXTS | {"node/api", "node/registers", "node/runtime/machine", "node/runtime/daemon"}
+MAY_INCLUDE["node"] = TEXTS | {
+    "node/api",
+    "node/office",
+    "node/registers",
+    "node/runtime/machine",
+    "node/runtime/mail",
+    "node/runtime/daemon",
+}
 add_layers(
     TEXTS,
     {"cli/terminal": set()},

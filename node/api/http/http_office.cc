@@ -1,0 +1,75 @@
+#include "node/api/http/http_office.h"
+
+#include <boost/json.hpp>
+#include <chrono>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/api/caller.h"
+#include "node/api/http/check_rate_limiter.h"
+#include "node/ledger/transaction.h"
+#include "node/office/requests.h"
+
+namespace kimberlite::api {
+namespace {
+
+TimeMs office_time() {
+  const auto time = std::chrono::system_clock::now().time_since_epoch();
+  return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(time).count()};
+}
+
+Result<office::User> admit_to_enrolment(const ApiRequest& request) {
+  static CheckRateLimiter rate_limiter;
+  if (rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for))) return office::User{};
+  return fail(Reason::OVERLOADED, "token",
+              "your address has sent too many enrolment requests. Wait a minute, and open the link again.");
+}
+
+Result<office::User> admit_to_records(const HttpBackend& backend, const ApiRequest& request, std::string_view target) {
+  const auto check_access = [&](const access::Reader& reader) {
+    return office::check_signed_in(office_user(backend, reader), target);
+  };
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));
+  return office_user(backend, reader);
+}
+
+Result<boost::json::object> apply_office_request(const HttpBackend& backend, const ApiRequest& request) {
+  const std::string_view target = std::string_view(request.target).substr(kOfficePrefix.size());
+  const bool needs_key = !office::check_signed_in({}, target);
+  TRY_ASSIGN(const auto user, needs_key ? admit_to_records(backend, request, target) : admit_to_enrolment(request));
+  TRY_ASSIGN(auto store, office::Store::open(backend.office()));
+  const auto snapshot = backend.snapshot();
+  office::Session session{.store = store,
+                          .ledger = *snapshot,
+                          .participant = backend.participant,
+                          .now = office_time(),
+                          .user = user,
+                          .chain_id = std::string(backend.chain_id.view())};
+  return office::respond(session, {target, request.is_post, request.body}, backend.send_notice);
+}
+
+}  // namespace
+
+office::User office_user(const HttpBackend& backend, const access::Reader& reader) {
+  using Role = office::User::Role;
+  if (reader.is_local_trader) return {Role::kTrader, reader.trader};
+  if (!reader.is_local || !reader.key) return {};
+  const auto snapshot = backend.snapshot();
+  const auto key = ledger::Transaction(*snapshot).find<v1::KeyRecord>(reader.key->hex());
+  if (key && key->kind() == v1::KEY_KIND_BODY) return {Role::kOfficer, key->holder()};
+  if (key && key->kind() == v1::KEY_KIND_ROOT) return {Role::kOfficer, key->party()};
+  return {};
+}
+
+bool is_office_post_path(std::string_view path) {
+  return path.starts_with(kOfficePrefix) && office::accepts_post(path.substr(kOfficePrefix.size()));
+}
+
+ApiResponse handle_office(const HttpBackend& backend, const ApiRequest& request) {
+  const auto result = apply_office_request(backend, request);
+  if (result) return {200, "application/json", kCacheNoStore, false, boost::json::serialize(*result) + "\n"};
+  ApiResponse response = error_response(office::error_for_user(result.error()));
+  response.cache_control = kCacheNoStore;
+  return response;
+}
+
+}  // namespace kimberlite::api

@@ -1,0 +1,228 @@
+#include "node/office/applications.h"
+
+#include <boost/json.hpp>
+#include <utility>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/office/companies.h"
+#include "node/office/invitations.h"
+#include "proto/base/encoding.h"
+#include "proto/digest.h"
+
+namespace kimberlite::office {
+namespace {
+
+constexpr std::string_view kApplicationTag = "kimberlite/v1/application";
+
+Application application_of_row(const tables::Statement& row) {
+  return {row.number(0), row.number(1),         row.text(2),
+          row.text(3),   TimeMs{row.number(4)}, row.text(5),
+          row.text(6),   row.text(7),           {row.text(8), {row.text(9), row.text(10)}, row.text(11)}};
+}
+
+struct Reservation {
+  std::int64_t row_id{};
+  std::int64_t application{};
+  std::string number;
+  std::string private_digest;
+  ForeignParty consignee;
+  TimeMs reserved;
+};
+
+Reservation reservation_of_row(const tables::Statement& row) {
+  return {row.number(0), row.number(1), row.text(2), row.text(3), {row.text(4), row.text(5)}, TimeMs{row.number(6)}};
+}
+
+/// The salt keeps the price and the consignee from being guessed from the digest, which is on the ledger.
+std::string content_digest(const std::string& salt, const ApplicationContent& content) {
+  const boost::json::array parts{salt, content.event, content.consignee.name, content.consignee.address,
+                                 content.remark};
+  return tagged_digest(kApplicationTag, boost::json::serialize(parts)).hex();
+}
+
+Result<Application> load_application(Session& session, std::int64_t id) {
+  TRY_ASSIGN(auto found, list_applications(session, {.id = id}));
+  if (found.empty())
+    return fail(Reason::NOT_FOUND, "id", "you have no application with this id. Reload the list of applications.");
+  return std::move(found.front());
+}
+
+Result<Application> load_open_application(Session& session, Revision seen) {
+  TRY_ASSIGN(auto application, load_application(session, seen.id));
+  if (application.state == state::kApproved)
+    return fail(Reason::WRONG_STATE, "id",
+                "this application has already been approved, as certificate " + application.number +
+                    ". Open that certificate instead.");
+  if (application.state != state::kSubmitted && application.state != state::kChangesNeeded)
+    return fail(Reason::WRONG_STATE, "id",
+                "this application has been " + application.state + ". The trader can submit a new application.");
+  if (application.revision != seen.revision)
+    return fail(Reason::WRONG_STATE, "revision",
+                "this application has changed since you opened it. Reload the page, and check it again.");
+  return application;
+}
+
+/// Returns the free number that was reserved for any revision of the application less than `period_ms` ago.
+Result<std::optional<std::string>> number_reserved_within(Session& session, const Application& application,
+                                                          std::int64_t period_ms) {
+  return session.store.first_row(+[](const tables::Statement& row) { return row.text(0); },
+                                 "SELECT number FROM reservations WHERE application = ? AND reserved_ms > ? LIMIT 1",
+                                 {application.id, session.now.value - period_ms});
+}
+
+/// Like load_open_application(), but also fails while an officer may be signing the certificate.
+Result<Application> load_changeable_application(Session& session, Revision seen) {
+  TRY_ASSIGN(auto application, load_open_application(session, seen));
+  TRY_ASSIGN(const auto being_signed, number_reserved_within(session, application, kSigningTimeMs));
+  if (!being_signed) return application;
+  return fail(Reason::WRONG_STATE, "id",
+              "an officer is issuing certificate " + *being_signed +
+                  " for this application. If it has not been issued in " + std::to_string(kSigningTimeMs / 60'000) +
+                  " minutes, try again.");
+}
+
+Result<Application> set_application_state(Session& session, std::int64_t id, std::string_view new_state,
+                                          const std::string& reason) {
+  TRY(session.store.execute(
+      "UPDATE applications SET revision = revision + 1, state = ?, reason = ?, number = '' WHERE id = ?",
+      {new_state, reason, id}));
+  return load_application(session, id);
+}
+
+Result<void> check_room_for_application(Session& session) {
+  const std::string count_open = "SELECT count(*) FROM applications WHERE state IN ('submitted', 'changes_needed')";
+  TRY_ASSIGN(const auto own, session.store.number(count_open + " AND trader = ?", {session.user.code}));
+  if (own >= kOpenApplicationsPerTraderMax)
+    return fail(Reason::RECORD_FULL, "applications",
+                "you can have at most " + std::to_string(kOpenApplicationsPerTraderMax) +
+                    " open applications. Withdraw one, or wait until the office has decided one.");
+  TRY_ASSIGN(const auto all, session.store.number(count_open));
+  if (all < kOpenApplicationsMax) return {};
+  return fail(Reason::RECORD_FULL, "applications",
+              "the office already has the maximum of " + std::to_string(kOpenApplicationsMax) +
+                  " open applications. Try again after it has decided some.");
+}
+
+Result<void> check_reservation(Session& session, const Application& application, const std::string& number) {
+  if (application.state != state::kSubmitted)
+    return fail(Reason::WRONG_STATE, "id",
+                "the office has asked for changes to this application. Wait until the trader submits it again.");
+  if (find_certificate(session, number))
+    return fail(Reason::DUPLICATE_NUMBER, "number",
+                "another certificate already has the number " + number + ". Use the next free number.");
+  if (number == application.number) return {};
+  TRY_ASSIGN(const auto held, number_reserved_within(session, application, kNumberHoldMs));
+  if (held && *held != number)
+    return fail(Reason::WRONG_STATE, "number",
+                "an officer may already have signed this application as " + *held +
+                    ", and one application must not become two certificates. Use that number, or wait 24 hours.");
+  TRY_ASSIGN(const auto count,
+             session.store.number("SELECT count(*) FROM reservations WHERE application = ?", {application.id}));
+  if (count < kReservationsMax) return {};
+  return fail(Reason::RECORD_FULL, "number",
+              "at most " + std::to_string(kReservationsMax) +
+                  " numbers can be reserved for one application. Reject it, and ask the trader to apply again.");
+}
+
+/// Restores the revision that the officer signed, which the trader may have changed since.
+Result<void> approve_reserved(Store& store, const Reservation& reservation) {
+  TRY(store.execute(
+      "UPDATE applications SET revision = revision + 1, state = 'approved', reason = '', "
+      "(number, private_digest, salt, event, consignee_name, consignee_address, remark) = "
+      "(SELECT number, private_digest, salt, event, consignee_name, consignee_address, remark FROM reservations "
+      "WHERE rowid = ?) WHERE id = ? AND state != 'approved'",
+      {reservation.row_id, reservation.application}));
+  return put_foreign_party(store, reservation.number, reservation.consignee);
+}
+
+Result<void> release_reserved(Store& store, const Reservation& reservation) {
+  return store.execute("UPDATE applications SET number = '' WHERE id = ? AND number = ? AND state != 'approved'",
+                       {reservation.application, reservation.number});
+}
+
+}  // namespace
+
+Result<std::vector<Application>> list_applications(Session& session, const ApplicationFilter& filter) {
+  // A condition on the id alone lets SQLite use the primary key.
+  const std::string matches =
+      std::string(filter.id == 0 ? "?1 = 0" : "id = ?1") + " AND (?2 = '' OR state = ?2) AND (?3 OR trader = ?4)";
+  return session.store.rows(
+      application_of_row,
+      "SELECT id, revision, state, trader, submitted_ms, reason, number, private_digest, event, consignee_name, "
+      "consignee_address, remark FROM applications WHERE id IN ("
+      "SELECT id FROM applications WHERE state IN ('submitted', 'changes_needed') AND " +
+          matches +
+          " UNION ALL SELECT id FROM (SELECT id FROM applications WHERE state NOT IN ('submitted', 'changes_needed') "
+          "AND " +
+          matches + " ORDER BY id DESC LIMIT ?5)) ORDER BY id DESC",
+      {filter.id, filter.state, std::int64_t{session.user.is_officer()}, session.user.code, kClosedRowsMax});
+}
+
+Result<Application> submit_application(Session& session, const ApplicationContent& content,
+                                       const std::optional<Revision>& earlier) {
+  TRY(require_trader(session, "apply for a certificate"));
+  if (earlier)
+    TRY(load_changeable_application(session, *earlier));
+  else
+    TRY(check_room_for_application(session));
+  TRY(count_daily_use(session, "applications", kSubmissionsPerDayMax));
+  const Revision replaced = earlier.value_or(Revision{});
+  const std::string salt = random_hex(kSaltBytes);
+  TRY_ASSIGN(
+      const auto id,
+      session.store.number(
+          "REPLACE INTO applications VALUES (nullif(?, 0), ?, 'submitted', ?, ?, '', '', ?, ?, ?, ?, ?, ?) "
+          "RETURNING id",
+          {replaced.id, replaced.revision + 1, session.user.code, session.now.value, content_digest(salt, content),
+           salt, content.event, content.consignee.name, content.consignee.address, content.remark}));
+  TRY(add_notice(session, Notice::Kind::kApplicationSubmitted, session.user.code, id));
+  return load_application(session, id);
+}
+
+Result<Application> withdraw_application(Session& session, Revision seen) {
+  TRY(require_trader(session, "withdraw an application"));
+  TRY(load_changeable_application(session, seen));
+  return set_application_state(session, seen.id, state::kWithdrawn, "");
+}
+
+Result<Application> decline_application(Session& session, Revision seen, std::string_view new_state,
+                                        const std::string& reason) {
+  TRY(require_officer(session, "reject an application or ask for changes"));
+  TRY_ASSIGN(const auto application, load_changeable_application(session, seen));
+  const auto kind =
+      new_state == state::kRejected ? Notice::Kind::kApplicationRejected : Notice::Kind::kChangesRequested;
+  TRY(add_notice(session, kind, application.trader, application.id));
+  return set_application_state(session, seen.id, new_state, reason);
+}
+
+Result<Application> reserve_number(Session& session, Revision seen, const std::string& number,
+                                   const ForeignParty& consignee) {
+  TRY(require_officer(session, "reserve a certificate number"));
+  TRY_ASSIGN(const auto application, load_open_application(session, seen));
+  TRY(check_reservation(session, application, number));
+  TRY(session.store.execute(
+      "REPLACE INTO reservations SELECT id, ?, ?, private_digest, salt, event, ?, ?, remark FROM applications "
+      "WHERE id = ?",
+      {number, session.now.value, consignee.name, consignee.address, seen.id}));
+  TRY(session.store.execute("UPDATE applications SET number = ? WHERE id = ?", {number, seen.id}));
+  return load_application(session, seen.id);
+}
+
+Result<void> update_applications(Session& session) {
+  Store& store = session.store;
+  TRY_ASSIGN(const auto reservations,
+             store.rows(reservation_of_row,
+                        "SELECT rowid, application, number, private_digest, consignee_name, consignee_address, "
+                        "reserved_ms FROM reservations ORDER BY rowid"));
+  for (const Reservation& reservation : reservations) {
+    const auto certificate = find_certificate(session, reservation.number);
+    if (!certificate && reservation.reserved.value > session.now.value - kLateSignatureMs) continue;
+    const bool is_issued = certificate && certificate->exporter() == session.participant &&
+                           to_hex(certificate->private_digest()) == reservation.private_digest;
+    TRY(is_issued ? approve_reserved(store, reservation) : release_reserved(store, reservation));
+    TRY(store.execute("DELETE FROM reservations WHERE rowid = ?", {reservation.row_id}));
+  }
+  return {};
+}
+
+}  // namespace kimberlite::office

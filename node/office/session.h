@@ -1,0 +1,74 @@
+// What the office's rules need for one request: the store, the ledger, the caller and the time. Not thread-safe.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/office/records.h"
+#include "node/office/store.h"
+#include "proto/base/civil_time.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::v1 {
+class CertificateRecord;
+class KeyRecord;
+}  // namespace kimberlite::v1
+
+namespace kimberlite::office {
+
+/// A list has all open records, and this many of the newest closed ones.
+inline constexpr std::int64_t kClosedRowsMax = 500;
+/// An officer's signature may reach the ledger long after it was prepared, for example as a draft. The ledger is
+/// searched for this long for the key of a cancelled invitation, and for the certificate of a reserved number.
+inline constexpr std::int64_t kLateSignatureMs = 90 * kDayMs;
+
+/// The caller, whose key the node has already authenticated as a valid key of its own participant.
+struct User {
+  enum class Role { kAnonymous, kTrader, kOfficer };
+  Role role = Role::kAnonymous;
+  std::string code = {};  ///< the trader's pseudonym, the office's code, or the participant's code for a root key
+
+  [[nodiscard]] bool is_officer() const { return role == Role::kOfficer; }
+  [[nodiscard]] bool is_trader() const { return role == Role::kTrader; }
+};
+
+struct Session {
+  Store& store;
+  const StateReader& ledger;  ///< the final state
+  std::string participant;    ///< the code of the node's participant
+  TimeMs now;                 ///< the machine's time, because the ledger's clock may be simulated
+  User user = {};
+  std::string chain_id = {};         ///< the network's 32-byte id, which a new key's proof covers
+  std::vector<Notice> notices = {};  ///< to be sent once the transaction has been committed
+};
+
+/// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees
+/// of newly approved applications as foreign parties. Call it inside Store::transact(), before reading either.
+Result<void> follow_ledger(Session& session);
+
+/// Fail with NOT_A_PARTICIPANT unless the user has that role. `action` completes the sentence "only an officer can".
+Result<void> require_officer(const Session& session, std::string_view action);
+Result<void> require_trader(const Session& session, std::string_view action);
+
+/// Counts one of the user's `things`, such as "invitations". Fails with RECORD_FULL if the user has already created
+/// `limit` of them in the last 24 hours.
+Result<void> count_daily_use(Session& session, std::string_view things, std::int64_t limit);
+
+/// Adds a notice about a trader's record to the session.
+Result<void> add_notice(Session& session, Notice::Kind kind, const std::string& trader, std::int64_t id,
+                        const std::string& number = {});
+
+std::optional<v1::CertificateRecord> find_certificate(const Session& session, std::string_view number);
+std::optional<v1::KeyRecord> find_key(const Session& session, std::string_view public_key_hex);
+/// Returns true if the certificate is on the ledger and concerns the user: an officer's participant exports or imports
+/// it, or it names the trader on that participant's side.
+bool is_own_certificate(const Session& session, std::string_view number);
+
+/// Returns `bytes` bytes from the operating system's secure random generator, in hex. Thread-safe.
+std::string random_hex(std::size_t bytes);
+
+}  // namespace kimberlite::office
