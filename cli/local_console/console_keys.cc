@@ -120,6 +120,12 @@ std::set<std::string> ConsoleKeys::parties() const {
   return codes;
 }
 
+std::set<std::string> ConsoleKeys::parties_of_caller(std::string_view authorization) const {
+  if (!chain_id_ || !authorization.starts_with(kBearer)) return parties();
+  const auto token = open_access_token(authorization.substr(kBearer.size()), *chain_id_);
+  return token ? std::set{token->party} : parties();
+}
+
 Result<const ConsoleKeys::Entry*> ConsoleKeys::find(std::string_view public_key) const {
   const auto entry =
       std::ranges::find_if(entries_, [&](const Entry& one) { return one.key.public_key().hex() == public_key; });

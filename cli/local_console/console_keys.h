@@ -39,6 +39,9 @@ class ConsoleKeys {
   [[nodiscard]] Result<ConsoleUser> user(std::string_view public_key) const;
   /// Returns the parties of the loaded keys.
   [[nodiscard]] std::set<std::string> parties() const;
+  /// Returns the party that the access token in an Authorization header names. Without a valid token, returns
+  /// parties().
+  [[nodiscard]] std::set<std::string> parties_of_caller(std::string_view authorization) const;
   /// Signs an envelope or an access token. `message` begins with a signature tag that identifies its kind. Prints a
   /// summary of each signed envelope to `log`. Errors:
   /// - BAD_REQUEST: the message is neither a valid envelope nor an access token.

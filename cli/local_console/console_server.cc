@@ -25,6 +25,7 @@
 #include "cli/local_console/launch_page.h"
 #include "cli/local_console/local_values.h"
 #include "cli/local_console/login_code.h"
+#include "cli/local_console/own_node.h"
 #include "cli/local_console/price_routing.h"
 #include "cli/local_console/stream_slots.h"
 #include "node/console/pages.h"
@@ -195,6 +196,7 @@ class ConsoleServer {
       browser.write(*std::move(own));
       return;
     }
+    if (is_for_own_node(std::string(request.target()))) return relay_to_own_node(browser, request);
     if (values_ && handle_prices(browser, request)) return;
     const int socket = browser.socket().native_handle();
     const bool is_log_stream = path_of(request) == "/v1/log";
@@ -207,6 +209,18 @@ class ConsoleServer {
     if (const auto relayed = relay(selector_, request, browser); !relayed)
       browser.write(error_response(request, http::status::bad_gateway, relayed.error()));
     if (is_log_stream) streams_.release(socket);
+  }
+
+  /// Relays a request that can name companies. Unlike other requests, it never fails over to another node.
+  void relay_to_own_node(BrowserConnection& browser, const ConsoleRequest& request) {
+    const auto parties = keys_.parties_of_caller(std::string(request[http::field::authorization]));
+    const auto own = find_own_node(options_.nodes, parties);
+    if (own && relay_only_to(options_.nodes, *own, request, browser)) return;
+    const std::string rule = "this request can name companies, so only your government's node may receive it";
+    const Error offline{Reason::UNAVAILABLE, "node", rule + ", and that node does not respond. Try again later."};
+    const Error unknown{Reason::NOT_A_PARTICIPANT, "node",
+                        rule + ". Sign in, and check that client.toml lists that node and that it is running."};
+    browser.write(values_response(request, std::unexpected(own ? offline : unknown)));
   }
 
   /// Handles a request that can contain a price or a seed. Returns false if any node may receive the request.

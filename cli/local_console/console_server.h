@@ -1,6 +1,7 @@
 // The local console's HTTP server. It serves the web console on the loopback interface, signs with the home folder's
 // keys, and relays all other requests to a node. On a network with confidential values, it also encrypts and opens
 // prices itself, and sends a request that can contain one only to the user's own node (price_routing.h).
+// On every network, it sends requests for the office's private records only to that node (own_node.h).
 //
 // Any local user can connect, so every request that uses a key must carry a session secret. A browser obtains the
 // secret in exchange for a login code. The secret is valid until this process exits.

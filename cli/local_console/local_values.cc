@@ -7,8 +7,8 @@
 
 #include "cli/home/access_key.h"
 #include "cli/local_console/node_relay.h"
+#include "cli/local_console/own_node.h"
 #include "cli/nodes/any_node.h"
-#include "cli/nodes/http_get.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/usual_figures.h"
@@ -24,14 +24,10 @@
 #include "proto/access_token.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/base/json_object.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
-
-/// The timeout for one request to a node. It is short, because a browser waits while an offline node is tried.
-constexpr std::int64_t kLocalValuesTimeoutSeconds = 3;
 
 /// Treats a record that the user may not read as missing, as a node does when it completes an event.
 Result<std::optional<std::string>> visible_record(Result<std::optional<std::string>> value) {
@@ -111,23 +107,13 @@ std::optional<ConsoleUser> LocalValues::user_of(std::string_view authorization) 
 }
 
 std::optional<std::size_t> LocalValues::own_node(const std::optional<ConsoleUser>& user) const {
-  const std::set<std::string> parties = user ? std::set{user->party} : keys_.parties();
-  if (parties.size() != 1) return std::nullopt;
-  const std::vector<NodeAddress>& nodes = selector_.nodes().addresses;
-  const auto named = std::ranges::find(nodes, *parties.begin(), &NodeAddress::name);
-  if (named != nodes.end()) return static_cast<std::size_t>(named - nodes.begin());
-  // Only the default node may state whose it is, and only if client.toml does not.
-  const NodeAddress& first = nodes.front();
-  if (is_participant_code(first.name)) return std::nullopt;
-  const auto body = HttpGet(first.http, kLocalValuesTimeoutSeconds * 1000, {}, first.tls).get("/v1/status");
-  const auto status = body ? parse_object(*body, "status") : std::unexpected(body.error());
-  return status && parties.contains(text_at(*status, "participant")) ? std::optional<std::size_t>(0) : std::nullopt;
+  return find_own_node(selector_.nodes(), user ? std::set{user->party} : keys_.parties());
 }
 
 Result<LocalValues::Session> LocalValues::session_of(const ConsoleUser& user) {
   Session session{options_, {}};
   session.options.read_as = user.holder.empty() ? user.party : user.party + "/" + user.holder;
-  session.options.timeout_s = std::min(options_.timeout_s, kLocalValuesTimeoutSeconds);
+  session.options.timeout_s = std::min(options_.timeout_s, kOwnRequestTimeoutSeconds);
   session.config.nodes = selector_.nodes().addresses;
   session.config.default_node = session.config.nodes.at(selector_.selected()).name;
   session.config.chain_id = genesis_.chain_id;
