@@ -1,11 +1,13 @@
 // Tests the pages of decisions, reports, measures, participants and the network. The events come from the schema, so a
 // new event fails these tests until it has a label and a page.
 import assert from 'node:assert/strict';
+import {execFile} from 'node:child_process';
 import {after, before, test} from 'node:test';
+import {promisify} from 'node:util';
 
 import {Browser} from './browser.mjs';
 import {FaultProxy} from './fault_proxy.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
 
 const node = nodes.EC;
 const {english} = await import(process.env.WORDS);
@@ -26,7 +28,7 @@ async function textOf(selector) {
   return (await all(selector, 'one.innerText'))[0];
 }
 async function fill(fields) {
-  for (const [name, value] of Object.entries(fields)) await browser.type(`.step [name="${name}"]`, value);
+  for (const [name, value] of Object.entries(fields)) await browser.type(`.step:last-child [name="${name}"]`, value);
 }
 async function sign() {
   await browser.press('Continue');
@@ -121,6 +123,21 @@ test('a participant opens a motion, and another objects on its page', async () =
   assert.match(await textOf('main'), /European Community\s+its laws are not in force/);
 });
 
+test('a delegate, whose key gives no read access, supports the motion', async () => {
+  const file = keyFile('IN', 'delegate-IN-RAO');
+  const ends = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 19) + 'Z';
+  kimberlite('keys', 'new', file);
+  kimberlite('key', 'register', file, '--as', 'IN', '--kind', 'delegate', '--holder', 'IN-RAO', '--to', ends, '-y');
+  await browser.until('the key', async () => (await rowsAt(node, 'keys?holder=IN-RAO')).length === 1);
+  await browser.signIn(node, file);
+  await browser.press('Decisions');
+  await browser.press('M-GOV');
+  await browser.press('Support the motion');
+  await sign();
+  await browser.see('1 of 3 required supporters');
+  await signIn('EC', 'root');
+});
+
 test('a measure’s page proposes to lift that measure', async () => {
   await open('/record/measure/M-GH');
   await browser.press('Propose to lift the measure');
@@ -146,9 +163,12 @@ test('a long list has pages, and opens a record by its ID', async () => {
   const id = (number) => `GH-LIST-${String(number).padStart(2, '0')}`;
   const licence =
       {action: 'licence.grant', kind: 'mine', holder: 'MINE-1', area: 'GH-AKWATIA', until_date: '2099-01-01'};
-  for (let number = 1; number <= 26; ++number) send('GH', {...licence, id: id(number)});
+  const grant = (_, at) => promisify(execFile)(
+      process.env.KIMBERLITE,
+      ['--home', process.env.HOME_FOLDER, 'send', JSON.stringify({...licence, id: id(at + 1)}), '--as', 'GH']);
+  await Promise.all(Array.from({length: 26}, grant));
   await signIn('GH', 'body-GH-AUTHORITY');
-  await browser.until('the licences', async () => (await rowsAt(node, `licences?id=${id(26)}`)).length === 1);
+  await browser.until('the licences', async () => (await rowsAt(node, 'licences?area=GH-AKWATIA')).length === 26);
   await open('/reports?list=mines');
   assert.doesNotMatch(await textOf('#licences'), new RegExp(id(26)));
   await browser.press('Next page');

@@ -28,7 +28,7 @@ after(async () => {
 
 const signIn = (code) => browser.signIn(node, office.keyFile(code, 'root'));
 async function fill(fields) {
-  for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
+  for (const [name, value] of Object.entries(fields)) await browser.type(`.step:last-child [name="${name}"]`, value);
 }
 async function sign() {
   await browser.click('.review button.primary');

@@ -116,7 +116,8 @@ export class Ledger {
   }
 
   private async headers(): Promise<Record<string, string>> {
-    if (!this.key) return {};
+    // A delegate's key gives no read access, and the node would refuse its token even for public data.
+    if (!this.key || this.key.kind === 'delegate') return {};
     if (!this.accessToken || Date.now() > this.tokenRenewalMs || this.tokenNode !== this.status.participant) {
       this.tokenNode = this.status.participant;
       this.accessToken = createAccessToken(this.key, this.status.chain_id, this.status.participant, nowMs());

@@ -3,7 +3,7 @@ import {Ledger, Refusal, Row} from '../api/ledger';
 import {namesByCode} from '../parts/check';
 import {redraw} from '../ui/router';
 import {showNotice} from '../ui/step';
-import {regionName, translate} from '../words/words';
+import {optionalText, regionName, translate} from '../words/words';
 
 import {Signer} from './signers';
 
@@ -12,7 +12,7 @@ export interface Context {
   signer: Signer;
   participants: Row[];
   observers: Row[];
-  /// Returns the name of a participant, an observer or another country. Returns any other code unchanged.
+  /// Returns the name of a participant, an observer or another country or organ. Returns any other code unchanged.
   nameOf: (code: string) => string;
   /// Returns true if the code belongs to a participant or an observer, which has a page.
   isParty: (code: string) => boolean;
@@ -29,7 +29,7 @@ export async function contextOf(ledger: Ledger, afterSigning: () => void = redra
     showNotice(translate('sent'));
     afterSigning();
   };
-  const nameOf = (code: string) => names.get(code) ?? regionName(code);
+  const nameOf = (code: string) => names.get(code) ?? optionalText(`party_${code}`) ?? regionName(code);
   return {ledger, signer, participants, observers, nameOf, isParty: (code) => names.has(code), done};
 }
 

@@ -31,7 +31,7 @@ function showRotationHelp({ledger}: Context, place: HTMLElement): void {
 }
 
 /// Opens an event's form as a step.
-export async function openForm(context: Context, kind: EventKind, values: Fields = {}): Promise<void> {
+async function openForm(context: Context, kind: EventKind, values: Fields = {}): Promise<void> {
   const {ledger, done} = context;
   const place = openStep();
   if (kind.name === 'key.viewing') return showRotationHelp(context, place);
@@ -45,18 +45,19 @@ export async function openFormAbout(context: Context, kind: EventKind, subject: 
   return openForm(context, kind, first && subject ? {[first]: subject} : {});
 }
 
-function eventButton(context: Context, kind: EventKind): HTMLElement {
-  const click = () => void openForm(context, kind);
+function eventButton(context: Context, kind: EventKind, subject: string): HTMLElement {
+  const click = () => void openFormAbout(context, kind, subject);
   return h(
       'button', {type: 'button', 'data-event': kind.name, click}, isIrreversible(kind.name) ? icon('stop') : null,
       actionLabel(kind.name));
 }
 
-/// Renders those of `events` that the key may sign: the first as a button, and the others in a menu.
-export function eventButtons(context: Context, events: string[]): Child {
+/// Renders those of `events` that the key may sign: the first as a button, and the others in a menu. `subject` fills
+/// the first field of each form.
+export function eventButtons(context: Context, events: string[], subject = ''): Child {
   const offered = context.signer.offered(events);
-  const buttons = (irreversible: boolean) =>
-      offered.filter(({name}) => isIrreversible(name) === irreversible).map((kind) => eventButton(context, kind));
+  const buttons = (irreversible: boolean) => offered.filter(({name}) => isIrreversible(name) === irreversible)
+                                                 .map((kind) => eventButton(context, kind, subject));
   const [first, ...others] = buttons(false);
   const apart = {heading: translate('destructive_actions'), items: buttons(true)};
   return [first, menu(translate(first ? 'more_actions' : 'actions'), others, apart)];
@@ -108,13 +109,12 @@ async function openDraftFile({ledger, done}: Context, file: File): Promise<void>
   });
 }
 
-/// Renders the control that opens a draft which a colleague saved as a file, or null if no key is signed in.
-export function draftChooser(context: Context): Child {
-  if (!context.ledger.key) return null;
+/// Renders the control that opens a draft which a colleague saved as a file.
+export function draftChooser(context: Context): HTMLElement {
   const change = () => {
     const file = input.files?.[0];
     if (file) void openDraftFile(context, file).finally(() => input.value = '');
   };
   const input: HTMLInputElement = h('input', {type: 'file', id: 'draft', accept: '.json', change});
-  return [input, h('label', {'for': 'draft', class: 'btn'}, translate('draft_open'))];
+  return h('span', {class: 'draft-file'}, input, h('label', {'for': 'draft'}, translate('draft_open')));
 }

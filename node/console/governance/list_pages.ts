@@ -5,7 +5,7 @@ import {translate} from '../words/words';
 
 import {Context} from './context';
 import {decisionTabs, measureLists} from './decision_lists';
-import {draftChooser, proposeButton} from './event_forms';
+import {proposeButton} from './event_forms';
 import {listCards, relatedPages, tabBar, tabOf} from './lists';
 import {membershipTabs} from './participant_lists';
 import {reportTabs} from './report_lists';
@@ -13,7 +13,7 @@ import {reportTabs} from './report_lists';
 /// In each of these functions, `tabId` overrides the tab in the URL.
 export async function showDecisions(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
   const tab = tabOf(decisionTabs, tabId);
-  const actions = [draftChooser(context), proposeButton(context)];
+  const actions = proposeButton(context);
   replace(
       page, pageHead(translate('nav_scheme'), {lead: translate('scheme_text'), actions}),
       relatedPages(context, 'scheme'), tabBar('/scheme', decisionTabs, tab), await listCards(context, tab.lists));
@@ -24,10 +24,7 @@ export async function showReportLists(context: Context, page: HTMLElement, tabId
   const tab = tabOf(reportTabs, tabId);
   const ownParticipant = key?.kind === 'observer' ? undefined : key?.party;
   const importsStatistics = tab.id === 'statistics' && context.signer.offered(['stats.trade']).length > 0;
-  const actions = [
-    draftChooser(context),
-    importsStatistics ? h('a', {href: '/import', class: 'btn'}, translate('import_statistics')) : null
-  ];
+  const actions = importsStatistics ? h('a', {href: '/import', class: 'btn'}, translate('import_statistics')) : null;
   // An office cannot sign reports, and should not have to guess why it sees no button.
   const lead = translate(key?.kind === 'body' ? 'reports_lead_office' : 'reports_lead');
   replace(

@@ -6,12 +6,12 @@ import {messageOf} from '../ui/fields';
 import {card, emptyState, tabs} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {dataTable} from '../ui/table';
+import {Column, dataTable} from '../ui/table';
 import {TextKey, translate} from '../words/words';
 
 import {ListColumn} from './cells';
 import {Context, isForbidden} from './context';
-import {eventButtons} from './event_forms';
+import {draftChooser, eventButtons} from './event_forms';
 
 type WithEmptyText<Key> = Key extends `list_${infer Name}_empty` ? Name : never;
 
@@ -74,13 +74,15 @@ class ListCard {
     try {
       replace(this.body, this.content(await this.fetch(offset), offset));
     } catch (error) {
-      replace(this.body, isForbidden(error) ? emptyState(error.message) : alertBox('blocked', messageOf(error)));
+      const denied = translate(this.context.ledger.key ? 'members_other' : 'members_only');
+      replace(this.body, isForbidden(error) ? emptyState(denied) : alertBox('blocked', messageOf(error)));
     }
   }
 
   private content({rows, more}: Table, offset: number): Child {
     if (rows.length === 0) return emptyState(translate(`list_${this.list.name}_empty`));
-    const columns = this.list.columns.map((column) => column(this.context));
+    const isUsed = ({cell}: Column<Row>) => rows.some((row) => cell(row) !== null);
+    const columns = this.list.columns.map((column) => column(this.context)).filter(isUsed);
     const {table, record} = this.list;
     const turn = (text: TextKey, first: number) => {
       const click = () => void this.showPage(first).then(() => this.body.focus());
@@ -117,12 +119,17 @@ const governancePages: [string, TextKey][] = [
   ['participants', 'nav_participants'], ['figures', 'nav_figures'], ['indicators', 'nav_indicators']
 ];
 
-/// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`.
-export function relatedPages({ledger: {key}}: Context, here: string): HTMLElement {
+/// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`. A key that signs
+/// also gets its own page, and the control that opens a draft file.
+export function relatedPages(context: Context, here: string): HTMLElement {
+  const {key} = context.ledger;
   const shown = [here, ...navigationOf(key).map(([path]) => path)];
   const links =
       governancePages.filter(([path]) => !shown.includes(path)).map(([path,
                                                                       text]) => link(`/${path}`, translate(text)));
-  if (key && key.kind !== 'trader') links.push(link(`/participant/${key.party}?list=keys`, translate('own_settings')));
-  return h('nav', {class: 'row related noprint', 'aria-label': translate('related_pages')}, links);
+  const signs = key && key.kind !== 'trader' && context.isParty(key.party);
+  if (signs) links.push(link(`/participant/${key.party}?list=keys`, translate('own_settings')));
+  return h(
+      'nav', {class: 'row related noprint', 'aria-label': translate('related_pages')}, links,
+      signs ? draftChooser(context) : null);
 }

@@ -131,7 +131,10 @@ const prefixes: List = {
   table: 'prefixes_holders',
   partyColumn: 'participant',
   events: ['prefix.register'],
-  columns: [textColumn('key', 'prefix'), dayColumn('from'), dayColumn('to'), countColumn('digits')]
+  columns: [
+    textColumn('key', 'prefix'), dayColumn('from'), dayColumn('to'),
+    column('digits', 'digits', (digits) => Number(digits) || null)
+  ]
 };
 
 const specimens: List = {

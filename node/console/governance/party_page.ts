@@ -31,13 +31,16 @@ function figure(year: Row, kind: Statistic, weight: string, certificates = ''): 
   return [carats(year[weight]), h('small', {}, [counted, mark].filter(Boolean).join(' · '))];
 }
 
-function yearColumns(code: string, hasYearbook: boolean): Column<Row>[] {
+function yearColumns({code = '', role}: Row, hasYearbook: boolean): Column<Row>[] {
   const yearCell = ({year = ''}: Row) =>
       hasYearbook ? link(tablePage('yearbook', {participant: code, year, limit: 1000}), year) : year;
   const amounts = (label: string, kind: Statistic, weight: string, certificates?: string): Column<Row> =>
       ({label: labelOf(label), isNumber: true, cell: (year) => figure(year, kind, weight, certificates)});
+  const mined = amounts('produced_carats', 'production', 'mined_centicarats');
+  const production = (year: Row) =>
+      role === 'trader' && !year['mined_centicarats'] ? translate('no_mines') : mined.cell(year);
   return [
-    {label: labelOf('year'), cell: yearCell}, amounts('produced_carats', 'production', 'mined_centicarats'),
+    {label: labelOf('year'), cell: yearCell}, {...mined, cell: production},
     amounts('exported_carats', 'trade', 'exported_centicarats', 'exports'),
     amounts('imported_carats', 'trade', 'imported_centicarats', 'imports')
   ];
@@ -58,7 +61,7 @@ async function yearsCard({ledger}: Context, participant: Row): Promise<HTMLEleme
   const content = [
     hasPartialTotals(participant) ? alertBox('progress', translate('partial_totals')) : null,
     years.length === 0 ? emptyState(translate('no_yearly_figures')) :
-                         dataTable(yearColumns(code, summary !== undefined), years),
+                         dataTable(yearColumns(participant, summary !== undefined), years),
     summary?.length ? h('footer', {}, h('small', {}, translate('participant_book'))) : null
   ];
   return card(translate('yearly_figures'), content, links);

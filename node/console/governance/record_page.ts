@@ -11,14 +11,15 @@ import {unpublishedFindings} from '../parts/review_texts';
 import {verifiedMark} from '../parts/verification';
 import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
-import {backLink, card, emptyState, padded, pageHead} from '../ui/layout';
+import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
 import {actionLabel, day, moment, optionalText, TextKey, translate} from '../words/words';
 
-import {statusTag, subjectText} from './cells';
+import {labelOf, statusTag, subjectText} from './cells';
 import {Context, isForbidden} from './context';
 import {recordKindName} from './decision_lists';
+import {eventButtons} from './event_forms';
 import {keyKindName} from './participant_lists';
 import {placeOfRecord} from './places';
 import {RecordFields} from './record_fields';
@@ -115,16 +116,42 @@ function backTo({nameOf}: Context, kind: string, record: Fields|undefined): HTML
   return place ? backLink(place.address, translate(place.title)) : null;
 }
 
+function showAbsence(context: Context, page: HTMLElement, kind: string, id: string, why: string, notes?: Child): void {
+  replace(
+      page, backTo(context, kind, undefined), pageHead(titleOf(context, kind, id, undefined)),
+      h('div', {class: 'card'}, emptyState(why)), notes);
+}
+
+/// Shows a record from its row in a table, which has no prices and no proof. Observers of a network with plaintext
+/// values may not read the proof of a record that can hold a price. Shows `denied` if the row is hidden too.
+async function showUnverified(
+    context: Context, page: HTMLElement, kind: string, id: string, denied: Error): Promise<void> {
+  const list = placeOfRecord(kind)?.lists.find(({record}) => record === kind);
+  const [row] = list ? await context.ledger.query(list.table, {key: id}).catch(() => []) : [];
+  if (!list || !row) return showAbsence(context, page, kind, id, denied.message);
+  const events = (await context.ledger.schema()).events.filter(({on}) => on?.startsWith(`${kind}/`));
+  const actions = eventButtons(context, events.map(({name}) => name), id);
+  const columns = list.columns.map((column) => column(context));
+  replace(
+      page, backTo(context, kind, undefined), pageHead(titleOf(context, kind, id, undefined), {actions}),
+      card(labelOf('details'), facts(columns.map(({label, cell}) => [label, cell(row)]))),
+      alertBox('progress', translate('unverified_record')));
+}
+
 /// Shows the record with the state key `key`, such as "motion/MO-1".
 export async function showLedgerRecord(context: Context, page: HTMLElement, key: string): Promise<void> {
   const {ledger} = context;
   const [kind = '', ...rest] = key.split('/');
   const id = rest.join('/');
-  replace(page, backTo(context, kind, undefined), pageHead(titleOf(context, kind, id, undefined)));
-  const [proven, schema, {chainId}] = await Promise.all([prove(ledger, key), ledger.schema(), genesisOf(ledger)]);
+  const proven = await prove(ledger, key).catch((error: unknown) => {
+    if (!isForbidden(error)) throw error;
+    return showUnverified(context, page, kind, id, error);
+  });
+  if (!proven) return;
+  const [schema, {chainId}] = await Promise.all([ledger.schema(), genesisOf(ledger)]);
   const {record} = proven;
   const notes = kind === 'key' ? notesSection(ledger, key) : null;
-  if (!record) return page.append(h('div', {class: 'card'}, emptyState(translate('no_such_record'))), notes ?? '');
+  if (!record) return showAbsence(context, page, kind, id, translate('no_such_record'), notes);
   const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
   const state = stateOf(ledger, kind, record);
   const [actions, ofMotion] = await Promise.all([

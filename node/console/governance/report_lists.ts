@@ -3,9 +3,9 @@ import {Row} from '../api/ledger';
 import {certificateLink} from '../parts/certificate_link';
 import {Child, h} from '../ui/dom';
 import {tag} from '../ui/status';
-import {actionLabel, capitalized, day, optionalText, periodName, translate} from '../words/words';
+import {actionLabel, capitalized, carats, day, optionalText, periodName, translate} from '../words/words';
 
-import {choiceColumn, column, countColumn, dayColumn, endColumn, labelOf, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
+import {choiceColumn, column, countColumn, dayColumn, endColumn, labelOf, ListColumn, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
 import {Context} from './context';
 import {openFormAbout} from './event_forms';
 import {List, ListTab} from './lists';
@@ -48,6 +48,16 @@ const reportsDue: List = {
   ]
 };
 
+/// Returns the column of a weight that the reports of one kind of period have: "H" for half-years, "Q" for quarters. A
+/// record without a version holds only a notice of delay, so its zeros are not figures.
+function reportedWeight(name: string, label: string, periodKind: 'H'|'Q'): ListColumn {
+  const cell = (row: Row) => {
+    if (!String(row['period']).includes(periodKind)) return null;
+    return row['version'] ? carats(row[name]) : translate('not_reported');
+  };
+  return () => ({label: labelOf(label), isNumber: true, cell});
+}
+
 const statistics: List = {
   name: 'statistics',
   table: 'statistics',
@@ -57,8 +67,9 @@ const statistics: List = {
   events: ['stats.trade', 'stats.production', 'stats.unable', 'notice.nonreporting'],
   columns: [
     recordColumn('statistics', 'period', 'period', periodName), partyColumn('participant'),
-    weightColumn('produced_centicarats', 'produced_carats'), weightColumn('exported_centicarats', 'exported_carats'),
-    weightColumn('imported_centicarats', 'imported_carats'), dayColumn('reported')
+    reportedWeight('produced_centicarats', 'produced_carats', 'H'),
+    reportedWeight('exported_centicarats', 'exported_carats', 'Q'),
+    reportedWeight('imported_centicarats', 'imported_carats', 'Q'), dayColumn('reported')
   ]
 };
 
@@ -230,7 +241,7 @@ const technicalCertificates: List = {
 };
 
 export const reportTabs: ListTab[] = [
-  {id: 'statistics', title: 'nav_figures', lists: [reportsDue, statistics, statisticsQueries]},
+  {id: 'statistics', title: 'tab_statistics', lists: [reportsDue, statistics, statisticsQueries]},
   {id: 'annual', title: 'list_annual_reports', lists: [annualReports]},
   {id: 'reviews', title: 'tab_reviews', lists: [reviews, recommendations]},
   {id: 'compliance', title: 'tab_compliance', lists: [indications, plans]},

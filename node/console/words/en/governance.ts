@@ -16,6 +16,7 @@ export const governanceTexts = {
   open_by_id: 'Record ID',
   open_record: 'Open record',
   no_such_record: 'This record does not exist. Check the ID.',
+  unverified_record: 'Your key cannot read the full record, so this summary comes from the node and is not verified.',
   import_statistics: 'Import statistics',
   submit_report: 'Submit report',
   report_of_trade: 'Trade statistics',
@@ -23,6 +24,7 @@ export const governanceTexts = {
   report_of_year: 'Annual report',
 
   tab_overview: 'Overview',
+  tab_statistics: 'Statistical reports',
   tab_groups: 'Chair and working groups',
   tab_reviews: 'Reviews',
   tab_compliance: 'Compliance',
@@ -149,6 +151,9 @@ export const governanceTexts = {
   effect_monitored_export: 'An expert must approve each export of diamonds mined there.',
   effect_partial_export: 'Diamonds mined there can be exported only from approved zones.',
 
+  party_CHAIR: 'Chair',
+  party_PLENARY: 'Plenary',
+  party_UNSC: 'UN Security Council',
   membership_connected: 'Connected',
   membership_unconnected: 'Not connected',
   membership_leaving: 'Withdrawing',
@@ -163,6 +168,7 @@ export const governanceTexts = {
       'partners record them.',
   participant_book: 'Select a year to open a printable report.',
   yearly_figures: 'Production and trade by year',
+  no_mines: 'No mines',
   no_yearly_figures: 'No figures are available yet.',
   year_certificates: '{count} certificates',
   year_certificates_one: '1 certificate',
