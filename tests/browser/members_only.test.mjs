@@ -36,8 +36,8 @@ async function look(address) {
   await browser.go(address);
   await browser.until(`${address} is drawn`, () => browser.run(`
     const main = document.querySelector('main');
-    return main?.querySelector('h1') && !main.querySelector('.columns:empty') &&
-        !/One moment|Checking the|Asking the/.test(main.innerText);`));
+    return main?.querySelector('h1') &&
+        !/Loading…|Checking the|Verifying signatures/.test(main.innerText);`));
   const {text, links} = await browser.run(`
     const links = [...document.querySelectorAll('a[href]')].map((link) => link.href);
     return {text: document.querySelector('main').innerText, links};`);
@@ -56,8 +56,9 @@ function kindOf(address) {
 /// page.
 async function walk(number) {
   const home = `http://${nodes.BW}/`;
-  const next = ['', `certificate/${number}`, `paper/${number}`, 'table/certificates', 'participant/BW'].map(
-      (path) => home + path);
+  const next = [
+    '', `certificate/${number}`, `paper/${number}`, 'table/certificates', 'certificates', 'today', 'participant/BW'
+  ].map((path) => home + path);
   const seen = {};
   for (let address = next.shift(); address; address = next.shift()) {
     const kind = kindOf(address);
@@ -88,7 +89,9 @@ test('an anonymous user reads public data, and gets an explanation for the rest'
   const seen = await walk('BW-0000001');
   assert.deepEqual(
       saying(seen, 'Only members can view this. Sign in to continue.'),
-      ['figures', 'paper', 'scheme', 'table/certificates', 'today']);
+      ['certificates', 'figures', 'indicators', 'paper', 'reports', 'scheme', 'table/certificates']);
+  assert.match(seen.today, /Sign in/);
+  assert.doesNotMatch(seen.today, /BW-0000001/);
   assert.match(seen.certificate, /GENUINE/);
   assert.match(seen['table/participants'], /Botswana/);
   await look(`http://${nodes.BW}/table/participants`);
@@ -100,7 +103,9 @@ test('with the key of an office every link works, and lists are saved in carats 
   const seen = await walk('BW-0000001');
   assert.deepEqual(saying(seen, 'do not have permission to view this'), []);
   assert.deepEqual(saying(seen, 'Only members can view this'), []);
-  for (const kind of ['today', 'new', 'events', 'figures', 'participant', 'table/yearbook', 'table/flows', 'record'])
+  for (const kind
+           of ['today', 'new', 'import', 'reports', 'figures', 'participant', 'table/yearbook', 'table/flows',
+               'record'])
     assert.ok(kind in seen, `a link leads to ${kind}`);
   assert.match(seen['table/yearbook'], /Exports by destination[^]*India\s+1\s+1,500\.00\s+88,000\.00/);
   await browser.go(`http://${nodes.BW}/today`);
@@ -140,12 +145,25 @@ test('an observer reads everything but the dollars of a certificate', async () =
   assert.match(seen.certificate, /Observers cannot verify a certificate on this network/);
   await browser.go(`http://${nodes.BW}/scheme`);
   await browser.see('Observers cannot read the log of this network');
-  for (const kind of ['table/certificates', 'certificate']) assert.doesNotMatch(seen[kind], /88,000|US dollars/, kind);
+  for (const kind of ['table/certificates', 'certificates', 'certificate'])
+    assert.doesNotMatch(seen[kind], /88,000|US dollars|US\$/, kind);
+});
+
+test('an observer offers assistance on a record whose proof it may not read', async () => {
+  office.send('BW', {action: 'assistance.need', id: 'N-1', kind: 'training', text: 'Valuation of rough diamonds'});
+  const {final_height: height} = await (await fetch(`http://${nodes.BW}/v1/status`)).json();
+  await browser.until(
+      'the tables', async () => (await fetch(`http://${nodes.BW}/v1/participants?wait_for=${height}`)).ok);
+  await browser.go(`http://${nodes.BW}/record/need/N-1`);
+  await browser.see('Valuation of rough diamonds');
+  await browser.see('is not verified');
+  await browser.act('assistance.offer');
+  await browser.find('.step [name=text]');
+  assert.equal(await browser.run('return document.querySelector(".step [name=id]").value'), 'N-1');
 });
 
 test('the browser caches no authenticated responses', async () => {
-  await browser.press('Sign out');
-  await browser.see('Sign in');
+  await browser.signOut();
   await browser.close();
   const kept = readdirSync(profile, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
   const found = kept.map((one) => readFileSync(join(one.path, one.name), 'latin1'))
@@ -167,7 +185,7 @@ test('an applicant opens its duties and its review', async () => {
   const own = await Browser.open();
   try {
     await own.signIn(nodes.BW, key);
-    await own.see('Work queue: ');
+    await own.see('RM-KE');
     assert.doesNotMatch(await own.text(), forPrograms);
     await own.go(`http://${nodes.BW}/record/review/RM-KE`);
     await own.see('experts');

@@ -28,22 +28,27 @@ before(async () => {
 });
 after(async () => browser?.close());
 
-test('Today shows complete counts of duties and issued certificates', async () => {
+test('the work queue shows complete counts of duties and issued certificates', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const {rows} = await sums('today', 'participant=BW&duty=to%20ship');
   assert.ok(rows >= issued - 1, `${rows} rows`);
-  await browser.see(`to ship ${shown(rows)}`);
+  await browser.see(`To ship ${shown(rows)}`);
   const all = await sums('certificates', 'exporter=BW');
   await browser.see(`Issued since yesterday: ${shown(all.rows)} (${shown(all.weight_centicarats / 100)}`);
-  await browser.press('to ship');
-  await browser.see('Next page');
+  await browser.press('To ship');
+  await browser.see(`Showing 100 of ${shown(rows)}`);
+  await browser.press('Show more');
+  await browser.see(`Showing 200 of ${shown(rows)}`);
+  await browser.type('[name=filter]', String(5_000_000 + issued - 1));
+  await browser.see(`Showing 1 of ${shown(rows)}`);
+  await browser.see('Enter seals for 1 shipment');
 });
 
 test('a trader sees the complete count of sent shipments', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
   await browser.press('My shipments');
   const {rows} = await sums('certificates', 'exporter=BW&exporter_trader=BW-TRADER-01');
-  await browser.see(`Outgoing shipments ${shown(rows)}`);
+  await browser.see(`Sent ${shown(rows)}`);
 });
 
 test('charts show the node’s totals', async () => {
@@ -56,4 +61,13 @@ test('a table page shows its row range and the total', async () => {
   await browser.go(`http://${nodes.BW}/table/certificates?exporter=BW`);
   const {rows} = await sums('certificates', 'exporter=BW');
   await browser.see(`Rows 1 to 100 of ${shown(rows)}`);
+});
+
+test('the certificate list adds up all pages, and its last page ends with the last row', async () => {
+  const {rows, weight_centicarats: weight} = await sums('certificates', 'exporter=BW');
+  await browser.go(`http://${nodes.BW}/certificates?exporter=BW&limit=10&offset=${rows - 15}`);
+  await browser.see(`${shown(rows)} certificates · ${shown(Math.floor(weight / 100))}.`);
+  await browser.press('Next page');
+  await browser.see(`Rows ${shown(rows - 4)} to ${shown(rows)} of ${shown(rows)}`);
+  assert.doesNotMatch(await browser.text(), /Next page/);
 });

@@ -25,15 +25,15 @@ after(async () => browser?.close());
 
 async function drop(name, content, address = `http://${nodes.IN}`) {
   writeFileSync(path(name), content);
-  await browser.go(`${address}/new`);
+  await browser.go(`${address}/import`);
   await browser.type('#register', path(name));
 }
 
 /// Answers the parser's questions in order. Each answer is the start of an option's label, or a text to type.
 async function answer(...answers) {
-  await browser.find('form.asked');
+  await browser.find('form.questions');
   const missed = await browser.run(
-      `const controls = [...document.querySelectorAll('form.asked select, form.asked input')];
+      `const controls = [...document.querySelectorAll('form.questions select, form.questions input')];
      return arguments[0].filter((answer, at) => {
        const control = controls[at];
        const option = [...control?.options ?? []].findIndex(({text}) => text.startsWith(answer));
@@ -43,7 +43,7 @@ async function answer(...answers) {
      });`,
       answers);
   assert.deepEqual(missed, []);
-  await browser.click('form.asked button');
+  await browser.click('form.questions button[type=submit]');
 }
 
 /// Captures the page's downloads in `window.saved` from now on.
@@ -80,8 +80,8 @@ test('a register in French is read, shown with its sums, and signed', async () =
   await browser.see('Text that is not imported: Registre des exportations');
   await browser.see(
       'Certificates in the file: 2 (11,250.75 carats, 1,176,000.00 US dollars). ✓ This matches the total in the file.');
-  await browser.press('Sign the certificates (2)');
-  await browser.see('Signed and recorded');
+  await browser.press('Sign 2 certificates');
+  await browser.see('Signed 2 certificates.');
   const {carats, usd, importer, hs} = await certificate('IN-0000302');
   assert.deepEqual([carats, usd, importer, hs[0].hs], ['10000.25', '1088000.00', 'EC', '710210']);
   // Each certificate has its own envelope, for its QR code.
@@ -97,10 +97,10 @@ test('answers are remembered, even if a later register has an extra column', asy
   await answer('value in US dollars', 'Belgium');
   await browser.see('The file has no column for this field: origin');
   await answer('India');
-  await browser.see('Sign the certificates (1)');
+  await browser.see('Sign 1 certificate');
   await drop('euros-2.csv', [`${euros},Visa`, `${cells('IN-0000312')},A. D.`].join('\n'));
-  await browser.press('Sign the certificates (1)');
-  await browser.see('Signed and recorded');
+  await browser.press('Sign 1 certificate');
+  await browser.see('Signed 1 certificate.');
   assert.equal((await certificate('IN-0000312')).importer, 'EC');
 });
 
@@ -109,15 +109,18 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
     row('IN-0000321'), row('IN-0000322', '12452.00'), row('IN-0000323').replace('EC', 'Atlantis'), row('IN-0000324')
   ];
   await drop('faults.csv', [names, ...rows].join('\n'));
+  await browser.see('Which country is “Atlantis”?');
+  await answer();
   await browser.see('Check the decimal points.');
-  await browser.see('Rows with errors: 1');
+  await browser.see('1 row has an error and will not be signed');
   await browser.see('Atlantis');
+  assert.match(await browser.text(), /will not be signed[^]*Atlantis[^]*IN-0000322, line 3: This price[^]*Sign 3/);
   // A colleague issues one of the certificates first.
-  await browser.find('.rows');
+  await browser.find('.review table');
   issue('IN-0000321', 'EC');
-  await browser.press('Sign the certificates (3)');
-  await browser.see('Certificates: 2.');
-  await browser.see('Rows with errors: 2');
+  await browser.press('Sign 3 certificates');
+  await browser.see('Signed 2 certificates.');
+  await browser.see('2 rows were not recorded');
   await watchFiles();
   await browser.press('Download rows with errors');
   const saved = await savedFile();
@@ -130,7 +133,7 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
 
 test('after a lost connection, a retry resends the same envelopes', async () => {
   await drop('lost.csv', [names, row('IN-0000331'), row('IN-0000332')].join('\n'));
-  await browser.find('.rows');
+  await browser.find('.review table');
   await browser.run(`
     const ask = window.fetch;
     window.fetch = async (path, question) => {
@@ -139,10 +142,23 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
       window.fetch = ask;
       throw new TypeError('the line is lost');
     };`);
-  await browser.press('Sign the certificates (2)');
+  await browser.press('Sign 2 certificates');
   await browser.see('it may or may not be recorded');
-  await browser.press('Sign the certificates (2)');
-  await browser.see('Certificates: 2.');
+  await browser.press('Sign 2 certificates');
+  await browser.see('Signed 2 certificates.');
+});
+
+test('the user goes back from the review, changes a column, and reviews the rows again', async () => {
+  await drop('mapping.csv', [`${names},Exporting trader`, `${row('IN-0000335')},IN-TRADER-01`].join('\n'));
+  await browser.find('.review table');
+  await browser.press('Back');
+  await browser.click('.column-mapping summary');
+  await browser.click('select[aria-label="Exporting trader"] option[value=""]');
+  await browser.see('Columns that are not imported: Exporting trader');
+  await browser.press('Review rows');
+  await browser.press('Sign 1 certificate');
+  await browser.see('Signed 1 certificate.');
+  assert.ok(!(await certificate('IN-0000335')).exporter_trader);
 });
 
 test('the console and the command line ask the same questions', async () => {
@@ -151,9 +167,9 @@ test('the console and the command line ask the same questions', async () => {
     `${row('IN-0000352')},EUR,Issued`, `${row('IN-0000353')},USD,Cancelled`
   ].join('\n');
   await drop('questions.csv', text);
-  await browser.find('form.asked');
-  const shown = await browser.run(
-      `return [...document.querySelectorAll('form.asked label > span:first-child')].map((one) => one.textContent)`);
+  await browser.find('form.questions');
+  const shown =
+      await browser.run(`return [...document.querySelectorAll('form.questions label')].map((one) => one.textContent)`);
   const {stderr} = spawnSync(
       process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, 'import', '--as', 'IN', path('questions.csv')],
       {encoding: 'utf8'});
@@ -161,9 +177,9 @@ test('the console and the command line ask the same questions', async () => {
   assert.deepEqual(printed, ['Northern sorting house', 'Currency', 'Status', 'Carats']);
   assert.deepEqual(shown.map((question) => /“(.*?)”/.exec(question)[1]), printed);
   await answer('Ignore it', 'the unit of each row', 'marks cancelled rows', 'Round down');
-  await browser.see('Rows with errors: 1');
-  await browser.press('Sign the certificates (1)');
-  await browser.see('Signed and recorded');
+  await browser.see('1 row has an error and will not be signed');
+  await browser.press('Sign 1 certificate');
+  await browser.see('Signed 1 certificate.');
   assert.equal((await certificate('IN-0000351')).carats, '124.52');
 });
 
@@ -172,13 +188,13 @@ test('a column that was ignored because it was constant is asked about when it c
       (first,
        second) => [`${names},Stage`, `${row('IN-0000354')},${first}`, `${row('IN-0000355')},${second}`].join('\n');
   await drop('january.csv', month('Issued', 'Issued'));
-  await browser.see('Sign the certificates (2)');
+  await browser.see('Sign 2 certificates');
   await drop('february.csv', month('Shipped', 'Shipped'));
   await browser.see('The column “Stage” was ignored until now, but it has changed.');
   await answer('not imported');
-  await browser.see('Sign the certificates (2)');
+  await browser.see('Sign 2 certificates');
   await drop('march.csv', month('Issued', 'Packed'));
-  await browser.see('Sign the certificates (2)');
+  await browser.see('Sign 2 certificates');
 });
 
 test('statistics are signed with the root key', async () => {
@@ -190,14 +206,15 @@ test('statistics are signed with the root key', async () => {
       'India,2011H1,Production,,,,1000.50,150000.25', 'India,2011Q1,Import,Botswana,710231,2,30.25,4000',
       'India,2011Q1,Import,Belgium,710231,1,10,500', 'Armenia,2011H1,Production,,,,1,2'
     ].join('\n'));
+    await ministry.press('Import spreadsheet');
     await ministry.type('#register', path('statistics.csv'));
     await ministry.see('The table has imports, but no exports.');
-    await ministry.run(`document.querySelector('form.asked select').selectedIndex = 1`);
-    await ministry.click('form.asked button');
+    await ministry.run(`document.querySelector('form.questions select').selectedIndex = 1`);
+    await ministry.click('form.questions button[type=submit]');
     await ministry.see('Merged lines: 3+4');
     await ministry.see('150,000.25');
-    await ministry.press('Sign the statistics (2)');
-    await ministry.see('Periods: 2.');
+    await ministry.press('Sign 2 reports');
+    await ministry.see('Signed 2 reports.');
   } finally {
     await ministry.close();
   }
@@ -206,7 +223,7 @@ test('statistics are signed with the root key', async () => {
 });
 
 test('a template can be downloaded, and only one dropped file is read', async () => {
-  await browser.go(`http://${nodes.IN}/new`);
+  await browser.go(`http://${nodes.IN}/import`);
   await browser.find('#register');
   await watchFiles();
   await browser.press('Download template');
@@ -250,12 +267,12 @@ test('the local console reads the selected sheet of a workbook', async () => {
     await browser.run(`const choice = document.querySelector('#desk-key');
       choice.selectedIndex = [...choice.options].findIndex(({text}) => text === 'IN · IN-AUTHORITY');
       choice.dispatchEvent(new Event('change'));`);
-    await browser.press('New certificate');
+    await browser.press('Import spreadsheet');
     await browser.type('#register', file);
     await answer('February');
-    await browser.press('Sign the certificates (1)');
+    await browser.press('Sign 1 certificate');
     await browser.see('IN-0000342');
-    await browser.see('Signed and recorded');
+    await browser.see('Signed 1 certificate.');
   } finally {
     await localConsole.end();
   }
@@ -269,9 +286,10 @@ test('an office that only imports confirms its arrivals from its own list', asyn
   try {
     await port.signIn(nodes.AE, keyFile('AE', 'body-AE-PORT'));
     writeFileSync(path('arrivals.csv'), `Certificate,Exporting country,Carats received\n${number},India,1499.50\n`);
+    await port.press('Import spreadsheet');
     await port.type('#register', path('arrivals.csv'));
-    await port.press('Sign the certificates (1)');
-    await port.see('Signed and recorded');
+    await port.press('Sign 1 certificate');
+    await port.see('Signed 1 certificate.');
   } finally {
     await port.close();
   }

@@ -131,11 +131,12 @@ class RegisterImport {
     const {table} = reading;
     const names = this.participants.map(({name}) => String(name));
     const needed = rows && table?.event && !isStatistics(table.event) ? refusedFields(table, rows) : [];
-    const questions =
-        questionForm(table?.questions ?? [], needed, fields, names, (answers) => this.correct(answers, false));
     const checked = rows && this.checked(reading, rows);
     const review = () =>
         checked && reviewRegister(this.ledger, checked, (sent) => replace(this.element, signingResult(checked, sent)));
+    // Without an answer, the rows that a question concerns stay faulty, and the others can be signed.
+    const answer = async (answers: Answer[]) => answers.length > 0 ? this.correct(answers, false) : review();
+    const questions = questionForm(table?.questions ?? [], needed, fields, names, answer);
     const button =
         h('button', {type: 'button', class: !questions && 'primary', click: review}, translate('register_review'));
     const title = [h('bdi', {}, this.register.name), table?.event ? h('small', {}, actionLabel(table.event)) : null];

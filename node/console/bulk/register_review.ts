@@ -59,13 +59,19 @@ export function fileSummary({reading: {table, notices}, rows}: CheckedRegister):
       openRows(rows).length === 0 ? h('p', {}, h('b', {}, translate('register_nothing_to_sign'))) : null);
 }
 
+/// Renders the advice for a faulty row, and below it the node's own words, if it has both.
+function faultText({fault}: Row): Child {
+  const [advice, ...details] = fault.split('\n');
+  return [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))];
+}
+
 /// Lists the first faulty rows, and then offers all of them as a file.
 function omittedRows({rows, saveFaults}: CheckedRegister): OmittedRow[] {
   const faulty = faultyRows(rows);
   if (faulty.length === 0) return [];
   const more = faulty.length - shownMax;
   return [
-    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: h('bdi', {}, row.fault)})), {
+    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: faultText(row)})), {
       title: more > 0 ? translate('register_more_faults', {count: count(more)}) : translate('register_correct_title'),
       text: translate('register_correct_text'),
       actions: saveFaults()
@@ -104,7 +110,7 @@ export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: 
 /// Renders the rows that are still not on the ledger, and links to the certificates of the rows in `sent` that are.
 export function signingResult({rows, saveFaults}: CheckedRegister, sent: Row[]): Child {
   const faulty = faultyRows(rows);
-  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, h('bdi', {}, row.fault)));
+  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row)));
   const faults = card(
       translateCount('register_refused', faulty.length),
       shortened(faulty, (some) => h('ul', {class: 'list'}, some.map(fault))), saveFaults());

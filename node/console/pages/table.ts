@@ -8,11 +8,11 @@ import {tableLegend} from '../parts/table_cells';
 import {csvButton, missingIn, shownColumns, tableOf, yearbook} from '../parts/table_view';
 import {isOneSided} from '../parts/vouching';
 import {showCertificateList} from '../queue/certificate_list';
-import {conditionText, pagedQuery, pagingFooter} from '../queue/paging';
+import {describeQuery, pagedQuery, pagingFooter} from '../queue/paging';
 import {h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
-import {capitalized, moment, optionalText, translate, translateName} from '../words/words';
+import {capitalized, optionalText, translate, translateName} from '../words/words';
 
 /// Returns the columns that add nothing to the others. The values of `figureColumns` appear in an anomaly's `detail`.
 /// The table of certificates is wide, so it names vouchers only if some are one-sided.
@@ -51,9 +51,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const columns = shownColumns(table, rows, style.missing).filter((column) => !hidden.includes(column));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, conditions['participant']);
-  const described = Object.entries(conditions).map(([column, value]) => conditionText(column, value, countries));
-  const lead = [ledger.status.network_name, moment(ledger.status.ledger_time), ...described].map(
-      (part, at) => [at > 0 ? ' · ' : '', h('bdi', {}, part)]);
+  const lead = describeQuery(ledger, conditions, countries);
   const actions = [
     h('button', {type: 'button', click: () => print()}, translate('print')),
     csvButton(ledger, name, {...conditions, ...order})
@@ -62,7 +60,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const content = rows.length > 0 && isBook ?
       [yearbook(table, signs ? officerName(ledger) : '', style), footer] :
       h('section', {class: 'card'},
-        rows.length > 0 ? tableOf(rows, columns, style) : whyEmpty(name, described.length > 0), footer);
+        rows.length > 0 ? tableOf(rows, columns, style) : whyEmpty(name, Object.keys(conditions).length > 0), footer);
   if (!isBook) page.classList.add('broad');
   replace(
       page, pageHead(titleOf(name), {lead, actions}),

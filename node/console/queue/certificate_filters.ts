@@ -4,7 +4,7 @@ import {certificatesPage} from '../parts/search';
 import {h, link} from '../ui/dom';
 import {field} from '../ui/fields';
 import {navigate} from '../ui/router';
-import {capitalized, language, TextKey, translate} from '../words/words';
+import {language, TextKey, translate} from '../words/words';
 
 import {conditionText, PagedQuery} from './paging';
 
@@ -26,16 +26,15 @@ function select(name: string, choices: [string, string][], value = ''): HTMLSele
 
 /// Renders the filters. `countries` and `states` map codes to localised names.
 export function certificateFilters(
-    {conditions, order}: PagedQuery, countries: Map<string, string>, states: [string, string][]): HTMLElement {
+    {conditions, order}: PagedQuery, countries: Map<string, string>, states: Map<string, string>): HTMLElement {
   const others = Object.entries(conditions).filter(([name]) => !controlled.includes(name));
   const apply = (control: string) => {
     const chosen = [...new FormData(form)].filter(([, value]) => String(value).trim() !== '');
     lastUsed = control;
     navigate(certificatesPage(Object.fromEntries([...chosen, ...others]) as Query));
   };
-  const choice = (label: TextKey, name: string, choices: [string, string][]) => {
-    const sorted = choices.map(([one, text]): [string, string] => [one, capitalized(text)])
-                       .sort(([, one], [, other]) => one.localeCompare(other, language));
+  const choice = (label: TextKey, name: string, choices: Map<string, string>) => {
+    const sorted = [...choices].sort(([, one], [, other]) => one.localeCompare(other, language));
     return field(translate(label), select(name, [['', translate('find_all')], ...sorted], conditions[name]));
   };
   const removal = ([name, value]: [string, string]) => {
@@ -59,9 +58,8 @@ export function certificateFilters(
   const sorting = select('order', orders.map(([one, label]) => [one, translate(label)]), String(order['order'] ?? ''));
   const form: HTMLFormElement = h(
       'form', {class: 'pad certificate-filters noprint', submit, change},
-      field(translate('list_search'), text, {unit: search}),
-      choice('list_exporting_country', 'exporter', [...countries]),
-      choice('list_importing_country', 'importer', [...countries]), choice('list_status', 'state', states),
+      field(translate('list_search'), text, {unit: search}), choice('list_exporting_country', 'exporter', countries),
+      choice('list_importing_country', 'importer', countries), choice('list_status', 'state', states),
       field(translate('list_month'), h('input', {type: 'month', name: 'month', value: conditions['month']})),
       field(translate('list_sort'), sorting), others.length > 0 ? h('ul', {class: 'row'}, others.map(removal)) : null);
   return form;

@@ -4,18 +4,18 @@ import {Ledger, Row} from '../api/ledger';
 import {certificateLink, papersLink, stateTag} from '../parts/certificate_link';
 import {localizedNames} from '../parts/check';
 import {isConfidential} from '../parts/confidentiality';
-import {certificatesPage, certificateStates} from '../parts/search';
+import {certificatesPage, searchKey} from '../parts/search';
 import {csvRows, downloadButton, saveCsv} from '../parts/table_view';
 import {isOneSided} from '../parts/vouching';
 import {Child, h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {amount, carats, count, day, dollars, translate, translateCount, translateName} from '../words/words';
+import {amount, capitalized, carats, count, day, dollars, translate, translateCount, translateName} from '../words/words';
 
 import {certificateFilters, focusLastFilter} from './certificate_filters';
-import {CertificatePage, loadCertificatePage, matchesMax} from './certificate_query';
-import {PagedQuery, pagedQuery, pagingFooter} from './paging';
+import {matchesMax, selectCertificates, Selection} from './certificate_query';
+import {describeQuery, PagedQuery, pagedQuery, pagingFooter} from './paging';
 
 const sides = ['exporter', 'importer'] as const;
 
@@ -25,8 +25,8 @@ function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
 }
 
 /// Downloads all pages, with all columns and the names of the companies.
-async function saveList(ledger: Ledger, list: CertificatePage): Promise<void> {
-  const table = await list.all();
+async function saveList(ledger: Ledger, list: Selection): Promise<void> {
+  const table = await ledger.fullTable(list.table, list.query);
   const companies = await companiesOn(ledger, table.rows);
   const names = [
     [translate('list_exporting_company'), translate('list_importing_company')],
@@ -35,22 +35,26 @@ async function saveList(ledger: Ledger, list: CertificatePage): Promise<void> {
   saveCsv('certificates.csv', csvRows(ledger, 'parcels', table).map((cells, at) => [...cells, ...names[at] ?? []]));
 }
 
-function numberCell(row: Row): Child {
+/// Below the number, names a one-sided voucher, and the seals if the search text `text` is part of them.
+function numberCell(row: Row, text: string): Child {
   const voucher = [row['vouched_by'], row['receipt_vouched_by']].find(isOneSided);
-  const note = voucher ? translate('list_vouched_by', {side: translateName(String(voucher))}) :
-                         row['found_by'] === 'seal' && translate('list_seals_found', {seals: String(row['seals'])});
-  return [certificateLink(row['number']), note ? h('small', {}, note) : null];
+  const seals = String(row['seals'] ?? '');
+  const isFound = searchKey(text) !== '' && searchKey(seals).includes(searchKey(text));
+  return [
+    certificateLink(row['number']), isFound ? h('small', {}, translate('list_seals_found', {seals})) : null,
+    voucher ? h('small', {}, translate('list_vouched_by', {side: translateName(String(voucher))})) : null
+  ];
 }
 
 function columnsOf(
-    ledger: Ledger, rows: Row[], countries: Map<string, string>, companies: CompanyNames): Column<Row>[] {
+    ledger: Ledger, rows: Row[], countries: Map<string, string>, companies: CompanyNames, text = ''): Column<Row>[] {
   const party = (side: typeof sides[number]) => (row: Row) =>
       [countries.get(String(row[side])) ?? row[side], h('small', {}, h('bdi', {}, companies.of(row, side)))];
   const value = ({value_cents: cents}: Row) =>
       cents === undefined ? h('span', {class: 'soft'}, translate('confidential_short')) : amount(cents);
   const hasValues = isConfidential(ledger) || rows.some((row) => row['value_cents'] !== undefined);
   return [
-    {label: translate('list_certificate'), cell: numberCell, isUnlabelled: true},
+    {label: translate('list_certificate'), cell: (row) => numberCell(row, text), isUnlabelled: true},
     {label: translate('list_from'), cell: party('exporter')}, {label: translate('list_to'), cell: party('importer')},
     {label: translate('list_weight'), cell: (row) => amount(row['weight_centicarats']), isNumber: true},
     ...hasValues ? [{label: translate('list_value'), cell: value, isNumber: true}] : [],
@@ -59,10 +63,10 @@ function columnsOf(
   ];
 }
 
-function totalsLine(ledger: Ledger, {rows, totals}: CertificatePage): HTMLElement {
+function totalsLine(ledger: Ledger, {totals, meaning}: Selection, rows: Row[]): HTMLElement {
   const cents = totals['value_cents'];
   const value = cents !== undefined ? dollars(cents) : isConfidential(ledger) ? translate('confidential_sum') : '';
-  const amounts = [carats(totals['weight_centicarats']), value].filter(Boolean);
+  const amounts = [meaning, carats(totals['weight_centicarats']), value].filter(Boolean);
   return h(
       'div', {class: 'pad row bulk'},
       h('p', {role: 'status'}, h('b', {}, translateCount('list_certificates', Number(totals['rows']))),
@@ -77,23 +81,34 @@ function whyEmpty({key}: Ledger, {conditions, offset}: PagedQuery): HTMLElement 
   return emptyState(translate('list_none'), key?.exporting ? link('/new', translate('queue_issue_certificate')) : null);
 }
 
+/// Returns the states of a certificate, with their localised names.
+async function certificateStates(ledger: Ledger): Promise<Map<string, string>> {
+  const choices = (await ledger.schema()).messages['CertificateRecord']?.find(({json}) => json === 'state')?.choices;
+  const states = (choices ?? []).map((one) => String(Array.isArray(one) ? one[1] : one));
+  return new Map(states.map((state) => [state, capitalized(translateName(state))]));
+}
+
 export async function showCertificateList(ledger: Ledger, page: HTMLElement): Promise<void> {
   const query = pagedQuery();
-  const [list, countries, states] =
-      await Promise.all([loadCertificatePage(ledger, query), localizedNames(ledger), certificateStates(ledger)]);
-  const {rows, totals} = list;
-  const columns = columnsOf(ledger, rows, countries, await companiesOn(ledger, rows));
+  const {conditions, order, limit, offset} = query;
+  const [countries, states] = await Promise.all([localizedNames(ledger), certificateStates(ledger)]);
+  const list = await selectCertificates(ledger, conditions, order, {party: countries, state: states});
+  const {rows} = await ledger.table(list.table, {...list.query, limit, offset});
+  const total = Number(list.totals['rows']);
+  const columns = columnsOf(ledger, rows, countries, await companiesOn(ledger, rows), conditions['text']);
   const actions = rows.length === 0 ? null : [
-    h('button', {type: 'button', click: () => print()}, translate('print')),
+    h('button', {type: 'button', class: 'desktop', click: () => print()}, translate('print')),
     downloadButton(() => saveList(ledger, list))
   ];
   const results = rows.length === 0 ?
       whyEmpty(ledger, query) :
-      [totalsLine(ledger, list), dataTable(columns, rows), pagingFooter(query, rows.length, Number(totals['rows']))];
+      [totalsLine(ledger, list, rows), dataTable(columns, rows), pagingFooter(query, rows.length, total)];
+  const isCutShort = 'text' in list.query && total >= matchesMax;
   const hasUnknown = isConfidential(ledger) && rows.some((row) => row['value_cents'] === undefined);
   replace(
       page, pageHead(translate('nav_certificates'), {actions}),
-      list.isCutShort ? alertBox('attention', translate('list_cut_short', {count: count(matchesMax)})) : null,
+      h('p', {class: 'printed-conditions'}, describeQuery(ledger, conditions, countries)),
+      isCutShort ? alertBox('attention', translate('list_cut_short', {count: count(matchesMax)})) : null,
       h('section', {class: 'card'}, certificateFilters(query, countries, states), results),
       hasUnknown ? h('p', {class: 'soft'}, translate('confidential_cells')) : null);
   focusLastFilter(page);

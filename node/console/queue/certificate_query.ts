@@ -1,75 +1,66 @@
-// Loads one page of the certificate list, with the totals of all its pages. The node filters, sorts and adds up the
-// view `parcels`. It cannot do so for a search, whose results are few enough for the browser.
-import {Ledger, Query, Row, Table} from '../api/ledger';
-import {searchCertificates} from '../parts/search';
+// Turns the URL of the certificate list into a query of the view `parcels`. The node searches numbers, seals and
+// companies. This module resolves the names of countries and states in the user's language.
+import {Ledger, Query, Refusal, Row} from '../api/ledger';
+import {searchKey} from '../parts/search';
 
-import {PagedQuery} from './paging';
+/// The node's limit on the certificates of each kind of match (kSearchCandidatesMax in node/tables/search.h).
+export const matchesMax = 20_000;
+/// A text with fewer letters than this matches only a whole name.
+const partLettersMin = 4;
 
-/// The node returns at most this many certificates for each kind of match (node/tables/search.h).
-export const matchesMax = 500;
+/// Codes with their localised names, by the condition that takes such a code.
+export type NamedCodes = Record<'party'|'state', Map<string, string>>;
 
-export interface CertificatePage {
-  rows: Row[];
-  totals: Row;            ///< `rows`, `weight_centicarats` and, unless some value is unknown, `value_cents`
-  isCutShort: boolean;    ///< true if a search has more matches than the node returns
-  all(): Promise<Table>;  ///< loads the rows of all pages
+export interface Selection {
+  table: string;
+  query: Query;
+  totals: Row;       ///< `rows`, `weight_centicarats` and, unless some value is unknown, `value_cents`
+  meaning?: string;  ///< the country or state that the search text was taken for
 }
 
 /// Returns the conditions for the first and last day of a month such as "2026-12", or none for any other text.
-function issuedIn(month: string): Record<string, string> {
+function issuedIn(month: string): Query {
   const last = new Date(`${month}-01T00:00:00Z`);
   if (Number.isNaN(last.getTime())) return {};
   last.setUTCMonth(last.getUTCMonth() + 1, 0);
   return {'issued.from': `${month}-01`, 'issued.to': last.toISOString().slice(0, 10)};
 }
 
-/// Applies a condition as the node does. A date as the end of a range includes the whole day.
-function meets(row: Row, name: string, wanted: string): boolean {
-  const [column = '', end] = name.split('.');
-  const value = row[column];
-  if (value === undefined) return false;
-  if (!end) return String(value) === wanted;
-  const [own, bound] = typeof value === 'number' ? [value, Number(wanted)] : [value.slice(0, wanted.length), wanted];
-  return end === 'from' ? own >= bound : own <= bound;
+/// Searches a node of an older release, which cannot filter or add up its results.
+async function olderSearch(ledger: Ledger, text: string): Promise<Selection> {
+  const rows = await ledger.query('search', {text});
+  const weight = rows.reduce((all, row) => all + Number(row['weight_centicarats']), 0);
+  return {table: 'search', query: {text}, totals: {rows: rows.length, weight_centicarats: weight}};
 }
 
-function sortedBy(rows: Row[], order: string): Row[] {
-  const [column, direction] = order.startsWith('-') ? [order.slice(1), -1] : [order, 1];
-  const compare = ({[column]: one = ''}: Row, {[column]: other = ''}: Row) => one < other ? -1 : Number(one > other);
-  return [...rows].sort((one, other) => direction * compare(one, other));
-}
-
-function totalsOf(rows: Row[]): Row {
-  const sum = (column: string) => rows.some((row) => row[column] === undefined) ?
-      undefined :
-      rows.reduce((all, row) => all + Number(row[column]), 0);
-  return {rows: rows.length, weight_centicarats: sum('weight_centicarats'), value_cents: sum('value_cents')};
-}
-
-async function searched(
-    ledger: Ledger, text: string, filters: Record<string, string>, query: PagedQuery): Promise<CertificatePage> {
-  const found = await searchCertificates(ledger, text);
-  const matching =
-      found.rows.filter((row) => Object.entries(filters).every(([name, value]) => meets(row, name, value)));
-  const rows = sortedBy(matching, String(query.order['order'] ?? ''));
-  const columns = found.columns.filter((column) => !['found_by', 'is_exact'].includes(column));
-  return {
-    rows: rows.slice(query.offset, query.offset + query.limit),
-    totals: totalsOf(rows),
-    isCutShort: found.rows.length >= matchesMax,
-    all: async () => ({columns, rows, more: false})
-  };
-}
-
-/// Loads the page that `query` selects. Besides the columns of `parcels`, its conditions may be `text` and `month`.
-/// Throws Refusal.
-export async function loadCertificatePage(ledger: Ledger, query: PagedQuery): Promise<CertificatePage> {
-  const {text = '', month = '', ...others} = query.conditions;
+/// Returns the query for the list's conditions, and its totals. Besides the columns of `parcels`, the conditions may be
+/// `text` and `month`. A whole name of a country or state takes precedence over the node's search, and the beginning of
+/// a word in such a name counts only if that search finds nothing. Throws Refusal.
+export async function selectCertificates(
+    ledger: Ledger, conditions: Record<string, string>, order: Query, names: NamedCodes): Promise<Selection> {
+  const {text: typed = '', month = '', ...others} = conditions;
+  const [text, key] = [typed.trim(), searchKey(typed)];
   const filters = {...others, ...issuedIn(month)};
-  if (text.trim()) return searched(ledger, text.trim(), filters, query);
-  const sorted: Query = {...filters, order: '-issued', ...query.order};
-  const [{rows}, totals] = await Promise.all([
-    ledger.table('parcels', {...sorted, limit: query.limit, offset: query.offset}), ledger.sums('parcels', filters)
-  ]);
-  return {rows, totals, isCutShort: false, all: () => ledger.fullTable('parcels', sorted)};
+  const select = async(more: Query): Promise<Selection> => ({
+    table: 'parcels',
+    query: {...filters, ...more, order: '-issued', ...order},
+    totals: await ledger.sums('parcels', {...filters, ...more})
+  });
+  const selectNamed = async (matches: (name: string) => boolean) => {
+    const named = Object.entries(names).flatMap(
+        ([condition, codes]) => [...codes].map(([code, meaning]) => ({condition, code, meaning})));
+    const found = named.find(({condition, meaning}) => !(condition in filters) && matches(meaning));
+    return found && {...await select({[found.condition]: found.code}), meaning: found.meaning};
+  };
+  const hasWord = (name: string) => key.length >= partLettersMin &&
+      name.split(/[\s-]+/).some((_, at, words) => searchKey(words.slice(at).join('')).startsWith(key));
+  if (!text) return select({});
+  try {
+    const found = await selectNamed((name) => searchKey(name) === key) ?? await select({text});
+    return found.meaning || found.totals['rows'] ? found : await selectNamed(hasWord) ?? found;
+  } catch (error) {
+    const isRejected = error instanceof Refusal && error.reason === 'BAD_REQUEST';
+    if (isRejected && Object.keys(filters).length === 0) return olderSearch(ledger, text);
+    throw error;
+  }
 }

@@ -1,8 +1,8 @@
 // What the certificate list and the pages of other tables share: their paging, and the description of their conditions.
-import {Query} from '../api/ledger';
+import {Ledger, Query} from '../api/ledger';
 import {nameOf} from '../parts/table_view';
-import {h} from '../ui/dom';
-import {capitalized, count, day, translate, translateName} from '../words/words';
+import {Child, h} from '../ui/dom';
+import {capitalized, count, day, moment, translate, translateName} from '../words/words';
 
 const defaultPageRows = 100;
 
@@ -41,4 +41,12 @@ export function conditionText(name: string, value: string, countries: Map<string
   const shown = /^\d{4}-\d\d-\d\d/.test(value) ? day(value) : countries.get(value) ?? translateName(value);
   const text = !end ? 'table_condition' : end === 'from' ? 'table_from' : 'table_to';
   return capitalized(translate(text, {name: nameOf(column), value: shown}));
+}
+
+/// Names the network, the time and the conditions of a list, so that its printout can be understood on its own.
+export function describeQuery(
+    {status}: Ledger, conditions: Record<string, string>, countries: Map<string, string>): Child {
+  const described = Object.entries(conditions).map(([name, value]) => conditionText(name, value, countries));
+  return [status.network_name, moment(status.ledger_time), ...described].map(
+      (part, at) => [at > 0 ? ' · ' : '', h('bdi', {}, part)]);
 }

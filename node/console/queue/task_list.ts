@@ -51,7 +51,7 @@ export class TaskList {
   private readonly toolbar: HTMLElement;
   private readonly summary = h('p', {role: 'status'});
   private readonly buttons = h('div', {class: 'row grow'});
-  private readonly bar = h('div', {class: 'pad row bulk noprint'}, this.summary, this.buttons);
+  private readonly bar = h('div', {class: 'pad row bulk tasks-bar noprint'}, this.summary, this.buttons);
   private readonly rows = h('div');
 
   /// `actions` are the batch actions that the user may sign. `next` is the advice below an empty list.
@@ -214,11 +214,15 @@ export class TaskList {
     const hasSelection = this.selected.size > 0;
     const chosen = hasSelection ? this.sorted().filter(({id}) => this.selected.has(id)) : selectable;
     this.bar.hidden = chosen.length === 0;
-    const weight = carats(chosen.reduce((sum, {centicarats = 0}) => sum + centicarats, 0));
+    const weight = chosen.reduce((sum, {centicarats = NaN}) => sum + centicarats, 0);
     replace(
         this.summary,
-        hasSelection ? [h('b', {}, translate('queue_selected', {count: count(chosen.length)})), ` · ${weight}`] :
-                       translate('queue_none_selected'));
+        hasSelection ?
+            [
+              h('b', {}, translate('queue_selected', {count: count(chosen.length)})),
+              Number.isNaN(weight) ? null : ` · ${carats(weight)}`
+            ] :
+            translate('queue_none_selected'));
     const clear = () => {
       this.select(chosen, false);
       all?.focus();

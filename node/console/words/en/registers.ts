@@ -78,6 +78,9 @@ export const registerTexts = {
   why_empty_cells: 'The column “{name}” has empty cells. What do they mean?',
   why_unknown_country: 'Which country is “{name}”?',
   why_unknown_code: 'Which code does “{name}” stand for ({field})?',
+  why_ambiguous_company: 'Several companies are named “{name}”. Which trader is meant?',
+  why_unknown_company: 'Your office has no company named “{name}”. What is the trader’s pseudonym?',
+  why_foreign_company: 'What is the pseudonym of the foreign trader “{name}”?',
   why_total_differs:
       'Line {line} shows a total of {total}, but the rows above it add up to {sum} ({field}). Is a row missing or ' +
       'wrong?',
