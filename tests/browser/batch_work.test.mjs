@@ -1,134 +1,201 @@
-// Tests the features for busy offices: batch entry, copying a certificate, re-exports, search, notes and drafts. Some
-// tests print how many clicks and fields a task took.
+// Tests the features for busy offices: batch entry, copying a certificate, re-exports, search, notes and drafts.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {issue, keyFile, kimberlite, nodes, send} from './office.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
 
-const arrivals = Array.from({length: 10}, (_, at) => `BW-00091${String(at + 1).padStart(2, '0')}`);
+const numbers = (first, length) => Array.from({length}, (_, at) => `BW-000${first + at}`);
+const arrivals = numbers(9101, 10);
+/// These arrive in the European Community, whose importers must confirm delivery before the office confirms receipt.
+const others = numbers(9111, 3);
 let browser;
-let clicks = 0;
 
-/// Clicks a button, and counts the click.
-async function press(text) {
-  ++clicks;
-  await browser.press(text);
-}
 const record = (number) => JSON.parse(kimberlite('--json', 'show', number)).record;
+const texts = (selector) =>
+    browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText.trim())', selector);
+const sign = () => browser.click('.step:last-child .review button.primary');
+const weigh = (number, weight) => browser.type(`input[name="${number}"]`, weight);
 
 before(async () => {
-  for (const number of arrivals) {
-    issue(number, 'AE');
-    send('BW', {action: 'cert.ship', number, seals: [`S-${number.slice(-3)}`]});
-  }
+  for (const number of [...arrivals, ...others]) issue(number, arrivals.includes(number) ? 'AE' : 'EC');
+  for (const number of arrivals) send('BW', {action: 'cert.ship', number, seals: [`S-${number.slice(-3)}`]});
+  send('EC', {action: 'participant.receipts', policy: 'importer_then_authority'});
+  await rowsAt(nodes.AE, 'tables');
   browser = await Browser.open();
 });
 after(() => browser?.close());
 
-test('ten arrivals take a weight each and three clicks', async () => {
+test('a batch prefills nothing, and lists all errors', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
-  clicks = 0;
-  await press('Confirm receipt (batch)');
-  for (const number of arrivals) await browser.type(`input[name="${number}"]`, '1500');
-  await browser.type(`input[name="${arrivals[3]}"]`, '1400');
-  await browser.type(`input[name="${arrivals[4]}"]`, 'much');
-  await press('Continue');
-  await browser.see('much');
-  assert.doesNotMatch(await browser.text(), /Sign all/, 'a row with an error must prevent signing');
-  await browser.type(`input[name="${arrivals[4]}"]`, '1500');
-  clicks = 1;
-  await press('Continue');
-  await browser.see('That is 100.00 carats less than declared.');
-  await browser.see('together 14,900.00 carats');
-  await browser.type('.several td div label input', '82000');
-  await press('Continue');
-  await browser.see('together 14,900.00 carats, 874,000.00 US dollars');
-  await press('Sign all (10)');
-  await browser.see('Signed and recorded. Certificates: 10.');
-  assert.ok(clicks <= 15, `${clicks} clicks`);
+  await browser.go(`http://${nodes.AE}/several/receipt.confirm?numbers=${arrivals}`);
+  await browser.see('Enter weights for 10 arrivals');
+  const filled = `return [...document.querySelectorAll('.several input')]
+      .filter((input) => input.type === 'radio' ? input.checked : input.value).length`;
+  assert.equal(await browser.run(filled), 0);
+  await weigh(arrivals[4], 'much\uE007');
+  assert.equal(await browser.run('return document.activeElement.name'), arrivals[5], 'Enter moves to the next row');
+  await browser.press('Continue');
+  assert.deepEqual(await texts('.error-summary li'), [
+    'BW-0009105: much is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
+    'Select whether the seals of BW-0009105 are intact.'
+  ]);
+  assert.deepEqual(await texts('.review'), [], 'a row with an error must prevent signing');
+});
+
+test('a tenfold typo and an overweight are on the screen when the review opens, and are not signed', async () => {
+  await browser.command(
+      'Emulation.setDeviceMetricsOverride', {width: 1280, height: 720, deviceScaleFactor: 1, mobile: false});
+  await browser.reload();
+  await browser.see('Enter weights for 10 arrivals');
+  browser.clicks = 0;
+  const weights = ['1500', '1499.78', '1500', '1400', '1500', '1500', '1500', '150.00', '1600', '1500'];
+  for (const [at, number] of arrivals.entries()) await weigh(number, weights[at]);
+  await browser.press('All seals are intact');
+  assert.ok(await browser.run('return scrollY > 0'), 'the form is longer than the screen');
+  await browser.press('Continue');
+  await browser.find('.review');
+  const visible = await browser.run(`return [...document.querySelectorAll('.omitted li b, .warnings li')]
+      .filter((one) => one.getBoundingClientRect().top >= 0 && one.getBoundingClientRect().bottom <= innerHeight)
+      .map((one) => one.textContent)`);
+  assert.deepEqual(visible, [
+    'BW-0009108 weighs 90.00% less than declared', 'BW-0009109 weighs 100.00 ct more than declared',
+    'BW-0009104: The weight is 100.00 carats less than declared. The value remains as declared: 88,000.00 US dollars.'
+  ]);
   assert.deepEqual(
-      arrivals.map((number) => record(number).received_carats),
-      arrivals.map((_, at) => at === 3 ? '1400.00' : '1500.00'));
-  await press('Print certificates (10)');
-  await browser.until(
-      'each has a sheet', () => browser.run('return document.querySelectorAll(".sheet").length === 10'));
+      await texts('.omitted button'), ['Change weight', 'Record a shortfall', 'Change weight', 'Hold these goods']);
+  assert.deepEqual(
+      (await texts('.review tfoot td')).filter(Boolean), ['Total to sign', '12,000.00', '11,899.78', '−100.22']);
+  assert.ok(browser.clicks + 1 <= 12, `${browser.clicks} clicks before the signature`);
+
+  await browser.press('Change BW-0009104');
+  await browser.type('[name="usd-BW-0009104"]', '82000');
+  await browser.press('Continue');
+  await browser.see('698,000.00');
+  await browser.press('Sign 8 receipts');
+  await browser.see('Signed 8 receipts.');
+  const received = weights.map((weight, at) => at === 7 || at === 8 ? 0 : Number(weight));
+  assert.deepEqual(arrivals.map((number) => Number(record(number).received_carats ?? 0)), received);
+  assert.equal(record(arrivals[3]).received_usd, '82000.00');
+  await browser.setWidth(1100);
+  await browser.press('Print certificates (8)');
+  await browser.until('each has a sheet', () => browser.run('return document.querySelectorAll(".sheet").length === 8'));
   const pages = (await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g);
-  assert.equal(pages.length, 10, 'each on a page of its own');
-  console.log(`# ten arrivals, with their receipts on paper: ${clicks} clicks, 10 fields`);
+  assert.equal(pages.length, 8, 'each on a page of its own');
+});
+
+test('the officer holds goods with broken seals and records a shortfall from the review', async () => {
+  const [short, broken] = arrivals.slice(7);
+  await browser.go(`http://${nodes.AE}/several/receipt.confirm`);
+  await weigh(short, '150');
+  await weigh(broken, '1500');
+  await browser.choose(`seals-${broken}`, 'no');
+  await browser.press('All seals are intact');
+  await browser.press('Continue');
+  await browser.see(`${broken} has broken seals`);
+  assert.deepEqual(await texts('.review button.primary'), []);
+  await browser.press('Hold these goods');
+  await browser.type('form.event [name=cause]', 'The seal is cut.');
+  await browser.press('Continue');
+  await sign();
+  await browser.see('1 shipment is left out');
+  await browser.press('Record a shortfall');
+  await browser.type('form.event [name=weight_centicarats]', '150');
+  await browser.press('Continue');
+  await sign();
+  await browser.until('the queue opens', () => browser.run('return location.pathname === "/today"'));
+  assert.deepEqual([record(broken).state, record(short).state], ['held', 'confirmed_short']);
+});
+
+test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  await browser.go(`http://${nodes.BW}/several/cert.ship?numbers=${others.slice(0, 2)}`);
+  await browser.type(`input[name="${others[0]}"]`, 'A-1; A-2');
+  await browser.type(`input[name="${others[1]}"]`, 'A-3');
+  await browser.press('Continue');
+  await browser.press('Sign 2 shipments');
+  await browser.see('Signed 2 shipments.');
+  assert.deepEqual(others.map((number) => record(number).seals ?? []), [['A-1', 'A-2'], ['A-3'], []]);
+  const report = {
+    action: 'receipt.acknowledge',
+    number: others[0],
+    carats: '1500.00',
+    usd: '88000.00',
+    parcels: 2,
+    seals_intact: true
+  };
+  await rowsAt(nodes.EC, 'tables');
+  await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
+  await browser.go(`http://${nodes.EC}/several/cert.arrive?numbers=${others}`);
+  await browser.see(`so they are not listed: ${others[2]}`);
+  await browser.press('Sign 2 arrivals');
+  await browser.see('Signed 2 arrivals.');
+  kimberlite('send', JSON.stringify(report), '--as', 'EC', '--office', 'EC-TRADER-01');
+  await rowsAt(nodes.EC, 'tables');
+  await browser.go(`http://${nodes.EC}/several/receipt.confirm`);
+  for (const number of others.slice(0, 2)) await weigh(number, '1500');
+  await browser.press('All seals are intact');
+  await browser.press('Continue');
+  await browser.see(`${others[1]} cannot be signed`);
+  await browser.press('Enter a reason');
+  await browser.type('[name=cause]', 'The importer was present.');
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.deepEqual(
+      await texts('.warnings li'),
+      [`${others[1]}: This receipt is an exception. Your reason: “The importer was present.”`]);
+  await browser.press('Sign 2 receipts');
+  await browser.see('Signed 2 receipts.');
+  assert.deepEqual(others.map((number) => record(number).state), ['confirmed', 'confirmed', 'issued']);
 });
 
 test('one click adds an import as the source of a re-export', async () => {
+  await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.go(`http://${nodes.AE}/new`);
-  await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');
-  await browser.see(arrivals[0]);
-  await browser.run(`[...document.querySelectorAll('tr')].find((row) => row.textContent.includes('${
-      arrivals[3]}')).querySelector('button').click()`);
-  const taken = await browser.run(
-      `return [...document.querySelectorAll('fieldset[data-field=sources] .line input')].map((input) => input.value)`);
+  await browser.type('[name="hs_lines[0].weight_centicarats"]', '2000');
+  await browser.click(`#stock-picker button[data-source="${arrivals[3]}"]`);
+  const taken =
+      await browser.run(`return [...document.querySelectorAll('[name^="sources["]')].map(({value}) => value)`);
   assert.deepEqual(taken.filter(Boolean), [arrivals[3], '1400.00']);
 });
 
 test('a certificate like the last one takes three fields', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   issue('BW-0009120', 'IN', {hs: [{hs: '710231', carats: '1500.00', usd: '88000.00'}]});
+  await rowsAt(nodes.BW, 'tables');
   await browser.go(`http://${nodes.BW}/new`);
-  clicks = 0;
-  await press('Copy last certificate to India');
-  await browser.until(
-      'the partner is there', () => browser.run('return document.querySelector("[name=importer]")?.value === "IN"'));
-  await browser.type('[name=weight_centicarats]', '1480');
-  await browser.type('[name=value_cents]', '87000');
+  await browser.press('India');
+  await browser.see('Copied from BW-0009120');
+  await browser.type('[name="hs_lines[0].weight_centicarats"]', '1480');
+  await browser.type('[name="hs_lines[0].value_cents"]', '87000');
   await browser.type('[name=parcels]', '2');
-  await press('Continue');
-  await browser.see('Review before signing');
-  const focused = await browser.run('return document.activeElement.textContent');
-  assert.equal(focused, 'Review before signing', 'pressing Enter twice must not sign');
-  await press('Sign');
-  await browser.see('BW-0009121');
-  await browser.see('issued');
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.ok(
+      await browser.run('return document.activeElement.matches(".review h1")'), 'pressing Enter twice must not sign');
+  await sign();
+  await browser.see('Certificate BW-0009121 is signed');
   assert.equal(record('BW-0009121').importer_trader, 'IN-TRADER-01');
-  console.log(`# a certificate like the last one: ${clicks} clicks, 3 fields`);
 });
 
 test('a certificate is found by its last digits, its seal and its trader', async () => {
-  const look = async (text) => {
-    // Retry, because the header with the search box is replaced on every navigation.
-    await browser.until('a place to search', async () => {
-      await browser.type('.menu input[type=search]', text);
-      return true;
-    });
-    await browser.press('Search');
+  const look = async (text, found) => {
+    await browser.go(`http://${nodes.BW}/node`);
+    await browser.type('[role=search] input', `${text}\uE007`);
+    await browser.see(found);
   };
-  await look('9121');
+  await look('9121', 'BW-0009121');
+  await look('s-103', 'BW-0009103');
+  await look('AE-TRADER-01', 'BW-0009104');
+  await look('nobody', 'No certificates match');
+  await browser.go(`http://${nodes.BW}/certificates`);
   await browser.see('BW-0009121');
-  await look('s-103');
-  await browser.see('BW-0009103');
-  await look('AE-TRADER-01');
-  await browser.see('BW-0009104');
-  await look('nobody');
-  await browser.see('No records found.');
-  await browser.go(`http://${nodes.BW}/table/parcels`);
-  await browser.find('.filter [name=importer]');
   await browser.choose('importer', 'AE');
   await browser.until(
       'the choice stands in the address', () => browser.run('return location.search.includes("importer=AE")'));
   await browser.see('BW-0009101');
   assert.doesNotMatch(await browser.text(), /BW-0009121/);
-});
-
-test('an irreversible event needs an extra confirmation', async () => {
-  await browser.go(`http://${nodes.BW}/certificate/BW-0009121`);
-  await browser.press('Void the certificate');
-  await browser.type('[name=cause]', 'a typing error');
-  await browser.press('Continue');
-  await browser.see('I understand that this cannot be undone');
-  const disabled = () =>
-      browser.run(`return [...document.querySelectorAll('button')].find((one) => one.textContent === 'Sign').disabled`);
-  assert.equal(await disabled(), true);
-  await browser.click('.final input');
-  assert.equal(await disabled(), false);
 });
 
 test('an office stores notes and photographs, and sees its signers’ names', async () => {
@@ -142,13 +209,13 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   await browser.press('Save note');
   await browser.see('The invoice <b>is</b> in folder 7');
   await browser.find('.notes canvas');
-  await browser.click('.steps a');
+  await browser.click('.log a');
   await browser.press('Add a note');
   await browser.type('textarea', 'Naledi Tau');
   await browser.press('Save note');
   await browser.find('.notes li');
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
-  await browser.see('issued BW BW-AUTHORITY · Naledi Tau · 1,500.00 carats');
+  await browser.see('Botswana · BW-AUTHORITY · Naledi Tau');
   await browser.press('Remove');
   await browser.until('the note is gone', async () => !(await browser.text()).includes('folder 7'));
   // An office of another participant cannot see or write notes on this node.
@@ -158,7 +225,7 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   assert.doesNotMatch(await browser.text(), /Add a note|Naledi/);
 });
 
-test('a colleague finds a draft on Today and signs it', async () => {
+test('a colleague finds a draft in the work queue and signs it', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.press('Ship the goods');
@@ -167,13 +234,12 @@ test('a colleague finds a draft on Today and signs it', async () => {
   await browser.press('Save draft for a colleague');
   await browser.see('Your colleagues will find it in their work queue.');
   assert.equal(record('BW-0009120').state, 'issued');
-  await browser.press('Work queue');
-  await browser.see('Drafts from colleagues');
-  await browser.see('Ship the goods BW-0009120');
+  await browser.go(`http://${nodes.BW}/today?list=drafts`);
+  await browser.see('Ship the goods');
+  await browser.see('BW-0009120');
   await browser.press('Review');
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  await browser.press('Sign');
-  await browser.until('it is shipped', () => record('BW-0009120').state === 'shipped');
-  await browser.until('the draft is gone', async () => !(await browser.text()).includes('Drafts from colleagues'));
+  await sign();
+  await browser.see('No drafts are waiting');
+  assert.deepEqual([record('BW-0009120').state, record('BW-0009120').seals], ['shipped', ['S-9120']]);
 });

@@ -6,7 +6,7 @@ import {after, afterEach, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
 import {FaultProxy} from './fault_proxy.mjs';
-import {LocalConsole} from './local_console.mjs';
+import {LocalConsole, selectKey} from './local_console.mjs';
 import {startNetwork} from './own_network.mjs';
 
 let browser, proxy, network, office;
@@ -28,7 +28,7 @@ after(async () => {
   network?.bash('stop_network "$1"');
 });
 
-const unknown = 'it may or may not be recorded';
+const unknown = 'This may already be recorded';
 const noResponse = 'The node is not responding';
 const gatewayTimeout = (response) => response.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
 const cutShort = (response, content) => response.writeHead(200).end(content.subarray(0, content.length / 2));
@@ -63,21 +63,21 @@ function partlyReceived() {
   return number;
 }
 
-/// Opens the preview of a supplement of 10 carats.
-async function previewSupplement(address, number, {hasDraft = false} = {}) {
+/// Opens the review of a supplement of 10 carats.
+async function reviewSupplement(address, number, {hasDraft = false} = {}) {
   await browser.go(`${address}/certificate/${number}`);
   await browser.see('Signatures verified in this browser');
-  await browser.press('Record the remaining goods');
+  await browser.act('receipt.supplement');
   if (hasDraft) await browser.press('Resume');
   for (const [name, value] of Object.entries({weight_centicarats: '10.00', value_cents: '500', parcels: '1'}))
     await browser.type(`[name="${name}"]`, value);
   await browser.press('Continue');
-  await browser.see('Review before signing');
+  await browser.find('.review');
 }
 
 async function signAndWait() {
-  await browser.press('Sign');
-  await browser.until('the preview is gone', () => browser.run('return !document.querySelector(".preview")'));
+  await browser.click('.review button.primary');
+  await browser.until('the review is gone', () => browser.run('return !document.querySelector(".review")'));
 }
 
 function assertSentTwiceAndCountedOnce(envelopes, number) {
@@ -88,9 +88,9 @@ function assertSentTwiceAndCountedOnce(envelopes, number) {
 for (const [name, fault] of Object.entries({'a gateway timeout': gatewayTimeout, 'a truncated response': cutShort})) {
   test(`after ${name}, Sign sends the same bytes again`, async () => {
     const number = partlyReceived();
-    await previewSupplement(proxy.address, number);
+    await reviewSupplement(proxy.address, number);
     const envelopes = loseFirstResponse(fault);
-    await browser.press('Sign');
+    await browser.click('.review button.primary');
     await browser.see(unknown);
     await signAndWait();
     assertSentTwiceAndCountedOnce(envelopes, number);
@@ -99,35 +99,44 @@ for (const [name, fault] of Object.entries({'a gateway timeout': gatewayTimeout,
 
 test('an envelope without an outcome is stored encrypted, sent again after a reload, and then forgotten', async () => {
   const number = partlyReceived();
-  await previewSupplement(proxy.address, number);
+  await reviewSupplement(proxy.address, number);
   const envelopes = loseFirstResponse(gatewayTimeout);
-  await browser.press('Sign');
+  await browser.click('.review button.primary');
   await browser.see(unknown);
   const stored = await browser.run('return JSON.stringify(Object.entries(localStorage))');
   assert.ok(stored.includes('unanswered') && !stored.includes(envelopes[0]) && !stored.includes('500.00'), stored);
 
-  await previewSupplement(proxy.address, number, {hasDraft: true});
+  await reviewSupplement(proxy.address, number, {hasDraft: true});
   await browser.see('You have already signed this');
   await signAndWait();
   assertSentTwiceAndCountedOnce(envelopes, number);
 
-  await previewSupplement(proxy.address, number);
+  await reviewSupplement(proxy.address, number);
   await signAndWait();
   assert.equal(receivedCarats(number), '80.00', 'after an outcome, the same form is a new event');
 });
 
 test('a failed request after finality does not offer Sign again', async () => {
   const number = partlyReceived();
-  await previewSupplement(proxy.address, number);
+  await reviewSupplement(proxy.address, number);
   proxy.intercept = (path) => {
     if (path === '/v1/envelope') fail('/v1/', gatewayTimeout);
     return false;
   };
-  await browser.press('Sign');
+  await browser.click('.review button.primary');
   await browser.see(noResponse);
   await browser.see('Signed and recorded');
-  assert.equal(await browser.run('return document.querySelector(".preview")'), null);
+  assert.equal(await browser.run('return document.querySelector(".review")'), null);
   assert.equal(receivedCarats(number), '70.00');
+});
+
+test('a refused envelope is reported as not recorded', async () => {
+  const number = partlyReceived();
+  await reviewSupplement(proxy.address, number);
+  office.send('IN', {action: 'receipt.supplement', number, carats: '1440.00', usd: '85000.00', parcels: 1});
+  await browser.click('.review button.primary');
+  await browser.see('Nothing was recorded');
+  assert.equal(receivedCarats(number), '1500.00');
 });
 
 test('the local console sends the same bytes again', async () => {
@@ -135,13 +144,10 @@ test('the local console sends the same bytes again', async () => {
   const localConsole = await LocalConsole.start(browser, {global: ['--http', proxy.address.slice('http://'.length)]});
   try {
     await localConsole.enter(browser);
-    await browser.choose(
-        'desk-key',
-        await browser.run(
-            'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "IN · IN-AUTHORITY").value'));
-    await previewSupplement(localConsole.origin, number);
+    await selectKey(browser, 'IN · IN-AUTHORITY');
+    await reviewSupplement(localConsole.origin, number);
     const envelopes = loseFirstResponse(gatewayTimeout);
-    await browser.press('Sign');
+    await browser.click('.review button.primary');
     await browser.see(unknown);
     await signAndWait();
     assertSentTwiceAndCountedOnce(envelopes, number);
@@ -154,15 +160,16 @@ test('a truncated record is reported as a failure, not as an unknown key', async
   await withSecondProxy(async (second) => {
     second.intercept = (path, _, content, response) =>
         path.startsWith('/v1/record/') && (cutShort(response, content), true);
-    await browser.go(`${second.address}/today`);
+    await browser.go(`${second.address}/signin/key`);
     await browser.type('#key-file', office.keyFile('IN', 'body-IN-AUTHORITY'));
     await browser.see(noResponse);
   });
 });
 
 test('a response that stalls after its headers times out', async () => {
-  await browser.go(`${proxy.address}/today`);
-  await browser.see('Signed in as');
+  // The key is signed out while no tab of its origin is open.
+  await browser.signIn(proxy.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.find('.tabs');
   // Only the timer of a request is shortened, and only once the headers have come.
   await browser.run(`const [setTimer, fetchReally] = [setTimeout, fetch];
       let expire;
@@ -174,7 +181,7 @@ test('a response that stalls after its headers times out', async () => {
         return response;
       };`);
   fail('/v1/status', (response) => response.writeHead(200, {'X-Stalled': 'yes'}).write('{"network_name":'));
-  await browser.press('Figures');
+  await browser.press('Stock');
   await browser.see(noResponse);
 });
 
@@ -195,7 +202,7 @@ for (const path of ['/v1/schema', '/genesis']) {
 
 test('a page is redrawn while changes keep coming', async () => {
   const streams = proxy.logRequests.length;
-  await browser.go(`${proxy.address}/today`);
+  await browser.go(`${proxy.address}/today?list=to_ship`);
   await browser.until(
       'the page follows the log',
       () => proxy.logRequests.length > streams && proxy.logRequests.at(-1).response.headersSent);

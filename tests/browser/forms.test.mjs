@@ -1,9 +1,11 @@
-// Tests that forms parse typed input, and show each error beside its field.
+// Tests that forms parse typed input and show each error beside its field, and tests the review of a single event.
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {keyFile, nodes} from './office.mjs';
+import {fillCertificate} from './certificate_form.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
 
 let browser;
 
@@ -14,15 +16,29 @@ before(async () => {
 });
 after(async () => browser?.close());
 
-const faultOf = (name) =>
-    browser.run('return document.querySelector(`.event .error[data-field="${arguments[0]}"]`)?.textContent', name);
+const record = (number) => JSON.parse(kimberlite('--json', 'show', number)).record;
+const texts = (selector) =>
+    browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText.trim())', selector);
+const values = (selector) =>
+    browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.value)', selector);
+const errorAt = (name) => browser.run(
+    'return document.querySelector(`[name="${arguments[0]}"]`).closest(".field").querySelector(".error").textContent.trim()',
+    name);
+const sign = () => browser.click('.review button.primary');
 
 /// Types `typed` into a field, submits the form, and expects `fault` beside that field.
 async function refused(name, typed, fault) {
   await browser.type(`[name="${name}"]`, typed);
   await browser.press('Continue');
   await browser.see(fault);
-  assert.match(await faultOf(name), new RegExp(fault.replace(/[?.]/g, '\\$&')));
+  assert.match(await errorAt(name), new RegExp(fault.replace(/[?.]/g, '\\$&')));
+}
+
+/// Opens the form at `path`, or else the form of the action `event` on the page at `path`.
+async function openForm(path, event) {
+  await browser.go(`http://${nodes.IN}${path}`);
+  if (event) await browser.act(event);
+  await browser.find('form.event');
 }
 
 test('each parse error is shown beside its field', async () => {
@@ -32,55 +48,138 @@ test('each parse error is shown beside its field', async () => {
   await browser.type('[name=importer]', 'Belgium');
   await browser.run('document.activeElement.blur()');
   await browser.see('Another participant signs for this country (Belgium): European Community.');
+  await browser.choose('basis', 'production');
   await browser.type('[name=origin]', 'India');
-  await refused('weight_centicarats', '100.005', '100.005 may mean 100005 or 100.005');
-  await browser.type('[name=weight_centicarats]', '1 250,50 ct');
-  await browser.type('[name=value_cents]', 'US$ 85.272,31');
+  await refused('hs_lines[0].weight_centicarats', '100.005', '100.005 could mean 100005 or 100.005');
+  await browser.type('[name="hs_lines[0].weight_centicarats"]', '1 250,50 ct');
+  await browser.type('[name="hs_lines[0].value_cents"]', 'US$ 85.272,31');
   await refused('parcels', 'one', 'one is not a whole number');
   await browser.type('[name=parcels]', '1');
   await browser.press('Continue');
-  await browser.see('Fill in “HS code”');
-  assert.match(await faultOf('hs_lines[0].code'), /Fill in “/);
+  assert.equal(await errorAt('hs_lines[0].code'), 'Choose the HS code.');
 });
 
 test('valid input is normalised before it is signed', async () => {
   await browser.type('[name=exporter_trader]', 'in-trader-01');
   await browser.type('[name=importer_trader]', 'ec-trader-01');
-  await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  await browser.press('Sign');
-  await browser.see('ship the goods');
-  const {record} = await (await fetch(`http://${nodes.IN}/v1/record/certificate/IN-0000501`)).json();
-  assert.deepEqual(
-      [record.importer, record.origin, record.carats, record.usd, record.hs[0].carats],
-      ['EC', 'IN', '1250.50', '85272.31', '1250.50']);
+  await sign();
+  await browser.find('#notice');
+  const {importer, origin, carats, usd, hs} = record('IN-0000501');
+  assert.deepEqual([importer, origin, carats, usd, hs[0].carats], ['EC', 'IN', '1250.50', '85272.31', '1250.50']);
 });
 
-test('seals are split at semicolons', async () => {
-  await browser.go(`http://${nodes.IN}/certificate/IN-0000501`);
-  await browser.press('Ship the goods');
-  await browser.type('[name=seals]', 'IN 10234; IN 10235');
+test('an irreversible event needs a reason and an extra confirmation', async () => {
+  await openForm('/certificate/IN-0000501', 'cert.void');
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  await browser.press('Sign');
-  await browser.until('it is shipped', async () => {
-    const {record} = await (await fetch(`http://${nodes.IN}/v1/record/certificate/IN-0000501`)).json();
-    return record.seals?.join('|') === 'IN 10234|IN 10235';
-  });
+  assert.equal(await errorAt('cause'), 'Fill in “Reason”.');
+  await browser.type('[name=cause]', 'a typing error');
+  await browser.press('Continue');
+  await browser.see('I understand that this cannot be undone');
+  const isDisabled = () => browser.run('return document.querySelector(".review button.primary").disabled');
+  assert.equal(await isDisabled(), true);
+  await browser.click('.final input');
+  assert.equal(await isDisabled(), false);
 });
 
-test('a refusal shows localised advice above the node’s message', async () => {
+test('the Enter key never signs, and Back keeps what was typed', async () => {
+  await openForm('/certificate/IN-0000501', 'cert.ship');
+  await browser.type('[name=seals]', 'IN 10234; IN 10235\uE007');
+  await browser.find('.review');
+  assert.equal(await browser.run('return document.activeElement.textContent'), 'Check before you sign');
+  const button = await browser.find('.review button.primary');
+  await browser.call('POST', `${browser.session}/element/${button}/value`, {text: '\uE007'});
+  await browser.see('The Enter key does not sign.');
+  await browser.press('Back');
+  assert.deepEqual(await values('[name=seals]'), ['IN 10234; IN 10235']);
+  assert.equal(record('IN-0000501').state, 'issued');
+});
+
+test('seals are split at semicolons, and the space bar signs', async () => {
+  await browser.press('Continue');
+  const button = await browser.find('.review button.primary');
+  await browser.call('POST', `${browser.session}/element/${button}/value`, {text: ' '});
+  await browser.see('Signed and recorded.');
+  assert.deepEqual(record('IN-0000501').seals, ['IN 10234', 'IN 10235']);
+});
+
+test('a receipt needs a typed weight, and shows the importer’s figures beside it', async () => {
+  const number = 'BW-0000502';
+  issue(number, 'IN', {importer_trader: 'IN-TRADER-02'});
+  send('BW', {action: 'cert.ship', number, seals: ['S-502']});
+  const report =
+      {action: 'receipt.acknowledge', number, carats: '150.00', usd: '88000.00', parcels: 2, seals_intact: false};
+  kimberlite('send', JSON.stringify(report), '--as', 'IN', '--office', 'IN-TRADER-02');
+  await rowsAt(nodes.IN, 'tables');
+  await openForm(`/certificate/${number}`, 'receipt.confirm');
+  assert.deepEqual(await values('[name=weight_centicarats]'), ['']);
+  await browser.press('Continue');
+  assert.equal(await errorAt('weight_centicarats'), 'Fill in “Measured weight”.');
+  await browser.type('[name=weight_centicarats]', '1499');
+  const weights = async (within) =>
+      (await texts(`${within} .compare tbody tr:first-child td`)).map((text) => text.split('\n')[0]);
+  assert.deepEqual(await weights('.step'), ['1,500.00', '150.00', '1,499.00']);
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.deepEqual(await weights('.review'), ['1,500.00', '150.00', '1,499.00']);
+  assert.deepEqual((await texts('.review .warnings li')).slice(0, 2), [
+    'The importing trader reports that the seals were broken.',
+    'The importing trader reports 150.00 carats, but you are confirming 1,499.00.'
+  ]);
+  assert.deepEqual(
+      await texts('.review .fields td'), [number, 'IN-AUTHORITY', '1,499.00 ct', 'US$88,000.00', '2', 'Botswana']);
+});
+
+test('the node’s refusal appears once at its field, and its own words only in the summary', async () => {
+  await browser.press('Back');
+  await refused('weight_centicarats', '1600', 'The goods weigh more than declared. Hold the goods.');
+  assert.equal(await errorAt('weight_centicarats'), 'The goods weigh more than declared. Hold the goods.');
+  assert.equal((await texts('.error-summary li')).length, 1);
+  assert.match((await texts('.error-summary small'))[0], /by more than the tolerance of 0\.50%/);
+});
+
+test('a generated form lists all errors at once, also inside a list', async () => {
+  await openForm('/events/cert.record');
+  await browser.find('[name=issue_day]');
+  await browser.type('[name=parcels]', 'two');
+  await browser.type('[name="hs_lines[0].weight_centicarats"]', '12');
+  await browser.type('[name=scan_digest]', 'abc');
+  await browser.press('Continue');
+  assert.deepEqual(await texts('.error-summary li'), [
+    'Fill in “Certificate number”.', 'Fill in “Weight”.', 'Fill in “Value”.',
+    'Number of parcels: two is not a whole number. Use only digits, such as 12.', 'Select an answer for “HS code”.',
+    'Fill in “Date of issue”.',
+    'SHA-256 digest of the scanned document: Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.'
+  ]);
+  assert.equal(await browser.run('return document.activeElement.className'), 'error-summary');
+  await browser.press('Fill in “Date of issue”.');
+  assert.equal(await browser.run('return document.activeElement.name'), 'issue_day');
+  assert.deepEqual(await values('[name=parcels]'), ['two']);
+  assert.doesNotMatch(await browser.text(), /YYYY|repeat for each/);
+});
+
+test('the most recent trader is suggested first', async () => {
+  await browser.click('[name=importer_trader]');
+  await browser.find('[name=importer_trader][list]');
+  assert.deepEqual(await values('[name=importer_trader] + datalist option'), ['IN-TRADER-02', 'IN-TRADER-01']);
+});
+
+test('a refusal shows localised advice at its field', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await browser.go(`http://${nodes.IN}/new`);
-  await browser.find('[name=number]');
-  const typed = {number: 'IN-0000501', importer: 'EC', origin: 'IN', weight_centicarats: '1', value_cents: '80'};
-  for (const [name, text] of Object.entries({...typed, parcels: '1'})) await browser.type(`[name=${name}]`, text);
-  await browser.choose('basis', 'production');
-  await browser.choose('hs_lines[0].code', '710231');
-  await browser.press('Continuer');
-  await browser.see('Ce numéro a déjà servi.');
-  assert.match(
-      await faultOf('number'), /^Ce numéro a déjà servi\. .+\nthe number IN-0000501 has already been used$/);
+  await fillCertificate(browser, {number: 'IN-0000501', importer: 'EC', carats: '1', usd: '80', parcels: '1'});
+  await browser.click('form.certificate [type=submit]');
+  await browser.find('.error-summary');
+  const advice = JSON.parse(readFileSync(new URL('../../node/console/words/reasons/fr.json', import.meta.url)));
+  assert.equal(await errorAt('number'), advice.DUPLICATE_NUMBER);
+  assert.deepEqual(await texts('.error-summary small'), ['the number IN-0000501 has already been used']);
+  await browser.run('localStorage.removeItem("kimberlite-language")');
+});
+
+test('a form offers only the choices that its event allows, and preselects none', async () => {
+  await browser.signIn(nodes.IN, keyFile('IN', 'root'));
+  await openForm('/events/key.register');
+  assert.deepEqual(await values('[name=kind]'), ['body', 'trader', 'delegate']);
+  assert.deepEqual(await values('[name=kind]:checked'), []);
 });

@@ -22,20 +22,19 @@ after(async () => {
 });
 
 const openForm = () => browser.go(`${proxy.address}/new`);
-const value = (name) => browser.run('return document.querySelector(`[name="${arguments[0]}"]`).value', name);
+const value = (name) => browser.run(
+    'return document.querySelector(`[name="${arguments[0]}"]:is(:checked, :not([type=radio]))`).value', name);
 
 test('unsigned input is restored, even after a lost connection', async () => {
   await openForm();
   await browser.type('[name=number]', 'IN-0000401');
   await browser.type('[name=importer]', 'EC');
-  await browser.type('[name=origin]', 'IN');
-  await browser.type('[name=weight_centicarats]', '12,5');
-  await browser.type('[name=value_cents]', '500');
+  await browser.type('[name="hs_lines[0].value_cents"]', '400');
   await browser.type('[name=parcels]', '1');
   await browser.type('[name=exporter_trader]', 'IN-TRADER-01');
   await browser.choose('basis', 'production');
   await browser.choose('hs_lines[0].code', '710231');
-  await browser.type('[name="hs_lines[0].weight_centicarats"]', '12.50');
+  await browser.type('[name="hs_lines[0].weight_centicarats"]', '12,5');
   await proxy.stop();
   await browser.press('Continue');
   await browser.see('The node is not responding. Nothing was lost');
@@ -45,8 +44,8 @@ test('unsigned input is restored, even after a lost connection', async () => {
   await browser.see('You started this form on');
   await browser.press('Resume');
   await browser.find('[name=importer]');
-  const kept = ['importer', 'weight_centicarats', 'basis', 'hs_lines[0].code', 'hs_lines[0].weight_centicarats'];
-  assert.deepEqual(await Promise.all(kept.map(value)), ['EC', '12,5', 'production', '710231', '12.50']);
+  const kept = ['importer', 'basis', 'hs_lines[0].code', 'hs_lines[0].weight_centicarats'];
+  assert.deepEqual(await Promise.all(kept.map(value)), ['EC', 'production', '710231', '12,5']);
   // New input is merged with the restored input.
   await browser.type('[name="hs_lines[0].value_cents"]', '500');
   await browser.type('[name=importer_trader]', 'EC-TRADER-01');
@@ -77,9 +76,8 @@ test('saved input is encrypted with a secret derived from the key', async () => 
 
 test('saved input is deleted after signing', async () => {
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  await browser.press('Sign');
-  await browser.see('ship the goods');
+  await browser.click('.review button.primary');
+  await browser.see('Certificate IN-0000401 is signed');
   await openForm();
   await browser.find('[name=importer]');
   assert.equal(await value('importer'), '');
@@ -118,4 +116,19 @@ test('plain-text input from an earlier release is encrypted when its owner signs
   await browser.press('Resume');
   await browser.find('[name=importer]');
   assert.equal(await value('importer'), 'AE');
+});
+
+test('a generated form restores its input for the same certificate', async () => {
+  await browser.signIn(proxy.address.slice('http://'.length), keyFile('IN', 'body-IN-AUTHORITY'));
+  const openShipment = async () => {
+    await browser.go(`${proxy.address}/certificate/IN-0000401`);
+    await browser.act('cert.ship');
+  };
+  await openShipment();
+  await browser.type('[name=seals]', '7');
+  await browser.until(
+      'it is saved', async () => (await stored()).some(([place]) => place.endsWith(' cert.ship IN-0000401')));
+  await openShipment();
+  await browser.press('Resume');
+  assert.equal(await value('seals'), '7');
 });

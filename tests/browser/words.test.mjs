@@ -10,10 +10,12 @@ import {test} from 'node:test';
 const {english} = await import(process.env.WORDS);
 const {publicEnglish} = await import(process.env.WORDS.replace('words_en', 'public'));
 const folder = new URL('../../node/console/words/', import.meta.url);
-/// Returns the schema's texts that the console displays, and that therefore need a translation.
-async function schemaTexts() {
-  const {events, messages, states, verdicts} =
-      await (await fetch(`http://${JSON.parse(process.env.NODES).BW}/v1/schema`)).json();
+const {events, messages, states, verdicts} =
+    await (await fetch(`http://${JSON.parse(process.env.NODES).BW}/v1/schema`)).json();
+
+/// Returns the schema's texts that the console displays, and that therefore need a translation. Forms have their own
+/// labels and hints, but tables and the public page show the names of fields and of their values.
+function schemaTexts() {
   const said = [
     ...Object.values(states).map(({text}) => text), ...verdicts.flatMap(({title, order, text}) => [title, order, text])
   ];
@@ -23,8 +25,6 @@ async function schemaTexts() {
   };
   const fields = (message) => messages[message].forEach((field) => {
     name('name', field.json);
-    if (field.help) texts.add(field.help);
-    if (field.default) texts.add(field.default);
     for (const choice of field.choices ?? []) name('name', Array.isArray(choice) ? choice[1] : choice);
     if (field.message) fields(field.message);
   });
@@ -34,7 +34,7 @@ async function schemaTexts() {
   }
   return [...texts].sort();
 }
-const ofSchema = await schemaTexts();
+const ofSchema = schemaTexts();
 const places = (text) => (text.match(/\{\w+\}/g) ?? []).sort();
 
 /// Compares two lists of keys, and reports only the differences, because the lists have hundreds of entries.
@@ -168,4 +168,32 @@ test('English texts keep country names outside sentences, and no button reads li
 test('every reason code has an advice text', () => {
   const known = JSON.parse(execFileSync(process.env.KIMBERLITE, ['help', 'reasons', '--json'], {encoding: 'utf8'}));
   assert.deepEqual(Object.keys(reasons).sort(), known.map(({reason}) => reason).sort());
+});
+
+/// Returns the fields of all events' forms, each with the suffixes of its text keys, as forms/labels.ts tries them.
+function formFields() {
+  const fields = (scope, message) =>
+      messages[message]
+          .filter(({json}) => json !== 'encrypted_value')
+          .flatMap(
+              ({json, message: nested, form}) => [
+                  [`${scope.replace('.', '_')}_${json}`, `${scope.split('.')[0]}_${json}`, json],
+                  ...nested && form !== 'event' ? fields(json, nested) : []]);
+  return events.flatMap(({name, message}) => fields(name, message));
+}
+
+test('every field of every event has a label, and no hint repeats its label', () => {
+  const textOf = (kind, suffixes) => suffixes.map((suffix) => english[`${kind}_${suffix}`]).find(Boolean);
+  assert.deepEqual(formFields().filter((suffixes) => !textOf('field', suffixes)).map(([name]) => name), []);
+  for (const suffixes of formFields()) {
+    const hint = textOf('hint', suffixes)?.toLowerCase() ?? '';
+    assert.ok(!hint.startsWith(textOf('field', suffixes).toLowerCase()), suffixes[0]);
+    assert.doesNotMatch(hint, /yyyy|repeat for each/, suffixes[0]);
+  }
+});
+
+test('every label and hint belongs to a field', () => {
+  const used = new Set(formFields().flat());
+  const suffixes = Object.keys(english).flatMap((key) => /^(?:field|hint)_(.*)/.exec(key)?.[1] ?? []);
+  assert.deepEqual(suffixes.filter((suffix) => !used.has(suffix)), []);
 });

@@ -99,37 +99,24 @@ function parsed<T>(line: Line, control: HTMLInputElement, errors: FieldError[], 
 class Line {
   readonly input: HTMLInputElement;
   private readonly usd: HTMLInputElement;
-  private readonly usdField: HTMLElement;
+  readonly inputField: HTMLElement;
+  readonly usdField: HTMLElement;
   readonly seals: ReturnType<typeof choiceField>;
-  readonly cell: HTMLElement;
 
   constructor(private readonly batch: Batch, readonly parcel: Parcel) {
     const number = numberOf(this);
     const isReceipt = batch.kind.noun === 'receipts';
     const common = {autocomplete: 'off', size: isReceipt ? 10 : 24, inputmode: isReceipt && 'decimal'};
-    this.input = h('input', {...common, name: number, change: () => this.offerValue()});
-    this.usd = h('input', {...common, name: `usd-${number}`});
-    this.usdField = field(translate('batch_value'), this.usd);
-    this.usdField.classList.add('value');
+    const isValueUnknown = isConfidential(batch.ledger) && parcel['value_cents'] === undefined;
+    this.input = h('input', {...common, name: number});
+    this.usd =
+        h('input', {...common, name: `usd-${number}`, placeholder: !isValueUnknown && translate('batch_as_declared')});
+    this.inputField = field(translate(isReceipt ? 'batch_weight_of' : 'batch_seals_of', {number}), this.input);
+    this.usdField = field(translate('batch_value_of', {number}), this.usd);
     const answers: [string, string][] = [['yes', translate('compare_intact')], ['no', translate('compare_broken')]];
     this.seals = choiceField(translate('batch_seals_of', {number}), `seals-${number}`, answers);
-    const main = field(translate(isReceipt ? 'batch_weight_of' : 'batch_seals_of', {number}), this.input);
-    for (const label of [main, this.seals.element]) label.firstElementChild?.classList.add('sr');
-    this.cell = h('div', {}, main, this.usdField);
-    this.offerValue();
-  }
-
-  private weight(errors: FieldError[]): string|undefined {
-    return parsed(this, this.input, errors, (text) => plainAmount(text, 'weight_centicarats'));
-  }
-
-  /// Shows the input for the value if the weight differs from the declared one, or if the declared value is unknown.
-  private offerValue(): void {
-    const isReceipt = this.batch.kind.noun === 'receipts';
-    const weight = this.weight([]);
-    const differs = weight !== undefined && Number(hundredths(weight)) !== this.parcel['weight_centicarats'];
-    const isUnknown = isConfidential(this.batch.ledger) && this.parcel['value_cents'] === undefined;
-    this.usdField.hidden = !isReceipt || !(differs || isUnknown || this.usd.value !== '');
+    // The column's heading is the visible label.
+    for (const one of [this.inputField, this.usdField, this.seals.element]) one.firstElementChild?.classList.add('sr');
   }
 
   /// Returns what was entered, and appends the row's errors to `errors`.
@@ -140,7 +127,7 @@ class Line {
       const seals = parsed(this, this.input, errors, typedList);
       return seals ? {parcel, event: {...event, seals}} : {parcel};
     }
-    const carats = this.weight(errors);
+    const carats = parsed(this, this.input, errors, (text) => plainAmount(text, 'weight_centicarats'));
     const usd = parsed(this, this.usd, errors, (text) => plainAmount(text, 'value_cents'));
     const answer = this.seals.value();
     if (this.input.value.trim() !== '' && !answer)
@@ -194,17 +181,18 @@ export class BatchForm {
   /// Removes the rows of certificates that need no further entry.
   remove(numbers: string[]): void {
     for (const line of this.lines)
-      if (numbers.includes(numberOf(line))) line.cell.closest('tr')?.remove();
+      if (numbers.includes(numberOf(line))) line.input.closest('tr')?.remove();
     this.lines = this.lines.filter((line) => !numbers.includes(numberOf(line)));
   }
 
   private columns(): Column<Line>[] {
     const known = [...identityColumns<Line>(this.batch), declaredColumn<Line>()];
     if (this.batch.kind.noun === 'shipments')
-      return [...known, {label: translate('field_seals'), cell: ({cell}) => cell}];
+      return [...known, {label: translate('field_seals'), cell: ({inputField}) => inputField}];
     return [
-      ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({cell}) => cell},
-      {label: translate('compare_seals'), cell: ({seals, parcel}) => [seals.element, h('small', {}, parcel['seals'])]}
+      ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({inputField}) => inputField},
+      {label: translate('compare_seals'), cell: ({seals, parcel}) => [seals.element, h('small', {}, parcel['seals'])]},
+      {label: translate('optional_label', {label: translate('batch_value')}), cell: ({usdField}) => usdField}
     ];
   }
 

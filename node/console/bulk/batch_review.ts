@@ -124,7 +124,7 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
     label: translateCount(`batch_sign_${kind.noun}`, ready.length),
     meaning: [
       translate(`batch_meaning_${kind.noun}`),
-      omitted ? [' ', h('b', {}, translate('batch_not_included', {numbers: omitted}))] : null
+      omitted ? [h('br'), h('b', {}, translate('batch_not_included', {numbers: omitted}))] : null
     ],
     send,
     mayBeRecorded: () => rows.some(({signed, fault}) => signed && !fault),

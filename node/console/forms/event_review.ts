@@ -107,7 +107,7 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
         state ? [h('span', {class: 'soft'}, translate('status_after_signing')), stateTag(String(state))] : null;
     return [
       hidesFields ? null : card(action ?? actionLabel(kind.name), table, after),
-      valueField in signed ? alertBox('done', h('p', {class: 'checked'}, translate('encryption_checked'))) : null
+      valueField in signed ? alertBox('done', translate('encryption_checked')) : null
     ];
   });
 }

@@ -2,6 +2,7 @@
 // page.
 import {Ledger} from '../api/ledger';
 import {h, replace} from '../ui/dom';
+import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 import {localizedNames} from './check';
@@ -44,10 +45,11 @@ export async function afterPriceWarning(ledger: Ledger, place: HTMLElement, star
     void start();
   };
   // The warning is a form, because a live page does not redraw while a form is open.
+  const warning = alertBox(
+      'attention', h('h2', {}, translate('foreign_node_title')), h('p', {}, translate('foreign_node_text', {who})),
+      h('p', {}, translate('foreign_node_advice'), ' ', h('code', {dir: 'ltr'}, 'kimberlite console')));
   replace(
       place,
-      h('form', {class: 'verdict amber', submit: accept}, h('strong', {role: 'alert'}, translate('foreign_node_title')),
-        h('p', {}, translate('foreign_node_text', {who})),
-        h('p', {}, translate('foreign_node_advice'), ' ', h('code', {dir: 'ltr'}, 'kimberlite console')),
-        h('p', {}, h('br'), h('button', {type: 'submit'}, translate('foreign_node_accept')))));
+      h('form', {class: 'narrow stack price-warning', submit: accept}, h('div', {role: 'alert'}, warning),
+        h('p', {}, h('button', {type: 'submit'}, translate('foreign_node_accept')))));
 }

@@ -64,7 +64,10 @@ export async function startEvent(
     showForm(place, heading(), form, above);
   };
   const begin = async () => given.draft ? open({}) : withSavedInput(saved, place, open, heading());
-  await (carriesValue(schema, kind) ? afterPriceWarning(ledger, place, begin) : begin());
+  if (!carriesValue(schema, kind)) return begin();
+  const warning = h('div');
+  replace(place, h('div', {class: 'narrow stack'}, heading(), warning));
+  await afterPriceWarning(ledger, warning, begin);
 }
 
 /// Proposes an event in a motion: shows the event's form with the initial `values`, and then the form of the motion

@@ -135,7 +135,7 @@ function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
   const saveDraft = () =>
       void signing.saveDraft?.().catch((error: unknown) => replace(problem, alertBox('blocked', messageOf(error))));
   return h(
-      'section', {class: 'card pad stack signing noprint'},
+      'section', {class: 'card pad stack sign-card noprint'},
       h('div', {}, signerHeading(ledger), signing.meaning ? h('p', {}, signing.meaning) : null,
         h('p', {}, translate('signature_is_permanent'))),
       signing.isIrreversible ? irreversibleCheckbox(button) : null, problem,

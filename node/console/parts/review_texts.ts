@@ -1,11 +1,14 @@
 // Keeps a review's findings, dissents and comments in the browser until the report is published. The ledger gets a
 // salted digest, and the user gets the text as a file in the format that the command line uses.
 import {Ledger, Refusal} from '../api/ledger';
+import {fieldLabel} from '../forms/labels';
 import {kindOf} from '../proof/prices';
 import {sha256} from '../proof/sha2';
 import {encode, Fields, fromHex, Schema, toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
-import {translate, translateName} from '../words/words';
+import {card, padded} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {translate} from '../words/words';
 
 import {isConfidential} from './confidentiality';
 import {eventTable} from './event_table';
@@ -34,7 +37,8 @@ function digestOfFindings(schema: Schema, {findings = [], salt}: Fields): string
 function checkLengths(schema: Schema, message: string, fields: Fields, path = ''): void {
   for (const {json, name, bytes_max: most} of schema.messages[message] ?? [])
     if (most && new TextEncoder().encode(String(fields[json] ?? '')).length > most)
-      throw new Refusal('BAD_REQUEST', path + name, translate('review_too_long', {field: translateName(json), most}));
+      throw new Refusal(
+          'BAD_REQUEST', path + name, translate('review_too_long', {field: fieldLabel('review', json), most}));
 }
 
 function privateText(review: string, kind: string, fields: Fields, content: Fields): PrivateText {
@@ -75,7 +79,7 @@ export function savePrivateText({fileName, content}: PrivateText): void {
 
 /// Renders a button that opens a findings file, and calls `opened` with its content and the digest of its findings.
 function findingsChooser(schema: Schema, id: string, opened: (file: Fields, digest: string) => Child): HTMLElement {
-  const result = h('div', {'aria-live': 'polite'});
+  const result = h('div', {class: 'stack', 'aria-live': 'polite'});
   const read = async(file: File): Promise<Child> => {
     const content = JSON.parse(await readTextFile(file)) as Fields;
     if (String(content['salt']).length !== 2 * saltBytes || !Array.isArray(content['findings'] ?? null))
@@ -86,12 +90,12 @@ function findingsChooser(schema: Schema, id: string, opened: (file: Fields, dige
     const file = input.files?.[0];
     if (!file) return;
     void read(file)
-        .catch(() => h('p', {class: 'error'}, translate('review_file_bad')))
+        .catch(() => alertBox('blocked', translate('review_file_bad')))
         .then((shown) => replace(result, shown));
   };
   const input: HTMLInputElement = h('input', {type: 'file', id, accept: '.json', change});
   const label = h('label', {'for': id, class: 'btn'}, translate('review_file_open'));
-  return h('fieldset', {}, h('p', {}, input, label), result);
+  return h('div', {class: 'stack'}, h('p', {}, input, label), result);
 }
 
 function findingsTable(schema: Schema, {findings = []}: Fields): Child {
@@ -127,9 +131,9 @@ export function reviewPresets(ledger: Ledger, schema: Schema, name: string, give
 export function unpublishedFindings(ledger: Ledger, schema: Schema, record: Fields): Child {
   if (!isConfidential(ledger) || record['state'] === 'published' || !record['findings_digest']) return null;
   const compare = (file: Fields, digest: string) => digest === record['findings_digest'] ?
-      [h('p', {class: 'checked'}, translate('review_file_same')), findingsTable(schema, file)] :
-      h('p', {class: 'error'}, translate('review_file_differs'));
-  return h(
-      'section', {}, h('h2', {}, translate('review_confidential')),
-      h('p', {class: 'soft'}, translate('review_confidential_text')), findingsChooser(schema, 'findings', compare));
+      [alertBox('done', translate('review_file_same')), findingsTable(schema, file)] :
+      alertBox('blocked', translate('review_file_differs'));
+  return card(
+      translate('review_confidential'),
+      padded(h('p', {}, translate('review_confidential_text')), findingsChooser(schema, 'findings', compare)));
 }

@@ -140,7 +140,8 @@ export function translateMessage(
 
 /// Returns a participant's localised name. The code EC is a special case, because in ISO 3166 it means Ecuador.
 export function participantName(code: string, name: string): string {
-  if (language === 'en') return name;
+  // Intl throws for a text that is not a region's code, such as an empty one or an observer's.
+  if (language === 'en' || !/^[A-Z]{2}$/.test(code)) return name;
   if (code === 'EC') return translate('name_ec');
   return new Intl.DisplayNames(regionalTag(), {type: 'region', fallback: 'none'}).of(code) ?? name;
 }

@@ -8,7 +8,8 @@ export const batchTexts = {
   batch_title_receipts_one: 'Enter the weight of 1 arrival',
   batch_title_shipments: 'Enter seals for {count} shipments',
   batch_title_shipments_one: 'Enter seals for 1 shipment',
-  batch_text_receipts: 'Check the seals and weigh each shipment. Enter moves to the next row. Empty rows are skipped.',
+  batch_text_receipts:
+      'Check the seals and weigh each shipment. The Enter key moves to the next row. Empty rows are skipped.',
   batch_text_shipments: 'Separate several seal numbers with semicolons. Empty rows are skipped.',
   batch_certificate: 'Certificate',
   batch_importer: 'Importer',
@@ -20,6 +21,8 @@ export const batchTexts = {
   batch_value: 'Value (US$)',
   batch_result: 'Result',
   batch_weight_of: 'Weight of {number} in carats',
+  batch_value_of: 'Value of {number} in US dollars',
+  batch_as_declared: 'As declared',
   batch_seals_of: 'Seals of {number}',
   batch_seals_broken: 'Seals broken',
   batch_seals_missing: 'Select whether the seals of {number} are intact.',

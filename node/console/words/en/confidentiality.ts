@@ -8,7 +8,7 @@ export const confidentialityTexts = {
       'To keep prices confidential, open this page on your own government’s node. If that node is offline, run the ' +
       'local console, which encrypts on your computer:',
   foreign_node_accept: 'Use this node and let it see the prices',
-  encryption_checked: '✓ The value is encrypted. This browser has checked that it contains the amounts shown here.',
+  encryption_checked: 'The value is encrypted. This browser has checked that it contains the amounts shown here.',
   encryption_differs:
       'The encrypted value from the node does not contain the amounts that you typed, so nothing was signed. Tell ' +
       'the node’s operator, and use the local console meanwhile.',
@@ -87,7 +87,7 @@ export const confidentialityTexts = {
       'Open the findings file that the team leader saved. The node sees the findings when you continue, and all ' +
       'members can read them after you sign.',
   review_file_bad: 'This is not a findings file. Ask the team leader for the file whose name ends in .findings.json.',
-  review_file_same: '✓ These findings match the digest on the ledger.',
+  review_file_same: 'These findings match the digest on the ledger.',
   review_file_differs: 'These findings do not match the digest on the ledger. Ask the team leader for the latest file.',
   review_text_or_digest:
       'Before the report is published, give either the text or the digest of a document, but not both.',

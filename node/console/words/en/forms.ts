@@ -10,6 +10,8 @@ export const formsTexts = {
   unit_dollars: 'US dollars',
   // The hint of a field that the node fills in is `default_FIELD`, or else `default_value`.
   default_value: 'Leave this empty to use the recorded details.',
+  default_usd: 'Leave this empty if the value is as on the certificate.',
+  default_parcels: 'Leave this empty if the number is as on the certificate.',
   default_issue_date: 'Leave this empty for today.',
   default_expiry_date: 'Leave this empty for the standard period of validity.',
   default_release: 'Leave this empty for the release that this node runs.',

@@ -73,7 +73,6 @@ export const publicEnglish = {
   records_several: 'These certificates have the same printed number:',
   do_cert_record: 'Record printed certificate',
   roll_unconnected: 'Not connected to this ledger',
-  roll: 'Participants',
   decisions: 'Decisions',
   measures: 'Measures in force',
   carats: 'carats',
@@ -85,7 +84,6 @@ export const publicEnglish = {
   receipt_holder: 'That instruction is for border officers. If you hold an import receipt, it does not apply to you.',
   receipt_verify: 'Verify an import receipt',
   receipt_signed: 'What the importing authority signed',
-  sign: 'Sign',
   key_wanted: 'Sign in to use this page.',
   outcome_unknown:
       'The node did not confirm this, so it may or may not be recorded. Press the button again to resend it. It ' +

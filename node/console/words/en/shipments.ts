@@ -73,5 +73,4 @@ export const shipmentTexts = {
   trust_bad_text:
       'This page shows details that the participants did not sign ({fields}). The signed status is: {state}. Open ' +
       'this certificate on another participant’s node.',
-  becomes: '{step} → {state}',
 };

@@ -1,11 +1,6 @@
 // The English texts of input, drafts, batches and signing.
 export const signingTexts = {
-  several_begin: '{what} (batch)',
-  several_receive: 'Weigh each parcel and enter its weight in carats. Empty rows are skipped.',
-  several_ship: 'Enter the seal numbers of each parcel. Empty rows are skipped.',
   several_none: 'Fill in at least one row.',
-  several_warned: 'Read the warnings for these certificates before you sign:',
-  several_sign: 'Sign all ({count})',
   preview_final: 'I understand that this cannot be undone.',
   drafts_title: 'Drafts from colleagues',
   draft_look: 'Review',
@@ -13,18 +8,12 @@ export const signingTexts = {
   on_behalf_notice: 'You are recording what another participant ({who}) did on paper. Only your office vouches for it.',
   amend_notice: 'If the receipt is already confirmed, you must confirm it again after this correction.',
   twice_cause: 'This number was presented more than once. Enter your reason for accepting these goods.',
-  preview: 'Review before signing',
-  preview_text: 'What you sign is recorded permanently. It can be corrected later, but never deleted.',
-  preview_accepted: 'All checks passed.',
   draft_save: 'Save draft for a colleague',
   draft_open: 'Open a draft file',
   draft_bad: 'This file does not contain a draft to sign.',
   back: 'Back',
   add: 'Add a line',
   remove: 'Remove',
-  optional: 'optional',
-  help_default: '{help} (default: {value})',
-  yes_or_no: 'Select yes or no.',
   preview_unanswered:
       'You have already signed this, but the node did not confirm it. It will be resent, and cannot be recorded ' +
       'twice.',

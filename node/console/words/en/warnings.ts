@@ -2,8 +2,8 @@
 export const warningTexts = {
   doubt_price: 'This price is {price} US dollars per carat. Usual price ({who}): {usual}. Check the decimal points.',
   doubt_weight: 'This weight is {carats} carats. Usual weight ({who}): {usual}. Check the decimal point.',
-  doubt_less: 'That is {less} carats less than declared.',
-  doubt_more: 'That is {more} carats more than declared.',
+  doubt_less: 'The weight is {less} carats less than declared.',
+  doubt_more: 'The weight is {more} carats more than declared.',
   doubt_value: 'The value remains as declared: {usd} US dollars.',
   doubt_seals: 'The importing trader reports that the seals were broken.',
   doubt_importer_differs: 'The importing trader reports {reported} carats, but you are confirming {carats}.',
