@@ -15,7 +15,7 @@ const [reexport, longest, tooLong, corrected, lost, replacement] =
     [1, 2, 3, 4, 5, 6].map((serial) => `IN-000000${serial}`);
 const knownTo = 'Confidential: known to India and European Community';
 const dollars = ['88,000.00', '8,000.00', '10,000.00', '70,000.00'];
-let browser, proxy, network, office, code;
+let browser, proxy, network, office, code, receiptCode;
 /// The paths and bodies of all requests that passed through the proxy.
 const requests = [];
 
@@ -69,9 +69,9 @@ async function scanPrint() {
   return readQrCode(`${file}.pgm`).split('#')[1].split('.');
 }
 
-async function check(parts, expected) {
+async function check(parts, expected, path = '/') {
   await browser.go('about:blank');
-  await browser.go(`${proxy.address}/#${parts.join('.')}`);
+  await browser.go(`${proxy.address}${path}#${parts.join('.')}`);
   for (const text of expected) await browser.see(text);
   return browser.text();
 }
@@ -152,7 +152,12 @@ test('a receipt and its code show the value at import', async () => {
   await openPaper(proxy.address, `${longest}?receipt`);
   await browser.see('US$ 87,500.25');
   await browser.see('US$ 88,000.00');
-  await check(await scanPrint(), ['A RECEIPT', '87,500.25']);
+  const [number, envelope, seed, ...rest] = await scanPrint();
+  await check([number, envelope, seed, ...rest], ['Import confirmed', '87,500.25'], '/receipt/');
+  await check([number, envelope, seed], ['Import confirmed', '87,500.25']);
+  const otherSeed = (seed[0] === 'A' ? 'B' : 'A') + seed.slice(1);
+  await check([number, envelope, otherSeed, ...rest], ['Receipt not genuine'], '/receipt/');
+  receiptCode = [number, envelope, seed, ...rest];
 });
 
 test('a third party prints neither the dollars nor the seed, and its page verifies', async () => {
@@ -168,7 +173,7 @@ test('a third party prints neither the dollars nor the seed, and its page verifi
 
 test('offline, a code with three lines and four sources shows its value, and a wrong seed is detected', async () => {
   await browser.go(`${proxy.address}/today`);
-  await browser.press('Sign out');
+  await browser.signOut();
   await check(code, ['GENUINE AND VALID', ...dollars]);
   await browser.until('the page is cached', () => browser.runAsync(`
     const done = arguments[0];
@@ -177,6 +182,7 @@ test('offline, a code with three lines and four sources shows its value, and a w
 
   const offline = ['the ledger cannot be reached', 'SIGNED'];
   assert.doesNotMatch(await check(code, [...offline, ...dollars, lot(3)]), /Confidential|[0-9a-f]{32}/);
+  assert.doesNotMatch(await check(receiptCode, [...offline, '87,500.25'], '/receipt/'), /\bhold\b/i);
   const [number, envelope, seed] = code;
   for (const [other, message] of [
            [(seed[0] === 'A' ? 'B' : 'A') + seed.slice(1), 'Do not trust the printed value'],

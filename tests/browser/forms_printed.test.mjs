@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
-import {issue, keyFile, nodes, send} from './office.mjs';
+import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
 import {readQrCode} from './qr_code.mjs';
 
 const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'forms-'));
@@ -15,7 +15,9 @@ const number = 'IN-0000801';
 const voided = 'IN-0000802';
 const received = 'IN-0000803';
 const long = 'IN-0000804';
+const largest = 'IN-0000805';
 const savedForm = join(folder, 'IN.form.json');
+const languages = ['fr', 'pt', 'ru', 'ar', 'zh', 'en'];
 const mmPerPoint = 25.4 / 72;
 let browser;
 
@@ -38,11 +40,14 @@ async function printed(options = {
   assert.match(execFileSync('pdfinfo', [file], {encoding: 'utf8'}), /^Pages: +1$/m);
   const text = execFileSync('pdftotext', ['-bbox', file, '-'], {encoding: 'utf8'});
   const [, width, height] = text.match(/<page width="([\d.]+)" height="([\d.]+)"/).map((value) => value * mmPerPoint);
-  const words = [...text.matchAll(/<word xMin="([\d.]+)" yMin="([\d.]+)"[^>]*>([^<]*)</g)];
+  const words = [...text.matchAll(/<word xMin="([\d.]+)" yMin="([\d.]+)" xMax="([\d.]+)" yMax="([\d.]+)">([^<]*)</g)];
   return {
     width,
     height,
-    words: words.map(([, left, top, word]) => ({word, left: left * mmPerPoint, top: top * mmPerPoint}))
+    words: words.map(([, ...found]) => {
+      const [left, top, right, bottom] = found.map((value) => value * mmPerPoint);
+      return {word: found[4], left, top, right, bottom};
+    })
   };
 }
 
@@ -100,7 +105,8 @@ test('fields are printed where they were put by typing, by keys and by the point
   assertNear(draggedLeft, left + 2.1 - 100 * 25.4 / 96, 'dragged to the left');
   assertNear(draggedTop, top + 1 + 200 * 25.4 / 96, 'dragged down');
 
-  await browser.click('[data-row=parcels] input[type=checkbox]');
+  for (const name of ['parcels', 'exporter_company', 'importer_company'])
+    await browser.click(`[data-row=${name}] input[type=checkbox]`);
   await browser.go(`http://${nodes.IN}/paper/${number}`);
   await browser.press('Print on a pre-printed form');
   await browser.find('.own-form');
@@ -222,7 +228,7 @@ test('a void certificate is watermarked', async () => {
 test('the officer’s name is printed on the office’s documents, which fit one page in every language', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}`);
   await browser.type('[name=officer]', 'Asha');
-  for (const tag of ['fr', 'pt', 'ru', 'ar', 'zh', 'en']) {
+  for (const tag of languages) {
     await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', tag);
     await browser.reload();
     await browser.until(
@@ -238,11 +244,93 @@ test('the officer’s name is printed on the office’s documents, which fit one
   }
 });
 
+const consignee = {
+  name: 'Example Polishing & Trading <Company> NV',
+  address: '12 Sample Street\n2018 Antwerp'
+};
+const useLayout = (layout) => browser.run(
+    'localStorage.removeItem("kimberlite-printer"); localStorage.setItem("kimberlite-form IN", arguments[0])',
+    JSON.stringify(layout));
+/// Returns a layout file that prints only the fields in `boxes`, each given as [left, top, width].
+function layoutOf(boxes, size = {}) {
+  const places = Object.entries(boxes).map(([name, [left, top, width]]) => [name, {left, top, width, printed: true}]);
+  return {
+    format: 'kimberlite-form-v1',
+    width: 210,
+    height: 297,
+    points: 11,
+    ...size,
+    places: Object.fromEntries(places)
+  };
+}
+
+test('an officer enters the consignee, whom both kinds of form then name', async () => {
+  await browser.go(`http://${nodes.IN}/paper/${number}`);
+  await browser.see('The consignee’s name is missing');
+  await browser.press('Edit the consignee');
+  await browser.type('[name=party_name]', consignee.name);
+  await browser.type('[name=party_address]', consignee.address);
+  await browser.press('Save');
+  await browser.see(`${consignee.name}\n12 Sample Street, 2018 Antwerp`);
+
+  await useLayout(layoutOf({importer_company: [20, 40, 50], number: [20, 50, 50]}));
+  await openOnForm(number);
+  const sheet = await printed();
+  assertAt(sheet, 'Example', 20, 40);
+  assert.ok(sheet.words.find(({word}) => word === 'Antwerp').bottom < 50.5, 'the address ends above the next field');
+});
+
+test('a small layout without the company fields opens unchanged, also after an edit', async () => {
+  await useLayout(layoutOf({number: [10, 12, 40]}, {width: 100, height: 60}));
+  await openSetting();
+  await put('number: from the top', 14);
+  await openOnForm(number);
+  await browser.see('Your layout does not print company names');
+  const sheet = await printed();
+  assert.equal(sheet.words.length, 1);
+  assertAt(sheet, number, 10, 14);
+});
+
+test('the largest figures stay whole and inside their boxes, in every language', async () => {
+  const figures = {carats: '999999999999.99', usd: '99999999999999.99'};
+  const [weight, value] = ['999,999,999,999.99', '99,999,999,999,999.99'];
+  issue(largest, 'EC', {...figures, parcels: 65_535, hs: [{hs: '710231', ...figures}]});
+  send('IN', {action: 'cert.ship', number: largest});
+  send('EC', {action: 'receipt.confirm', number: largest});
+  await browser.until(
+      'the receipt', async () => (await rowsAt(nodes.IN, `certificates?number=${largest}`))[0]?.received);
+  await useLayout(layoutOf({carats: [20, 40, 25], usd: [180, 40, 60], parcels: [20, 60, 8]}));
+  for (const tag of languages) {
+    await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', tag);
+    for (const kind of ['', '?receipt']) {
+      await browser.go(`http://${nodes.IN}/paper/${largest}${kind}`);
+      await browser.find('.sheet');
+      const {words, width} = await printed({page: {width: 21, height: 29.7}, shrinkToFit: false});
+      for (const figure of [weight, value]) {
+        const whole = words.filter(({word, left, right}) => word === figure && left > 10 && right < width - 10);
+        assert.equal(whole.length, 2, `${figure} in ${tag}${kind}`);
+      }
+    }
+    await openOnForm(largest);
+    const {words} = await printed();
+    for (const [figure, limit] of [[weight, 45], [value, 210], ['65,535', 28]])
+      assert.ok(words.find(({word}) => word === figure)?.right < limit + 0.1, `${figure} on the form in ${tag}`);
+  }
+});
+
+test('a form on which a figure cannot fit is not printed', async () => {
+  await useLayout(layoutOf({number: [20, 20, 50], usd: [20, 40, 10]}));
+  await openOnForm(largest);
+  await browser.see('do not fit their boxes even at 5 points: Total: US dollars.');
+  assert.ok(await browser.run('return document.querySelector("main button.primary").disabled'));
+  assert.ok(!(await printed()).words.some(({word}) => word.startsWith('99,')));
+});
+
 test('the importing authority prints its confirmation with the officer’s name', async () => {
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/paper/${received}`);
   assert.equal(await browser.run('return document.querySelector("[name=officer]")'), null, 'India signs this one');
-  await browser.press('To be completed by the importing authority');
+  await browser.press('Print import receipt');
   await browser.see('Receipt of rough diamonds');
   await browser.type('[name=officer]', 'Ana Duarte');
   for (const again of [false, true]) {

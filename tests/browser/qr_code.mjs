@@ -24,3 +24,11 @@ export function signedBy(key, seal, change = (payload) => payload) {
       ])
       .toString('base64url');
 }
+
+/// Returns the text of the QR code on the page that the browser shows. It saves a picture as `file`.
+export async function scanPage(browser, file) {
+  await browser.until(
+      'the code is drawn', () => browser.run('return document.querySelector(".code").complete !== false'));
+  await browser.screenshot(file);
+  return readQrCode(file);
+}

@@ -1,10 +1,12 @@
 // Tests the public check as a border guard uses it: every certificate state must show the schema's verdict and
 // instruction. Also tests printed certificates that differ from the ledger.
 import assert from 'node:assert/strict';
+import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
 import {issue, kimberlite, nodes, rowsAt, send} from './office.mjs';
+import {scanPage} from './qr_code.mjs';
 
 const {states, verdicts} = await (await fetch(`http://${nodes.IN}/v1/schema`)).json();
 /// The events that bring a certificate from India to the European Community into each state. Expiry needs time to pass,
@@ -54,11 +56,15 @@ function certificateIn(state) {
   return number;
 }
 
-async function type(number) {
+async function open(address) {
   await browser.go('about:blank');
-  await browser.go(`http://${nodes.IN}/#${number}`);
-  await browser.find('.verdict');
+  await browser.go(address);
+  // The offline result appears first, if the browser has one.
+  await browser.find('.verdict small, #receipt-result .verdict');
 }
+const type = (number) => open(`http://${nodes.IN}/#${number}`);
+const scan = () => scanPage(browser, join(process.env.HOME_FOLDER, 'verdict.png'));
+const verdictText = () => browser.run('return document.querySelector(".verdict").innerText');
 
 const verdictShown = () => browser.run('return document.querySelector(".verdict").className');
 
@@ -126,20 +132,74 @@ test('an answered report of a duplicate is a warning, which does not hide a forg
   assert.equal(await verdictShown(), 'verdict red');
 });
 
-test('the QR code of a receipt does not clear goods', async () => {
-  const number = certificateIn('confirmed');
+test('a truncated QR code is not green', async () => {
+  const number = certificateIn('shipped');
+  await rowsAt(nodes.IN, `certificates?number=${number}`);
+  await browser.go(`http://${nodes.IN}/paper/${number}`);
+  await open((await scan()).slice(0, -20));
+  assert.equal(await verdictShown(), 'verdict amber');
+  assert.match(await verdictText(), /^NOT FULLY CHECKED[^]*Scan it again/);
+});
+
+/// Returns the code of the receipt, once India's node has the weight received.
+async function receiptCode(number, centicarats) {
   await browser.until('the receipt in the tables of that node', async () => {
-    const rows = await rowsAt(nodes.EC, `certificates?number=${number}`);
-    return rows[0]?.received;
+    const rows = await rowsAt(nodes.IN, `certificates?number=${number}`);
+    return rows[0]?.received_centicarats === centicarats;
   });
-  await browser.go(`http://${nodes.EC}/paper/${number}?receipt`);
-  await browser.find('img.code');
-  const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
-  await browser.go('about:blank');
-  await browser.go(code);
-  await browser.see('A RECEIPT');
-  await browser.see('If goods travel on this document, hold them');
-  assert.equal(await verdictShown(), 'verdict grey');
+  await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);
+  return scan();
+}
+
+test('the QR code of a receipt neither clears goods nor orders them held', async () => {
+  const number = certificateIn('confirmed');
+  const code = await receiptCode(number, 150_000);
+  const asInEarlierReleases = code.replace('/receipt/', '/').replace(/\.\.\.[\w-]+$/, '');
+  for (const address of [code, code.replace('#', '%23'), asInEarlierReleases]) {
+    await open(address);
+    assert.match(await verdictText(), /^Import confirmed, but the name cannot be verified[^]*1,500\.00 ct/);
+    assert.equal(await verdictShown(), 'verdict amber');
+    assert.match(await verdictText(), /not valid as a certificate/);
+    await browser.see('88,000.00');
+    assert.doesNotMatch(await browser.text(), /\bhold\b|GENUINE AND VALID/i);
+  }
+  for (const address of [code, asInEarlierReleases]) {
+    const printed = kimberlite('check', address);
+    assert.match(printed, /^IMPORT CONFIRMED[^]*88,?000\.00/);
+    assert.doesNotMatch(printed, /\bhold\b/i);
+    assert.equal(JSON.parse(kimberlite('--json', 'check', address)).paper.verdict, 'used');
+  }
+});
+
+test('the border verdict leads the holder of a receipt to its own check', async () => {
+  const number = certificateIn('confirmed');
+  await receiptCode(number, 150_000);
+  await type(number);
+  assert.match(await verdictText(), /^ALREADY USED[^]*If you hold an import receipt, it does not apply to you/);
+  await browser.press('Verify an import receipt');
+  await browser.see('Import confirmed');
+  const proof = join(process.env.HOME_FOLDER, `${number}.proof`);
+  kimberlite('prove', number, '--out', proof);
+  assert.match(kimberlite('verify', proof), /ALREADY USED.*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED/);
+});
+
+test('the QR code of a receipt shows the total after a supplement', async () => {
+  const number = certificateIn('confirmed_short');
+  const first = await receiptCode(number, 100_000);
+  send('EC', {action: 'receipt.supplement', number, id: 'REST', carats: '500.00', usd: '100.00', parcels: 1});
+  await open(await receiptCode(number, 150_000));
+  assert.match(await verdictText(), /Weight received\s+1,500\.00 ct/);
+  assert.doesNotMatch(await browser.text(), /1,000\.00|Less arrived/);
+  await open(first);
+  assert.match(await verdictText(), /An older printout may show other figures[^]*Weight received\s+1,500\.00 ct/);
+});
+
+test('the QR code of a certificate is not accepted as a receipt', async () => {
+  const number = certificateIn('confirmed');
+  await receiptCode(number, 150_000);
+  await browser.go(`http://${nodes.IN}/paper/${number}`);
+  await open((await scan()).replace('/#', '/receipt/#'));
+  assert.match(await verdictText(), /^Not a receipt/);
 });
 
 test('a number with a missing zero gets a suggestion', async () => {

@@ -77,7 +77,7 @@ export function certificateSheet(sheet: Sheet): HTMLElement {
       headOf(
           sheet, 'paper_title', field('paper_issued', unbroken(dayOnly(certificate['issue_date']))),
           field('paper_expiry', unbroken(dayOnly(certificate['expiry_date']))),
-          field('paper_authority', String(certificate['issuing_body']))),
+          field('paper_authority', unbroken(String(certificate['issuing_body'])))),
       h('dl', {}, party(sheet, 'exporter'), party(sheet, 'importer'), origins,
         field('parcels', wholeNumber(certificate['parcels']))),
       goodsTable(
@@ -104,7 +104,8 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
           sheet, 'receipt_title',
           field('receipt_day', unbroken(dayOnly(certificate['receipt_date'] ?? certificate['received']))),
           field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
-          unchecked ? null : field('paper_confirmed_by', who(certificate['importer']), ` · ${office ?? ''}`)),
+          unchecked ? null :
+                      field('paper_confirmed_by', who(certificate['importer']), ' · ', unbroken(String(office ?? '')))),
       h('dl', {}, party(sheet, 'importer'), party(sheet, 'exporter')),
       goodsTable(sheet, [received, declared(translateBilingual('receipt_declared'), certificate)]),
       sentence(unchecked ? 'receipt_is_unchecked' : 'receipt_text'),

@@ -81,6 +81,7 @@ function confirmation(checked: Row, code: ReceiptCode, countries: Map<string, st
       [...doubts, name ? 'receipt_name_verified' : unnamed, ...notes(checked)], details,
       h('p', {class: 'order'}, translate('receipt_compare')),
       code.envelope ? null : h('p', {}, translate('receipt_value_unverified')),
+      h('p', {}, translate('receipt_no_certificate')),
       h('p', {}, h('small', {}, translate('as_of', {time: moment(checked['as_of'])}))));
 }
 

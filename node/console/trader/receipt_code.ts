@@ -8,8 +8,9 @@
 import {Ledger, Row} from '../api/ledger';
 import {companies, isOwnOfficer, isOwnTrader, RegisteredName} from '../api/office';
 import {certificateId} from '../formats/codes';
+import {companyNameDigest} from '../keys/company_digest';
 import {fromBase64Url, ScannedCode, toBase64Url} from '../parts/qr_payload';
-import {join, sha256, tagged} from '../proof/sha2';
+import {join, tagged} from '../proof/sha2';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
 import {unlessRefused} from './shipments';
@@ -39,7 +40,7 @@ export async function receiptToken(ledger: Ledger, number: string): Promise<stri
 /// Returns true if `key`, a key record, was approved for the certificate's importing trader under this name. A key that
 /// has been revoked since still counts, because it proves the name and signs nothing here.
 export function isImportersName({name, salt}: RegisteredName, key: Fields|undefined, certificate: Row): boolean {
-  const digest = toHex(sha256(utf8('kimberlite/trader-name/v1\0'), fromHex(salt), utf8(name)));
+  const digest = companyNameDigest(fromHex(salt), name);
   return key?.['kind'] === 'trader' && !key['awaits_approval'] && key['party'] === certificate['importer'] &&
       key['holder'] === certificate['importer_trader'] && key['private_digest'] === digest;
 }

@@ -120,6 +120,7 @@ export const traderTexts = {
   receipt_certificate: 'Certificate',
   receipt_compare: 'Compare these details with the printed receipt. If they differ, ask for a new receipt.',
   receipt_value_unverified: 'This check does not confirm the value in US dollars.',
+  receipt_no_certificate: 'This is a receipt for a past import. It is not valid as a certificate for a shipment.',
   receipt_do_not_accept: 'Do not accept this receipt. Ask the importing authority about it.',
   receipt_not_genuine: 'Receipt not genuine',
   receipt_code_foreign: 'The QR code does not belong to a receipt with this number on this ledger.',
