@@ -6,6 +6,8 @@ import {existsSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
+import {fillCertificate} from './certificate_form.mjs';
+import {enrol, invite} from './enrolment.mjs';
 import {issue, keyFile, nodes, send} from './office.mjs';
 
 const {AXE: file, KIMBERLITE_REQUIRE_AXE: required} = process.env;
@@ -14,12 +16,16 @@ const languages = ['en', 'fr', 'pt', 'ru', 'ar', 'zh'];
 const widths = [1100, 320];
 const number = 'IN-0000011';
 const shipped = 'IN-0000012';
-const ofAnybody = ['', 'figures', 'node', 'participant/IN', `#${number}`, 'record/participant/IN'];
+const ofAnybody = [
+  '', 'figures', 'node', 'participants', 'participant/IN', 'measures', 'signin', 'receipt', 'enrol', `#${number}`,
+  'record/participant/IN'
+];
 const ofOffices = [
   'today', 'new', 'import', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form',
-  'several/cert.ship', 'table/parcels', 'table/certificates', 'table/yearbook'
+  'several/cert.ship', 'certificates', 'table/certificates', 'table/yearbook', 'stock', 'traders', 'reports',
+  'indicators'
 ];
-const ofTraders = ['my'];
+const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
 let browser;
 
 before(async () => {
@@ -36,6 +42,23 @@ const faults = () => browser.runAsync(`
   const done = arguments[0];
   axe.run().then(({violations}) => done(violations.map(({id, nodes}) => id + ': ' + nodes.map((one) => one.html.slice(0, 120)).join(' | '))));`);
 
+/// Checks the page as it is now. `where` names it in the findings.
+async function findingsHere(where, language) {
+  const all = [];
+  for (const width of widths) {
+    await browser.setWidth(width);
+    const found = width === widths[0] || language === languages[0] ? await faults() : [];
+    if (await browser.run('return document.documentElement.scrollWidth > innerWidth'))
+      found.push('wider than the window');
+    const [title, ...headings] = await browser.run(`return [document.title,
+          ...[...document.querySelectorAll('main h1')].filter((one) => one.checkVisibility()).map((one) => one.textContent)]`);
+    if (!headings.some((heading) => title.includes(heading))) found.push(`the title "${title}" is not a heading`);
+    all.push(...found.map((finding) => `${where} in ${language}, ${width} wide: ${finding}`));
+  }
+  await browser.setWidth(widths[0]);
+  return all;
+}
+
 async function findings(address, language) {
   await browser.go(address);
   await browser.until(
@@ -44,21 +67,15 @@ async function findings(address, language) {
           `return document.documentElement.lang === arguments[0] &&
            document.querySelector('header nav') !== null && document.querySelector('main h1') !== null;`,
           language));
-  const all = [];
-  for (const width of widths) {
-    await browser.setWidth(width);
-    const found = width === widths[0] || language === languages[0] ? await faults() : [];
-    if (await browser.run('return document.documentElement.scrollWidth > innerWidth'))
-      found.push('wider than the window');
-    all.push(...found.map((finding) => `${address} in ${language}, ${width} wide: ${finding}`));
-  }
-  return all;
+  return findingsHere(address, language);
 }
+
+const selectLanguage = (language) => browser.run('localStorage.setItem("kimberlite-language", arguments[0])', language);
 
 async function check(node, pages) {
   const all = [];
   for (const language of languages) {
-    await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', language);
+    await selectLanguage(language);
     for (const page of pages) all.push(...await findings(`http://${node}/${page}`, language));
   }
   await browser.run('localStorage.removeItem("kimberlite-language")');
@@ -89,24 +106,83 @@ test('office pages have no violations', {skip: leftOut}, async () => {
   await check(nodes.IN, ofOffices);
 });
 
-test('forms that open within a page have no violations', {skip: leftOut}, async () => {
-  const register = `${process.env.HOME_FOLDER}/axe.csv`;
-  writeFileSync(register, 'Certificate number;Destination;Carats;Visa\nIN-0000013;EC;1,5;A. D.');
-  await browser.go(`http://${nodes.IN}/new`);
-  await browser.type('#register', register);
-  await browser.see('Column mapping');
-  await browser.click('.key summary');
-  for (const id of ['passphrase', 'passphrase-again']) await browser.type(`#${id}`, 'seven green parrots');
-  assert.deepEqual(await faults(), []);
-  await browser.click('.key form button');
-  await browser.until(
-      'it is kept', () => browser.run('return document.querySelector(".key") && !document.querySelector(".key form")'));
-  await browser.press('Sign out');
-  await browser.see('Passphrase');
-  assert.deepEqual(await faults(), []);
-});
-
 test('trader pages have no violations', {skip: leftOut}, async () => {
   await browser.signIn(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
+  await browser.go(`http://${nodes.EC}/apply`);
+  const consignee = {consignee_name: 'Example Polishing Pvt Ltd', consignee_address: '1 Sample Road, Surat'};
+  await fillCertificate(browser, {importer: 'IN', carats: '10', usd: '700', parcels: '1', ...consignee});
+  await browser.press('Continue');
+  await browser.find('.check-answers');
+  assert.deepEqual(await findingsHere('the answers', 'en'), []);
+  await browser.press('Submit application');
+  await browser.find('#notice');
   await check(nodes.EC, ofTraders);
+});
+
+for (const language of ['en', 'ar']) {
+  test(`errors, menus and reviews have no violations in ${language}`, {skip: leftOut}, async (context) => {
+    const all = [];
+    const inspect = async (selector) => {
+      await browser.find(selector);
+      all.push(...await findingsHere(selector, language));
+    };
+    const submit = () => browser.click('main form button[type=submit]');
+    await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
+    await selectLanguage(language);
+    context.after(() => selectLanguage('en'));
+    for (const page of ['today?list=arrivals', 'today?list=applications', 'application/1', 'traders/EC-TRADER-01'])
+      all.push(...await findings(`http://${nodes.EC}/${page}`, language));
+
+    await browser.go(`http://${nodes.EC}/several/receipt.confirm?numbers=${shipped}`);
+    await browser.type(`input[name="${shipped}"]`, '150');
+    await inspect('#all-seals');
+    await browser.click('#all-seals');
+    await submit();
+    await inspect('.review .omitted');
+
+    await browser.go(`http://${nodes.EC}/certificate/${shipped}`);
+    await browser.click('main .menu summary');
+    await inspect('.menu[open]');
+    await browser.act('receipt.hold');
+    await submit();
+    await inspect('.error-summary');
+    await browser.reload();
+    await browser.act('receipt.confirm');
+    await browser.find('.step h1');
+    // The second language finds the input of the first.
+    if (language !== 'en') await browser.click('.step button.primary');
+    await browser.type('[name=weight_centicarats]', '1499');
+    await submit();
+    await inspect('.review .compare');
+    assert.deepEqual(all, []);
+  });
+}
+
+test('the spreadsheet import, saved keys and enrolment have no violations', {skip: leftOut}, async () => {
+  const all = [];
+  const register = `${process.env.HOME_FOLDER}/axe.csv`;
+  writeFileSync(register, 'Certificate number;Destination;Carats;Visa\nIN-0000013;EC;1,5;A. D.');
+  await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.go(`http://${nodes.IN}/import`);
+  await browser.type('#register', register);
+  await browser.see('Column mapping');
+  all.push(...await findingsHere('the import', 'en'));
+  const {link} = await invite(browser, nodes.IN, {name: 'Sample Gems NV'});
+  all.push(...await findingsHere('the invitation', 'en'));
+  await browser.go(`http://${nodes.IN}/signin/key`);
+  for (const id of ['new-passphrase', 'new-passphrase-again']) await browser.type(`#${id}`, 'seven green parrots');
+  all.push(...await findingsHere('saving a key', 'en'));
+  await browser.click('main form button[type=submit]');
+  await browser.find('#notice');
+  await browser.signOut();
+  await browser.go(`http://${nodes.IN}/signin`);
+  await browser.find('#passphrase');
+  all.push(...await findingsHere('a saved key', 'en'));
+  await browser.go(link);
+  await browser.find('#new-passphrase');
+  all.push(...await findingsHere('enrolment', 'en'));
+  await browser.go('about:blank');
+  await enrol(browser, link);
+  all.push(...await findingsHere('waiting for approval', 'en'));
+  assert.deepEqual(all, []);
 });

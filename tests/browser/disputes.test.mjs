@@ -25,65 +25,76 @@ const duties = async () =>
 
 async function sign() {
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  await browser.press('Sign');
-  await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
+  await browser.click('.review button.primary');
+  await browser.find('#notice');
+}
+
+async function reportDelivery(carats) {
+  await browser.type('[name=carats]', carats);
+  await browser.click('[name=seals][value=no]');
+  await sign();
 }
 
 test('a trader reports a broken seal, and corrects the weight', async () => {
   await signIn('trader-BW-TRADER-01');
   await openCertificate();
-  await browser.press('Confirm delivery');
-  await browser.type('[name=weight_centicarats]', '140');
-  await browser.choose('seals_intact', 'no');
-  await sign();
+  await browser.act('receipt.acknowledge');
+  await reportDelivery('140');
+  await openCertificate();
   await browser.press('Correct my report');
-  await browser.find('[name=weight_centicarats]');
-  assert.equal(await browser.run('return document.querySelector("[name=weight_centicarats]").value'), '140.00');
-  await browser.type('[name=weight_centicarats]', '1400');
-  await browser.choose('seals_intact', 'no');
-  await sign();
+  await reportDelivery('1400');
+  await openCertificate();
   await browser.see('Earlier reports');
-  assert.match(await textOf('#importer-report li'), /140\.00 carats · parcels: 2 · seals broken/);
+  assert.match(await textOf('#earlier-reports li'), /140\.00 ct, parcels: 2, seals broken/);
 });
 
 test('the office sees the report, and is warned before it confirms', async () => {
   await signIn('body-BW-AUTHORITY');
-  await browser.see('The importing trader reports broken seals or a different weight.');
-  await browser.go(`http://${nodes.BW}/several/receipt.confirm`);
+  await browser.press('Discrepancies');
+  await browser.see(number);
+  await browser.go(`http://${nodes.BW}/several/receipt.confirm?numbers=${number}`);
   await browser.type(`input[name="${number}"]`, '1500');
   await browser.find('[name=receipt_day]');
+  await browser.click('#all-seals');
   await browser.press('Continue');
-  await browser.see(`Read the warnings for these certificates before you sign: ${number}`);
-  await browser.see('The importing trader reports 1,400.00 carats, but you are confirming 1,500.00.');
+  await browser.find('.review');
+  assert.match(await textOf('.review'), /reports 1,400\.00 carats, but you are confirming 1,500\.00/);
 
   await openCertificate();
-  await browser.see('The importing trader reports 1,400.00 carats, but 1,500.00 were declared.');
-  await browser.press('Confirm receipt');
+  await browser.see('The importer reported 1,400.00 ct, but 1,500.00 ct were declared.');
+  assert.match(
+      await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Applied\s+Broken/);
+  await browser.act('receipt.confirm');
   await browser.find('[name=late_cause]');
+  assert.equal(await browser.run('return document.querySelector("[name=weight_centicarats]").value'), '');
+  await browser.type('[name=weight_centicarats]', '1500');
   await browser.choose('receipt_day', today);
   await browser.press('Continue');
-  await browser.see('Review before signing');
-  assert.match(await textOf('.preview'), /seals were broken[^]*reports 1,400\.00 carats, but you are confirming/);
-  await browser.press('Sign');
-  await browser.see('The importing trader reports 1,400.00 carats, but the office confirmed 1,500.00.');
+  await browser.find('.review');
+  assert.match(
+      await textOf('.review .warnings'), /seals were broken[^]*reports 1,400\.00 carats, but you are confirming/);
+  await browser.click('.review button.primary');
+  await browser.see('The importer reported 1,400.00 ct, but the office weighed 1,500.00 ct.');
 });
 
 test('the trader disputes the receipt, and the office closes the dispute', async () => {
   await signIn('trader-BW-TRADER-01');
   await openCertificate();
-  await browser.see('Dispute the receipt');
-  assert.doesNotMatch(await browser.text(), /Correct my report/);
-  await browser.press('Dispute the receipt');
+  await browser.find('[data-event="receipt.dispute"]');
+  assert.equal(
+      await browser.run('return document.querySelector(arguments[0])', '[data-event="receipt.acknowledge"]'), null);
+  await browser.act('receipt.dispute');
   await browser.type('[name=cause]', '100 carats are missing');
   await sign();
+  await openCertificate();
   await browser.see('The receipt is disputed');
   assert.ok((await duties()).includes('dispute'));
 
   await signIn('body-BW-AUTHORITY');
+  await browser.press('Discrepancies');
   await browser.see('100 carats are missing');
   await browser.press(number);
-  await browser.press('Close the dispute');
+  await browser.act('receipt.close_dispute');
   await browser.type('[name=cause]', 'Weighed twice at the counter');
   await sign();
   await browser.see('The dispute is closed');
@@ -91,7 +102,31 @@ test('the trader disputes the receipt, and the office closes the dispute', async
   assert.ok(!(await duties()).includes('dispute'));
 });
 
+test('the office responds to a reported discrepancy, and the trader reads the response', async () => {
+  const [report, response] = ['One <b>box</b> was wet', 'Noted <i>and</i> inspected'];
+  await signIn('trader-BW-TRADER-01');
+  await browser.go(`http://${nodes.BW}/my/${number}?form=discrepancy`);
+  await browser.type('main textarea', report);
+  await browser.click('main form button.primary');
+  await browser.find('#notice');
+
+  await signIn('body-BW-AUTHORITY');
+  await openCertificate();
+  await browser.see(report);
+  await browser.press('Respond and close');
+  await browser.press('Send response');
+  await browser.see('Enter your response to the trader');
+  await browser.type('[name=response]', response);
+  await browser.press('Send response');
+  await browser.see('Closed discrepancy');
+
+  await signIn('trader-BW-TRADER-01');
+  await openCertificate();
+  await browser.see(response);
+});
+
 test('an office is offered the form that registers a trader, with the command for the proof', async () => {
+  await signIn('body-BW-AUTHORITY');
   await browser.go(`http://${nodes.BW}/events/key.register`);
   await browser.see('kimberlite keys prove FILE --party BW --for HOLDER');
   const controls = await browser.run('return [...document.querySelector("form.event").elements].map(({name}) => name)');

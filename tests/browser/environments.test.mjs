@@ -26,7 +26,7 @@ for (const aheadMinutes of [20, -20]) {
   test(`pages work with a clock that is ${aheadMinutes} minutes ahead, and report it`, async () => {
     await setClock(aheadMinutes);
     await browser.signIn(nodes.EC, office);
-    await browser.see('Work queue: European Community');
+    await browser.find('main .tabs');
     await browser.see('differs from the node’s by 20 min');
     assert.ok(!(await browser.text()).includes('The request failed'));
   });
@@ -40,7 +40,7 @@ test('the local console works with a clock that is an hour ahead', async (contex
   const key = await browser.run(
       'return [...document.querySelectorAll("#desk-key option")].find((one) => one.textContent === "EC · EC-AUTHORITY").value');
   await browser.choose('desk-key', key);
-  await browser.see('Work queue: European Community');
+  await browser.find('main .tabs');
   assert.ok(!(await browser.text()).includes('The request failed'));
 });
 
@@ -57,7 +57,7 @@ test('forms take local time and show it in UTC', async () => {
   await browser.go(`http://${nodes.EC}/events/key.register`);
   await browser.find('[name=from_ms]');
   await browser.choose('from_ms', '2027-01-05T08:30');
-  await browser.see('= Jan 4, 2027 23:30 UTC');
+  await browser.see('= 4 Jan 2027 23:30 UTC');
 });
 
 test('a browser without Ed25519 gets a list of supported browsers', async () => {
@@ -75,10 +75,10 @@ test('a browser without Ed25519 gets a list of supported browsers', async () => 
 test('saving a key in a private window shows an error', async () => {
   await first(`IDBFactory.prototype.open = () => { throw new DOMException('A mutation operation was attempted'); };`);
   await browser.signIn(nodes.EC, office);
-  await browser.press('Save key with a passphrase');
-  await browser.type('#passphrase', 'ten letters and more');
-  await browser.type('#passphrase-again', 'ten letters and more');
-  await browser.click('details button[type=submit]');
-  await browser.see('for example in a private window');
-  await browser.see('Signed in as');
+  await browser.press('Save this key in this browser');
+  await browser.type('#new-passphrase', 'ten letters and more');
+  await browser.type('#new-passphrase-again', 'ten letters and more');
+  await browser.click('main form button[type=submit]');
+  await browser.see('private window');
+  await browser.seeHolder('EC-AUTHORITY');
 });

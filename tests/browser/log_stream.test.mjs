@@ -33,7 +33,7 @@ test('a certificate page updates even if its number is split across chunks', asy
   await browser.see('Signatures verified in this browser');
   proxy.splitWithin = 'EC-0000801';
   send('EC', {action: 'cert.ship', number: 'EC-0000801', seals: ['S-1']});
-  await browser.see('in transit');
+  await browser.see('In transit');
   proxy.splitWithin = '';
 });
 
@@ -41,13 +41,15 @@ test('after a disconnect the page shows the missed changes', async () => {
   const before = proxy.logRequests.length;
   await browser.press('Work queue');
   await waitForLogRequests(before + 1);
+  await browser.press('To ship');
+  await waitForLogRequests(before + 2);
   issue('EC-0000802', 'IN');
   await browser.see('EC-0000802');
   await proxy.stop();
   issue('EC-0000803', 'IN');
   await proxy.start();
   await browser.see('EC-0000803');
-  assert.equal(proxy.logRequests.length, before + 2);
+  assert.equal(proxy.logRequests.length, before + 3);
   assert.match(proxy.logRequests.at(-1).fields['last-event-id'], /^\d+$/);
 });
 
@@ -100,9 +102,9 @@ test('all windows update, even if they outnumber the browser’s connections', a
     await browser.see('Signatures verified in this browser');
   }
   send('EC', {action: 'cert.ship', number: 'EC-0000808', seals: ['S-1']});
-  await browser.see('in transit');
+  await browser.see('In transit');
   for (const handle of others) {
     await browser.toWindow(handle);
-    await browser.see('in transit');
+    await browser.see('In transit');
   }
 });

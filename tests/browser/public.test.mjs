@@ -160,7 +160,7 @@ test('back online, the ledger’s verdict replaces the offline result', async ()
 
 test('offline, the page uses the selected language', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
-  await visit('Qui participe');
+  await visit('Mesures en vigueur');
   await browser.until('the French texts are kept', async () => (await kept()).includes('/words/fr.json'));
   await proxy.stop();
   await scan(sealed);

@@ -1,0 +1,44 @@
+// Tests what all pages share: the navigation of each role, the header on a phone, and the title of the browser's tab.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+
+import {Browser} from './browser.mjs';
+import {keyFile, nodes} from './office.mjs';
+
+let browser;
+
+before(async () => browser = await Browser.open());
+after(async () => browser?.close());
+
+const visibleLinks = () => browser.run(
+    `return [...document.querySelectorAll('.nav a')].filter((one) => one.checkVisibility()).map((one) => one.pathname)`);
+
+test('each role has its own navigation, and starts on its first link', async () => {
+  await browser.go(`http://${nodes.AE}/`);
+  await browser.find('.nav');
+  assert.deepEqual(await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/node']);
+  for (const [party, key, links] of [
+           ['AE', 'trader-AE-TRADER-01', ['/my', '/stock', '/', '/company']],
+           ['WDC', 'observer', ['/today', '/certificates', '/indicators', '/figures', '/scheme', '/node']],
+           [
+             'AE', 'body-AE-AUTHORITY',
+             ['/today', '/certificates', '/stock', '/traders', '/reports', '/scheme', '/', '/node']
+           ],
+  ]) {
+    await browser.signIn(nodes.AE, keyFile(party, key));
+    await browser.find(`.nav [aria-current][href="${links[0]}"]`);
+    assert.deepEqual(await visibleLinks(), links);
+  }
+});
+
+test('on a phone the header is one line, and its menu leads to every page', async () => {
+  await browser.setWidth(360);
+  assert.ok(await browser.run('return document.querySelector(".frame").offsetHeight') <= 64);
+  assert.deepEqual(await visibleLinks(), []);
+  await browser.click('.top [aria-expanded]');
+  assert.equal((await visibleLinks()).length, 8);
+  await browser.click('.nav a[href="/stock"]');
+  await browser.until(
+      'the title names the page', () => browser.run('return /Stock.* – Kimberlite$/.test(document.title)'));
+  assert.deepEqual(await visibleLinks(), []);
+});
