@@ -23,11 +23,13 @@
 #include <string_view>
 
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/office/store.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/viewing_key_check.h"
 #include "node/runtime/machine/clock.h"
+#include "node/runtime/mail/sendmail.h"
 #include "node/service_user.h"
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
@@ -244,12 +246,35 @@ void examine_viewing_keys(const runtime::Configuration& configuration, const Gen
       report.problem(kSubject, text);
 }
 
+/// Sends no message. A running node reports failed deliveries as a warning.
+void examine_mail(const runtime::Configuration& configuration, Report& report) {
+  const runtime::mail::Settings& mail = configuration.mail;
+  if (mail.sendmail.empty()) return;
+  report.check("mail", runtime::mail::sendmail_problem(mail.sendmail),
+               "notifications are sent from " + mail.from + " through " + mail.sendmail.string());
+  if (runtime::mail::needs_privileges(mail.sendmail))
+    report.note("mail", mail.sendmail.string() +
+                            " uses setuid or setgid, which has no effect in the sandbox of kimberlited.service. If "
+                            "delivery fails, use msmtp to pass the messages to your mail server over SMTP.");
+  if (configuration.public_address.empty())
+    report.note("mail",
+                "messages have no links, and invitations are not sent. To change that, set listen.public_address.");
+}
+
 void examine_disk(const runtime::Configuration& configuration, Report& report) {
   const auto free = runtime::free_bytes(existing_folder(configuration.data_dir));
   if (!free)
     return report.problem("disk", "cannot determine the free disk space for " + configuration.data_dir.string() +
                                       ". Check node.data_dir.");
   report.check("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
+}
+
+/// Checks the office's private records of a stopped node. A running node checks them itself, and reports a warning.
+void examine_office_records(const runtime::Configuration& configuration, Report& report) {
+  const std::filesystem::path file = configuration.data_dir / office::kStoreFileName;
+  // The check would create a missing file, possibly with the wrong owner.
+  if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return;
+  report.check("office", office::store_file_warning(file), "the records of companies and applications are intact");
 }
 
 }  // namespace
@@ -261,8 +286,10 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   const bool running = !node_response.empty();
   if (const auto genesis = examine_identity_and_store(configuration, running, report))
     examine_viewing_keys(configuration, *genesis, running, report);
+  if (!running) examine_office_records(configuration, report);
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);
+  examine_mail(configuration, report);
   if (!configuration.tls_certificate_file.empty()) {
     const auto end = runtime::read_certificate_expiry(configuration.tls_certificate_file);
     report.check(

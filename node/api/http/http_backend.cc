@@ -10,6 +10,7 @@
 #include "node/registers/process/reader_process.h"
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/machine/clock.h"
+#include "node/runtime/mail/mailer.h"
 #include "proto/envelope.h"
 
 namespace kimberlite::api {
@@ -98,6 +99,11 @@ Result<v1::GetStatusResponse> status(runtime::Node& node) {
   return status_response(node, node.status());
 }
 
+std::function<bool(const office::Notice&)> notice_sender(runtime::mail::Mailer* mailer) {
+  if (mailer == nullptr) return {};
+  return [mailer](const office::Notice& notice) { return mailer->send(notice); };
+}
+
 }  // namespace
 
 HttpBackend make_http_backend(runtime::Node& node) {
@@ -125,6 +131,9 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .participant = node.participant(),
       .keyring = [&node] { return node.keyring(); },
       .notes = [&node] { return node.notes(); },
+      .office = [&node] { return node.office(); },
+      .send_notice = notice_sender(node.mailer()),
+      .chain_id = node.genesis().chain_id,
       .read_register = [](std::string_view request) { return registers::run_reader_process(request); },
       .status = [&node] { return status(node); },
       .submit = [&node](const std::string& signed_envelope) { return submit(node, signed_envelope); },

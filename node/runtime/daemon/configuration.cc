@@ -9,6 +9,7 @@
 #include <sstream>
 #include <utility>
 
+#include "node/office/texts.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
 #include "proto/base/host_port.h"
@@ -60,6 +61,15 @@ const std::vector<Setting>& settings() {
       {"peer_keys.<participant>", "from the log",
        "Current public key (64 hex digits) of that participant's node. Set it only if that key was registered after "
        "the end of this node's copy of the log, and this node cannot get the key from its peers."},
+      {"mail.sendmail", "none",
+       "Program that sends the node's e-mail notifications, such as `\"/usr/sbin/sendmail\"`. If it is not set, the "
+       "node sends no e-mail, and discards the messages that are waiting. In the packaged service, the program must "
+       "work without setuid or setgid and without a mail queue on disk, as that of the package `msmtp-mta` does."},
+      {"mail.from", "none",
+       "Sender's address of the notifications, such as `\"kp-office@example.org\"`. It is required with "
+       "`mail.sendmail`. Messages contain links, and invitations are sent, only if `listen.public_address` is set."},
+      {"mail.office", "none",
+       "Address at which the office is notified of new enrolments, applications and discrepancies."},
       {"log.level", "`info`", "Minimum severity of the messages to log: `debug`, `info`, `warn` or `error`."},
       {"log.format", "`text`", "Format of log messages: `text`, or `json` for one JSON object per line."},
       {"limits.pool_envelopes_max", "`20000`",
@@ -202,6 +212,15 @@ class SettingsReader {
     return value;
   }
 
+  /// Returns an empty string if the key is absent.
+  std::string email_address(std::string_view key) {
+    if (find(key) == nullptr) return "";
+    std::string value = text(key);
+    if (!value.empty() && !office::is_email_address(value))
+      fault(find(key), key, "expected one e-mail address such as \"kp-office@example.org\", without a name");
+    return value;
+  }
+
   /// Replaces the contents of the vector `all` with the configured reader addresses. Leaves the vector unchanged if the
   /// key is absent.
   void readers(std::string_view key, std::vector<access::ReaderAddresses>& all) {
@@ -318,6 +337,9 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   reader.readers("access.readers", out.readers);
   out.peers = reader.endpoints("peers");
   out.peer_keys = reader.keys("peer_keys");
+  out.mail = {reader.optional_path("mail.sendmail"), reader.email_address("mail.from"),
+              reader.email_address("mail.office")};
+  if (!out.mail.sendmail.empty() && out.mail.from.empty()) reader.report_missing_pair("mail.sendmail", "mail.from");
   out.log_level = reader.text("log.level", {"debug", "info", "warn", "error"});
   out.log_format = reader.text("log.format", {"text", "json"});
   out.pool_envelopes_max = reader.number("limits.pool_envelopes_max", 1, kPoolEnvelopesLimit);

@@ -19,12 +19,14 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/net/hello.h"
+#include "node/office/store.h"
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/conflict_files.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/evidence_files.h"
 #include "node/runtime/daemon/opened_tables.h"
+#include "node/runtime/daemon/start_mailer.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/machine/clock.h"
@@ -128,6 +130,7 @@ class RunningNode final : public Node {
     opened_tables_ =
         std::make_unique<OpenedTables>(configuration_.viewing_keys_dir, tables_->file().parent_path() / "opened",
                                        startup_.genesis, [this] { return snapshot(); });
+    mailer_ = start_mailer(configuration_, *this);
     engine_ = std::make_unique<Engine>(
         NodeParts{.genesis = startup_.genesis,
                   .key = startup_.key,
@@ -240,6 +243,8 @@ class RunningNode final : public Node {
     opened_tables_->report_read_error(why);
   }
   std::filesystem::path notes() const override { return configuration_.data_dir / "notes.sqlite"; }
+  std::filesystem::path office() const override { return configuration_.data_dir / office::kStoreFileName; }
+  mail::Mailer* mailer() override { return mailer_.get(); }
 
   std::vector<std::string> evidence() const override { return startup_.store->evidence(); }
 
@@ -285,6 +290,11 @@ class RunningNode final : public Node {
       out.validators.push_back({one.participant, one.height.value, static_cast<double>(one.clock_ahead_ms) / 1'000.0});
     for (const auto& peer : now.peers) out.peers_connected += peer.connected ? 1 : 0;
     if (network_) out.connections_refused = network_->listener().refused;
+    const mail::MailCounts mails = mailer_ ? mailer_->counts() : mail::MailCounts{};
+    out.mail_sent = mails.sent;
+    out.mail_failures = mails.failures;
+    out.mail_dropped = mails.dropped;
+    out.mail_waiting = mails.waiting;
     return engine_->metrics().text(out);
   }
 
@@ -376,8 +386,8 @@ class RunningNode final : public Node {
                   ledger::ledger_time(*now, std::max(now->tip().block_time_ms, wall_now_ms()))});
   }
 
-  // Checks the TLS certificate, the disk and the notes file, and backs up evidence. Runs on a worker because it does
-  // I/O.
+  // Checks the TLS certificate, the disk and the office's private files, and backs up evidence. Runs on a worker
+  // because it does I/O.
   void check_host() {
     if (!configuration_.tls_certificate_file.empty()) {
       const auto end = read_certificate_expiry(configuration_.tls_certificate_file);
@@ -389,11 +399,13 @@ class RunningNode final : public Node {
     const TimeMs began = header ? header->time_ms : wall_now_ms();
     auto warning = disk_warning(free_bytes(configuration_.data_dir), startup_.store->statistics().bytes_on_disk, began,
                                 wall_now_ms());
-    // notes_file_warning() also creates the notes file if it is missing. Doing so at startup keeps a backup that runs
-    // as root from creating the file first.
-    boost::asio::post(context_, [this, disk = std::move(warning), notes_file = tables::notes_file_warning(notes())] {
+    // These checks also create the files if they are missing. Doing so at startup keeps a backup that runs as root from
+    // creating them first.
+    boost::asio::post(context_, [this, disk = std::move(warning), notes_file = tables::notes_file_warning(notes()),
+                                 office_file = office::store_file_warning(office())] {
       disk_warning_ = disk;
       notes_warning_ = notes_file;
+      office_warning_ = office_file;
     });
   }
 
@@ -455,7 +467,9 @@ class RunningNode final : public Node {
     out.tables_stale_reason = describe_table_lag(*now);
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
     if (!notes_warning_.empty()) out.warnings.push_back(notes_warning_);
+    if (!office_warning_.empty()) out.warnings.push_back(office_warning_);
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
+    if (auto why = mailer_ ? mailer_->warning() : ""; !why.empty()) out.warnings.push_back(std::move(why));
     if (!store.damage.empty())
       out.warnings.push_back("the ledger is corrupted in " + (configuration_.data_dir / "store").string() + " (" +
                              store.damage +
@@ -490,11 +504,13 @@ class RunningNode final : public Node {
   std::vector<std::string> warned_;  // the warnings at the last readiness check
   std::string disk_warning_;         // core thread only
   std::string notes_warning_;        // core thread only
+  std::string office_warning_;       // core thread only
   std::atomic<std::int64_t> certificate_expiry_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
   std::unique_ptr<TableWriter> tables_;          // its thread reads `snapshot_`, so it must be destroyed first
   std::unique_ptr<OpenedTables> opened_tables_;  // so do its threads
+  std::unique_ptr<mail::Mailer> mailer_;         // and this one's
   std::unique_ptr<Engine> engine_;
   FairQueue<std::function<void()>> calls_{[this](auto work) { boost::asio::post(context_, std::move(work)); },
                                           [](std::size_t, auto& call) {

@@ -23,6 +23,10 @@ class Keyring;
 
 namespace kimberlite::runtime {
 
+namespace mail {
+class Mailer;
+}
+
 /// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
 /// status(callback) has another. Each queue posts one call at a time, so a flood of calls cannot delay votes.
 inline constexpr std::size_t kQueuedCallsMax = 1'024;
@@ -117,6 +121,10 @@ class Node {
   virtual void report_table_error(const Error& why) = 0;
   /// Returns the path of the SQLite file with the offices' private notes (node/tables/notes.h).
   virtual std::filesystem::path notes() const = 0;
+  /// Returns the path of the SQLite file with the office's private records (node/office/store.h).
+  virtual std::filesystem::path office() const = 0;
+  /// Returns the sender of e-mail notifications, or null if the node sends none.
+  virtual mail::Mailer* mailer() = 0;
   /// Returns all stored equivocation evidence, as serialised v1::EvidencePair messages.
   virtual std::vector<std::string> evidence() const = 0;
   /// Returns all stored recovery conflicts, as serialised v1::RecoveryConflict messages.

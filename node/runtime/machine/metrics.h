@@ -44,6 +44,10 @@ struct MetricsSnapshot {
   std::uint64_t undecided_bytes{};
   std::uint64_t warnings{};
   std::uint64_t certificate_expiry_s{};  ///< POSIX seconds; 0 if the client ports have no TLS certificate
+  std::uint64_t mail_sent{};
+  std::uint64_t mail_failures{};
+  std::uint64_t mail_dropped{};
+  std::uint64_t mail_waiting{};
   bool progressing{};
   bool votes{};
   std::vector<std::string> offline;  ///< participants whose node cannot vote now
