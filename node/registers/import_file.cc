@@ -123,11 +123,11 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   file.sheets = sheet.table.sheets;
   SheetReading& reading = file.reading.emplace(std::move(sheet.reading));
   if (reading.kind == SheetKind::kRegister) {
-    file.lines = read_register_rows(std::move(sheet.table), options.participants, reading);
+    file.lines = read_register_rows(std::move(sheet.table), options, reading);
   } else if (reading.kind == SheetKind::kStatistics) {
     file.lines = read_statistics_rows(sheet.table, options, reading);
   } else {
-    file.lines = read_event_sheet(std::move(sheet.table), options.participants, reading);
+    file.lines = read_event_sheet(std::move(sheet.table), options, reading);
     read_events(file, options.participants, true);
   }
   file.notices.merge(reading.notices);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 
@@ -14,6 +15,9 @@ namespace kimberlite::registers {
 
 enum class ImportFormat { kNdjson, kSheet };
 
+/// The names of an office's companies, by pseudonym.
+using CompanyNames = std::map<std::string, std::string>;
+
 struct ReadingOptions {
   ImportFormat format = ImportFormat::kSheet;
   TableSource source;             ///< the file name and encoding in it also apply to NDJSON
@@ -24,6 +28,7 @@ struct ReadingOptions {
   LoadSavedMaps saved;            ///< may be empty
   /// the network's rules version, which decides whether columns can hold the dates of shipment and receipt
   std::uint32_t rules_version = kFirstRulesVersion;
+  CompanyNames companies = {};  ///< the companies that a sheet may name instead of their pseudonyms
 };
 
 }  // namespace kimberlite::registers

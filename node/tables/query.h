@@ -69,8 +69,8 @@ inline constexpr std::string_view kUnknownShare = "unknown";
 inline constexpr std::string_view kMiningTrace = "mining_trace";
 
 /// A virtual table that searches for certificates. The condition `text` gives a certificate number or its last digits,
-/// a part of a seal number, pseudonym or company name, a country or a state. The optional conditions `or_country` and
-/// `or_state` add the certificates of the countries and states whose codes they list, separated by commas.
+/// a part of a seal number, pseudonym or company name, a country or a state. The view `parcels` accepts the same
+/// condition.
 inline constexpr std::string_view kSearch = "search";
 
 /// A virtual table that shows whether a certificate exists, and its state. The condition `number` selects the

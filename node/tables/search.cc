@@ -2,7 +2,6 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
-#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -21,17 +20,12 @@ namespace kimberlite::tables {
 namespace {
 
 using Texts = std::vector<std::string>;
-using Codes = std::set<std::string>;
 
 constexpr std::string_view kTextCondition = "text";
-constexpr std::string_view kCountryCondition = "or_country";
-constexpr std::string_view kStateCondition = "or_state";
 /// The minimum size of the search key for a part of a seal or pseudonym. A shorter part would match almost everything.
 constexpr std::size_t kPartBytesMin = 3;
 /// The minimum size of the search key for the beginning of the name of a country or state.
 constexpr std::size_t kBeginningBytesMin = 4;
-/// The maximum number of codes in the condition `or_country` or `or_state`.
-constexpr std::size_t kCodesMax = 20;
 
 std::string json_list(const Texts& texts) {
   return boost::json::serialize(boost::json::array(texts.begin(), texts.end()));
@@ -42,30 +36,6 @@ std::string is_listed_in_parameter(const std::string& column) {
   return column + " IN (SELECT value FROM json_each(?1))";
 }
 
-/// Returns the codes that the conditions named `name` list.
-Result<Codes> listed_codes(const Query& query, std::string_view name) {
-  Codes codes;
-  for (const Condition& condition : query.conditions)
-    if (condition.column == name)
-      for (const auto code : absl::StrSplit(condition.value, ',', absl::SkipEmpty())) codes.emplace(code);
-  if (codes.size() <= kCodesMax) return codes;
-  return fail(Reason::BAD_REQUEST, std::string(name),
-              absl::StrCat("a search can list at most ", kCodesMax, " codes. List fewer."));
-}
-
-Result<void> check_search_conditions(const Query& query) {
-  const auto is_known = [](const Condition& condition) {
-    return condition.column == kTextCondition || condition.column == kCountryCondition ||
-           condition.column == kStateCondition;
-  };
-  if (std::ranges::count(query.conditions, kTextCondition, &Condition::column) == 1 &&
-      std::ranges::all_of(query.conditions, is_known) && query.order.empty())
-    return {};
-  return fail(Reason::BAD_REQUEST, std::string(kTextCondition),
-              "the table search requires the condition text, and cannot be sorted or filtered. Set text to the text to "
-              "search for. Remove any sorting, and any other conditions except or_country and or_state.");
-}
-
 /// Collects the matches of one search. The first match of a certificate counts, unless a later one is exact.
 class CertificateSearch {
  public:
@@ -73,15 +43,14 @@ class CertificateSearch {
   CertificateSearch(Database& database, const std::string& text, std::size_t results_max)
       : database_(database), text_(text), key_(search_key(text)), results_max_(results_max) {}
 
-  /// Finds the matches of the text, and adds the certificates of the listed countries and states.
-  Result<void> run(const NameMatches& names, const Codes& countries = {}, const Codes& states = {}) {
+  Result<void> run(const NameMatches& names) {
     TRY(find_numbers());
     TRY(find_seals());
     TRY(find_traders("exporter"));
     TRY(find_traders("importer"));
     TRY(find_names(names));
-    TRY(find_countries(countries));
-    return find_states(states);
+    TRY(find_countries());
+    return find_states();
   }
 
   [[nodiscard]] Texts numbers() const {
@@ -179,12 +148,13 @@ class CertificateSearch {
         {json_list(names.numbers), names.participant, names.only_trader});
   }
 
-  Result<void> find_countries(Codes codes) {
+  Result<void> find_countries() {
     ParticipantNames participants;
     TRY_ASSIGN(auto rows, database_.prepare("SELECT key, name FROM participants"));
     auto more = rows.step();
     for (; more && *more; more = rows.step()) participants[rows.text(0)] = rows.text(1);
     TRY(more);
+    std::set<std::string> codes;
     // Digits are the end of a certificate number, even if they are also a country's numeric code.
     if (!is_numeric()) codes.insert(text_);
     for (const auto& [code, name] : participants)
@@ -198,11 +168,11 @@ class CertificateSearch {
     return {};
   }
 
-  Result<void> find_states(const Codes& listed) {
+  Result<void> find_states() {
     const auto& states = *v1::CertificateState_descriptor();
     for (int index = 0; index < states.value_count(); ++index) {
       const std::string state = value_name(*states.value(index));
-      if (!listed.contains(state) && !is_beginning_of(state)) continue;
+      if (!is_beginning_of(state)) continue;
       // No index has both the state and the date. Reading by date soon finds enough certificates of a common state.
       TRY_ASSIGN(
           const Texts common,
@@ -265,11 +235,12 @@ const std::string* search_text(const Query& query) {
 }
 
 Result<Statement> search_rows(Database& database, const Query& query, const NameMatches& names) {
-  TRY(check_search_conditions(query));
-  TRY_ASSIGN(const auto countries, listed_codes(query, kCountryCondition));
-  TRY_ASSIGN(const auto states, listed_codes(query, kStateCondition));
+  if (query.conditions.size() != 1 || search_text(query) == nullptr || !query.order.empty())
+    return fail(Reason::BAD_REQUEST, std::string(kTextCondition),
+                "the table search requires exactly one condition and cannot be sorted. Set text to the text to search "
+                "for. To filter or sort the results, use the condition text with the table parcels.");
   CertificateSearch search(database, *search_text(query), kSearchResultsMax);
-  TRY(search.run(names, countries, states));
+  TRY(search.run(names));
   return search.rows();
 }
 

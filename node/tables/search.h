@@ -33,7 +33,7 @@ const std::string* search_text(const Query& query);
 
 /// Returns a statement with one row for each certificate found: exact matches first, and then the newest first. It
 /// finds only certificates that the connection's row filter shows. Fails with BAD_REQUEST if the query has no text, is
-/// sorted or has an unknown condition, and like Statement::step().
+/// sorted or has another condition, and like Statement::step().
 Result<Statement> search_rows(Database& database, const Query& query, const NameMatches& names);
 
 /// Returns the numbers of the certificates that `text` finds, as a JSON list. Fails like Statement::step().

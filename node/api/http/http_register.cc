@@ -1,11 +1,14 @@
 #include "node/api/http/http_register.h"
 
+#include <boost/json.hpp>
 #include <string>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/api/http/company_names.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/ledger/state_key.h"
+#include "proto/base/json_object.h"
 
 namespace kimberlite::api {
 namespace {
@@ -19,10 +22,26 @@ std::string participant_name(const StateReader& state, const std::string& partic
   return value && record.ParseFromString(*value) && !record.name().empty() ? record.name() : participant;
 }
 
+Result<access::Reader> uploader(const HttpBackend& backend, const access::Caller& caller) {
+  return backend.authorize(caller, [](const access::Reader&) { return Result<void>(); });
+}
+
+/// Runs the register reader. For an officer, it first adds the office's companies to the request's line of JSON.
+Result<std::string> read_with_companies(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto reader, uploader(backend, request.caller));
+  const auto names = company_names_for(backend, reader);
+  if (!names) return std::unexpected(office::error_for_user(names.error()));
+  if (names->empty()) return backend.read_register(request.body);
+  const std::string_view line = std::string_view(request.body).substr(0, request.body.find('\n'));
+  TRY_ASSIGN(auto header, parse_object(line, "question"));
+  header["companies"] = boost::json::value_from(*names);
+  return backend.read_register(boost::json::serialize(header).append(request.body, line.size()));
+}
+
 }  // namespace
 
 std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, const access::Caller& caller) {
-  const auto reader = backend.authorize(caller, [](const access::Reader&) { return Result<void>(); });
+  const auto reader = uploader(backend, caller);
   if (!reader) return error_response(reader.error());
   if (reader->is_local) return std::nullopt;
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
@@ -38,7 +57,7 @@ std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, con
 }
 
 ApiResponse handle_register(const HttpBackend& backend, const ApiRequest& request) {
-  auto response = backend.read_register(request.body);
+  auto response = read_with_companies(backend, request);
   if (!response) return error_response(response.error());
   const unsigned status = registers::is_error_response(*response) ? 400 : 200;
   return {status, "application/json", kCacheNoStore, false, *std::move(response)};

@@ -16,6 +16,7 @@
 #include "node/api/caller.h"
 #include "node/api/http/atom_feed.h"
 #include "node/api/http/check_rate_limiter.h"
+#include "node/api/http/company_names.h"
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/respond_blocking.h"
@@ -52,6 +53,7 @@ struct TableDownload {
   tables::ConnectionPool::Lease database;
   tables::Csv csv = {};
   std::optional<tables::Rows> rows = {};
+  std::optional<CompanyColumns> companies = {};
   steady_clock::time_point deadline = steady_clock::now() + std::chrono::milliseconds(kTableDownloadTimeoutMs);
 };
 
@@ -59,8 +61,9 @@ Result<std::string> next_csv_chunk(TableDownload& file) {
   if (steady_clock::now() > file.deadline)
     return fail(Reason::OVERLOADED, "tables",
                 "the download exceeded its time limit. Add conditions to request fewer rows.");
-  const auto result = file.rows->next(kChunkRows);
-  return result ? Result<std::string>(file.csv.rows(*result)) : std::unexpected(result.error());
+  TRY_ASSIGN(auto result, file.rows->next(kChunkRows));
+  if (file.companies) TRY(file.companies->add_to(result));
+  return file.csv.rows(result);
 }
 
 std::string network_name(const HttpBackend& backend) {
@@ -203,7 +206,10 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
     if (!names) return failed(names.error());
     file->csv = tables::Csv(*std::move(names));
   }
-  auto rows = tables::open_rows_as(*file->database, reader, query);
+  // If the office's records are unreadable, the query still works without their names, and the node warns its operator.
+  const tables::NameMatches matches = match_company_names(backend, reader, query).value_or(tables::NameMatches{});
+  file->companies = CompanyColumns::open(backend, reader, query).value_or(std::nullopt);
+  auto rows = tables::open_rows_as(*file->database, reader, query, matches);
   if (!rows) return failed(rows.error());
   file->rows = *std::move(rows);
   const bool whole = query.limit == tables::kAllRows;
@@ -214,7 +220,10 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
     auto feed = feed_of(backend, *file->database, *result);
     return feed ? *std::move(feed) : failed(feed.error());
   }
+  if (const auto named = file->companies ? file->companies->add_to(*result) : Result<void>(); !named)
+    return error_response(office::error_for_user(named.error()));
   ApiResponse page = format_result(backend, query, file->csv, *result);
+  if (file->companies || !matches.participant.empty()) page.cache_control = kCacheNoStore;
   if (whole && result->more) page.next_chunk = [file] { return next_csv_chunk(*file); };
   return page;
 }

@@ -162,6 +162,9 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());
+  if (const auto* companies = request.if_contains("companies"); companies != nullptr && companies->is_object())
+    for (const auto& [trader, name] : companies->get_object())
+      if (name.is_string()) options.companies.emplace(trader, name.get_string());
   if (const auto* version = request.if_contains("rules"); version != nullptr && version->is_int64())
     options.rules_version = static_cast<std::uint32_t>(
         std::clamp<std::int64_t>(version->get_int64(), kFirstRulesVersion, kNewestRulesVersion));

@@ -12,10 +12,11 @@ namespace kimberlite::registers {
 /// A request is a line of JSON, a line feed, and the bytes of the file. Only "file" is required:
 ///
 ///   {"file": "register.xlsx", "party": "IN", "sheet": "", "event": "", "encoding": "", "rules": 4,
-///    "roll": {"BW": "Botswana", ...}, "map": {...}}
+///    "roll": {"BW": "Botswana", ...}, "companies": {"IN-TRADER-01": "Sample Gems", ...}, "map": {...}}
 ///
 /// "party" is the participant whose office imports the file. A register of another participant's certificates is read
 /// as arrivals. "rules" is the network's rules version; without it, no column is read as a date of shipment or receipt.
+/// "companies" lets the file name the office's traders by their company names; a node adds it for its officers.
 /// "map" is the map from an earlier response with the user's corrections, or a partial map:
 ///
 ///   {"event": "cert.issue",

@@ -5,6 +5,7 @@
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/company_cells.h"
 #include "node/registers/rows/origin_cells.h"
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/row_marks.h"
@@ -19,7 +20,7 @@ namespace {
 constexpr std::string_view kEventKey = "action";
 
 ImportLine line_of_row(const std::vector<std::string>& keys, const RegisterColumns& columns, Row row,
-                       const ParticipantNames& participants, SheetReading& reading) {
+                       const ParticipantNames& participants, CompanyCells& companies, SheetReading& reading) {
   ImportLine line;
   line.number = line.last = row.line;
   line.fault = check_row_width(row, keys.size());
@@ -35,8 +36,13 @@ ImportLine line_of_row(const std::vector<std::string>& keys, const RegisterColum
       if (line.fault) return line;
       continue;
     }
+    const auto text = companies.resolve(event == nullptr ? "" : event->name, keys[column], cell);
+    if (!text) {
+      line.fault = text.error();
+      return line;
+    }
     auto value = is_utf8(cell)
-                     ? value_of_cell(event == nullptr ? nullptr : field_named(*event->type, keys[column]), cell)
+                     ? value_of_cell(event == nullptr ? nullptr : field_named(*event->type, keys[column]), *text)
                      : std::unexpected(not_utf8_error(keys[column]));
     if (!value) {
       line.fault = value.error();
@@ -66,15 +72,16 @@ std::optional<Error> check_row_width(Row& row, std::size_t names) {
                                              : ". Add the missing cells.")};
 }
 
-std::vector<ImportLine> read_event_sheet(Table table, const ParticipantNames& participants, SheetReading& reading) {
+std::vector<ImportLine> read_event_sheet(Table table, const ReadingOptions& options, SheetReading& reading) {
   const std::vector<std::string> keys = event_columns(table.names, reading.rules_version).value();
   const RegisterColumns columns(table, reading);
+  CompanyCells companies(options.companies, reading);
   std::vector<ImportLine> lines;
   for (Row& row : table.rows)
     if (is_cancelled_row(row, columns, reading))
       reading.skip(row.line, "cancelled");
     else
-      lines.push_back(line_of_row(keys, columns, std::move(row), participants, reading));
+      lines.push_back(line_of_row(keys, columns, std::move(row), options.participants, companies, reading));
   return lines;
 }
 

@@ -8,15 +8,15 @@
 
 #include "node/registers/import_line.h"
 #include "node/registers/reading.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
-#include "proto/text/countries.h"
 
 namespace kimberlite::registers {
 
 /// Converts each row that is not cancelled to an import line. Only its raw `fields` or its `fault` is set, and no event
 /// is parsed yet. Adds questions and skipped rows to `reading`. REQUIRES: event_columns() accepts `table.names`.
-std::vector<ImportLine> read_event_sheet(Table table, const ParticipantNames& participants, SheetReading& reading);
+std::vector<ImportLine> read_event_sheet(Table table, const ReadingOptions& options, SheetReading& reading);
 
 /// Checks a row against the number of headings, `names`. Drops surplus empty cells at its end, and returns an error if
 /// the row still has too many or too few cells.

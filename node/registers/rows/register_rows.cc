@@ -11,6 +11,7 @@
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/company_cells.h"
 #include "node/registers/rows/event_sheet.h"
 #include "node/registers/rows/origin_cells.h"
 #include "node/registers/rows/printed_rows.h"
@@ -64,12 +65,13 @@ void add_to_totals(const v1::Event& event, Totals& totals) {
 
 class RegisterReader {
  public:
-  RegisterReader(Table& table, const ParticipantNames& participants, SheetReading& reading)
+  RegisterReader(Table& table, const ReadingOptions& options, SheetReading& reading)
       : table_(table),
-        participants_(participants),
+        participants_(options.participants),
         reading_(reading),
         event_(*event_kind_named(reading.map.event)),
         columns_(table, reading),
+        companies_(options.companies, reading),
         sums_(columns_),
         side_text_(reading.map, reading),
         problem_column_(problem_column(table.names)) {
@@ -251,7 +253,8 @@ class RegisterReader {
     for (std::size_t at = 0; at < columns_.all().size(); ++at)
       if (is_value_key(columns_.all()[at].key)) read(columns_.all()[at], columns_.value_or_above(row, at));
     for (const auto& [key, value] : reading_.map.defaults) {
-      if (is_printed_key(event_.name, key) || takes_origin_list(event_, key, reading_.rules_version)) {
+      if (is_printed_key(event_.name, key) || takes_origin_list(event_, key, reading_.rules_version) ||
+          is_trader_key(key)) {
         read({key, key, column_field(event_, key)}, value);
       } else if (!line.fields.contains(key)) {
         auto parsed = value_of_cell(column_field(event_, key), value);
@@ -278,10 +281,12 @@ class RegisterReader {
     std::optional<Error> fault;
     if (is_utf8(cell) && takes_origin_list(event, column.key, reading_.rules_version)) {
       fault = read_origin_cell(cell, event, participants_, reading_, line.fields);
-    } else {
-      auto value = is_utf8(cell) ? value_of_cell(column.field, cell) : std::unexpected(not_utf8_error(column.key));
-      fault = value ? code_fault(column, cell) : std::optional(value.error());
+    } else if (const auto text = companies_.resolve(event.name, column.key, cell)) {
+      auto value = is_utf8(cell) ? value_of_cell(column.field, *text) : std::unexpected(not_utf8_error(column.key));
+      fault = value ? code_fault(column, *text) : std::optional(value.error());
       if (value) line.fields[column.field == nullptr ? column.key : json_name(*column.field)] = std::move(*value);
+    } else {
+      fault = text.error();
     }
     if (fault && !line.fault) line.fault = std::move(fault);
   }
@@ -322,6 +327,7 @@ class RegisterReader {
   SheetReading& reading_;
   const EventKind& event_;
   RegisterColumns columns_;
+  CompanyCells companies_;
   RegisterSums sums_;
   SideText side_text_;
   std::size_t problem_column_;
@@ -338,8 +344,8 @@ class RegisterReader {
 
 }  // namespace
 
-std::vector<ImportLine> read_register_rows(Table table, const ParticipantNames& participants, SheetReading& reading) {
-  return RegisterReader(table, participants, reading).run();
+std::vector<ImportLine> read_register_rows(Table table, const ReadingOptions& options, SheetReading& reading) {
+  return RegisterReader(table, options, reading).run();
 }
 
 }  // namespace kimberlite::registers

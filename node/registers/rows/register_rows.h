@@ -5,8 +5,8 @@
 
 #include "node/registers/import_line.h"
 #include "node/registers/reading.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/sheet/table.h"
-#include "proto/text/countries.h"
 
 namespace kimberlite::registers {
 
@@ -14,6 +14,6 @@ namespace kimberlite::registers {
 /// certificate above it if it has the same number or none. An error in any row of an event fails that whole event.
 /// Adds questions, totals, and the skipped and joined rows to `reading`. REQUIRES: `reading.map.event` is a known
 /// event.
-std::vector<ImportLine> read_register_rows(Table table, const ParticipantNames& participants, SheetReading& reading);
+std::vector<ImportLine> read_register_rows(Table table, const ReadingOptions& options, SheetReading& reading);
 
 }  // namespace kimberlite::registers

@@ -73,14 +73,13 @@ TEST_F(SearchTest, FindsPartsOfPseudonymsOnBothSides) {
 }
 
 TEST_F(SearchTest, FindsCountriesAndStates) {
-  for (const char* text : {"India", "INDI", "in", "индия", "印度", "Bharat&or_country=IN"})
+  for (const char* text : {"India", "INDI", "in", "индия", "印度"})
     EXPECT_EQ(found(absl::StrCat("search?text=", text)), Lines{"country BW-0000002"}) << text;
   EXPECT_EQ(found("search?text=Côte"), Lines{"country CI-0000003"});
   EXPECT_EQ(found("search?text=Belgium"), (Lines{"country CI-0000003", "country BW-0000356"}));
   EXPECT_EQ(found("search?text=HELD"), Lines{"state BW-0000356"});
   EXPECT_EQ(found("search?text=confirmed"), Lines{"state CI-0000003"});
-  EXPECT_EQ(found("search?text=retenu&or_state=held,shipped"), (Lines{"state BW-0000002", "state BW-0000356"}));
-  for (const char* target : {"search?or_state=held", "search?text=a&text=b", "search?text=a&order=state"})
+  for (const char* target : {"search?state=held", "search?text=a&text=b", "search?text=a&order=state"})
     EXPECT_THAT(found(target), testing::ElementsAre(testing::HasSubstr("BAD_REQUEST"))) << target;
 }
 
