@@ -18,11 +18,10 @@ export interface Directory {
   sendsMail: boolean;
 }
 
-/// Returns the office's records, or undefined if this node has none for the signed-in key.
-async function officeRecords(ledger: Ledger): Promise<[Companies, Invitation[]]|undefined> {
-  if (!isOwnOfficer(ledger)) return undefined;
+/// Returns the response to a request for office records, or undefined if the node's release does not have them.
+export async function ifSupported<T>(request: Promise<T>): Promise<T|undefined> {
   try {
-    return await Promise.all([companies(ledger), invitations(ledger)]);
+    return await request;
   } catch (error) {
     if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
     throw error;
@@ -33,7 +32,8 @@ async function officeRecords(ledger: Ledger): Promise<[Companies, Invitation[]]|
 export async function loadDirectory(ledger: Ledger): Promise<Directory> {
   // The table `traders` would not do, because it is empty on a network without a trader registry.
   const keyRows = ledger.query('keys', {party: ledger.key?.party ?? '', kind: 'trader'});
-  const [keys, office] = await Promise.all([keyRows, officeRecords(ledger)]);
+  const records = isOwnOfficer(ledger) ? ifSupported(Promise.all([companies(ledger), invitations(ledger)])) : undefined;
+  const [keys, office] = await Promise.all([keyRows, records]);
   const byId = new Map<string, Trader>();
   const traderOf = (id: string) => byId.get(id) ?? byId.set(id, {id, keys: [], invitations: []}).get(id) as Trader;
   for (const key of keys) traderOf(String(key['holder'])).keys.push(key);

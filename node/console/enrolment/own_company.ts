@@ -1,6 +1,6 @@
 // A trader's own company: its details, its contacts and the backup of its key.
-import {Ledger, Refusal} from '../api/ledger';
-import {companies, Companies, Company, isOwnTrader, saveCompany} from '../api/office';
+import {Ledger} from '../api/ledger';
+import {companies, Company, isOwnTrader, saveCompany} from '../api/office';
 import {KeyStore} from '../keys/key_store';
 import {Key} from '../keys/keys';
 import {isLocalConsole} from '../parts/local_console';
@@ -15,18 +15,8 @@ import {translate} from '../words/words';
 
 import {copyButton} from './codes';
 import {contactFields, saveIfValid} from './company_form';
+import {ifSupported} from './directory';
 import {backupCard} from './new_key';
-
-/// Returns undefined at another participant's node and at a node of an older release.
-async function ownRecords(ledger: Ledger): Promise<Companies|undefined> {
-  if (!isOwnTrader(ledger)) return undefined;
-  try {
-    return await companies(ledger);
-  } catch (error) {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
-    throw error;
-  }
-}
 
 function identityCard({name, address}: Company): HTMLElement {
   const details = facts([
@@ -66,7 +56,8 @@ async function keyCards({status}: Ledger, {publicKey}: Key): Promise<Child> {
 }
 
 export async function showOwnCompany(ledger: Ledger, page: HTMLElement, key: Key): Promise<void> {
-  const [records, keys] = await Promise.all([ownRecords(ledger), keyCards(ledger, key)]);
+  const records = isOwnTrader(ledger) ? await ifSupported(companies(ledger)) : undefined;
+  const keys = await keyCards(ledger, key);
   const company = records?.companies.find(({trader}) => trader === key.holder);
   const missing = alertBox('progress', translate(records ? 'own_details_missing' : 'own_details_elsewhere'));
   replace(

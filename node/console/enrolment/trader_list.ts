@@ -49,7 +49,7 @@ function table(rows: Listed[]): Child {
   const columns: Column<Listed>[] = [
     {label: translate('company_label'), cell: nameCell, isUnlabelled: true},
     {label: translate('trader_id_label'), cell: ({id}) => h('span', {class: 'whole'}, id)},
-    {label: translate('contact_column'), cell: contactCell},
+    {label: translate('contact_column'), cell: contactCell, isUnlabelled: true},
     {label: translate('trader_status_label'), cell: ({status}) => statusTag(status)},
     {label: action, header: h('span', {class: 'sr'}, action), cell: reviewLink, isUnlabelled: true, isNumber: true},
   ];

@@ -25,7 +25,7 @@ interface View {
   trader: Trader;
   canSign: boolean;  ///< false for an office under rules that leave the keys of traders to the root key
   /// Renders a button. If `action` throws, the error appears at the top of the page.
-  button: (text: TextKey, action: () => unknown, isPrimary?: boolean) => HTMLElement;
+  button: (text: TextKey, action: () => unknown, style?: 'primary'|'link') => HTMLElement;
 }
 
 const activeKeys = ({ledger, trader}: View) => trader.keys.filter((key) => keyStatus(ledger, key) === 'active');
@@ -80,7 +80,7 @@ function submittedKeyCard(view: View, invitation: Invitation): HTMLElement {
   const content =
       [codeCheck(invitation.public_key ?? ''), canSign ? null : alertBox('progress', translate('root_key_approves'))];
   return taskCard(invitation.replaces ? 'replacement_key_title' : 'submitted_key_title', content, [
-    canSign ? button('approve_key', () => reviewRegistration(ledger, trader, invitation), true) : null,
+    canSign ? button('approve_key', () => reviewRegistration(ledger, trader, invitation), 'primary') : null,
     button('reject_key', () => confirmCancellation(view, invitation))
   ]);
 }
@@ -89,7 +89,7 @@ function secondApprovalCard({ledger, trader, button}: View, key: Row): HTMLEleme
   const isRegistrant = key['registered_by'] === ledger.key?.publicKey;
   const explanation = translate(isRegistrant ? 'second_approval_by_another' : 'second_approval_text');
   return taskCard('second_approval_title', [h('p', {}, explanation), codeCheck(String(key['public_key']))], [
-    isRegistrant ? null : button('approve_key', () => reviewSecondApproval(ledger, trader, key), true),
+    isRegistrant ? null : button('approve_key', () => reviewSecondApproval(ledger, trader, key), 'primary'),
     button('reject_key', () => reviewRevocation(ledger, trader, key, false))
   ]);
 }
@@ -105,7 +105,8 @@ function detailsCard({ledger, trader, directory, button}: View): HTMLElement {
     [translate('company_phone_label'), given(company.phone, 'ltr')],
     [translate('mail_notifications_label'), directory.sendsMail ? notifications : null]
   ]);
-  const edit = button(company ? 'edit_details' : 'add_details', () => editCompany(ledger, trader, directory.sendsMail));
+  const edit =
+      button(company ? 'edit_details' : 'add_details', () => editCompany(ledger, trader, directory.sendsMail), 'link');
   return card(translate('nav_company'), content, edit);
 }
 
@@ -147,7 +148,7 @@ function headActions(view: View): Child {
   const invite = () => inviteAgain(ledger, trader, directory.sendsMail);
   const party = ledger.key?.party ?? '';
   return [
-    canInvite && !hasKey ? button('create_new_link', invite, true) : null,
+    canInvite && !hasKey ? button('create_new_link', invite, 'primary') : null,
     menu(
         translate('more_actions'),
         [
@@ -171,7 +172,7 @@ export async function showTrader(
     ledger: Ledger, page: HTMLElement, directory: Directory, trader: Trader): Promise<void> {
   const signal = navigationSignal();
   const problems = h('div');
-  const button: View['button'] = (text, action, isPrimary = false) => {
+  const button: View['button'] = (text, action, style) => {
     const run = async () => {
       showErrors(problems, []);
       element.disabled = true;
@@ -180,7 +181,7 @@ export async function showTrader(
       element.disabled = false;
     };
     const element: HTMLButtonElement =
-        h('button', {type: 'button', class: isPrimary && 'primary', click: () => void run()}, translate(text));
+        h('button', {type: 'button', class: style, click: () => void run()}, translate(text));
     return element;
   };
   const view: View = {ledger, directory, trader, button, canSign: await managesTraders(ledger)};

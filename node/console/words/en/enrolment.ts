@@ -195,7 +195,7 @@ export const enrolmentTexts = {
   second_approval_by_another:
       'You registered this key, so you cannot give the second approval. An officer with a different office key, or the holder of the root key, must approve it on this page.',
   confirmation_code_for_officer:
-      'Call the company at a number that you already know, and ask for the code on its screen. If the code is different, reject the key, because someone else may have used the link.',
+      'Call the company at a number that you already know, and ask for the code on its screen. If the company has no code or a different one, reject the key, because someone else may have used the link.',
   root_key_approves:
       'Under this network’s current rules, only your authority’s root key can approve a trader’s key. Ask its holder to sign in and open this page.',
   root_key_revokes: 'Under this network’s current rules, only your authority’s root key can revoke a trader’s key.',
@@ -227,7 +227,7 @@ export const enrolmentTexts = {
   no_trader_keys: 'This company has no approved key yet.',
   replace_lost_key: 'Replace a lost key',
   replace_lost_key_text:
-      'The company creates a new key with a new link. The lost key is revoked when you approve the new one, and a second officer must then approve it too. If the key may have been stolen, go back and revoke it now.',
+      'The company creates a new key with a new link. The lost key is revoked when you approve the new one. Unless you sign with the root key, a second officer must also approve the new key. If the key may have been stolen, go back and revoke it now.',
   revoke_trader_key: 'Revoke key',
 
   // The trader's own company

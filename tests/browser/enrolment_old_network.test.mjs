@@ -1,0 +1,48 @@
+// Tests enrolment on a network that was founded under rules version 1, and therefore has no trader registry.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+
+import {Browser} from './browser.mjs';
+import {approve, enrol, invite} from './enrolment.mjs';
+import {startNetwork} from './own_network.mjs';
+
+let network, node, office, officer, phone;
+
+before(async () => {
+  network = startNetwork((template) => template.replace('rules = 4', 'rules = 1'));
+  node = network.nodes.AE;
+  office = await import('./office.mjs');
+  [officer, phone] = await Promise.all([Browser.open(), Browser.open()]);
+});
+after(async () => {
+  await Promise.all([officer?.close(), phone?.close()]);
+  network?.bash('stop_network "$1"');
+});
+
+const signIn = (key) => officer.signIn(node, office.keyFile('AE', key));
+
+test('under old rules, an office invites and the root key approves', async () => {
+  await signIn('body-AE-AUTHORITY');
+  const {link, trader} = await invite(officer, node, {name: 'Sample Gems FZE'});
+  await enrol(phone, link);
+  await officer.reload();
+  await officer.see('only your authority’s root key can approve');
+  assert.ok(!(await officer.text()).includes('Approve key'));
+  await signIn('root');
+  await approve(officer, node, trader);
+  await phone.seeHolder('Sample Gems FZE');
+});
+
+test('without a trader registry, even a first key needs two officers', async () => {
+  office.kimberlite('rules', 'begin', '4', '--yes');
+  await officer.until(
+      'the node has the new rules', async () => (await (await fetch(`http://${node}/v1/status`)).json()).rules === 4);
+  await signIn('body-AE-AUTHORITY');
+  const {link, trader} = await invite(officer, node, {name: 'Placeholder Trading LLC'});
+  await enrol(phone, link);
+  await approve(officer, node, trader);
+  await officer.see('A second officer must approve it');
+  await signIn('body-AE-PORT');
+  await approve(officer, node, trader);
+  await phone.seeHolder('Placeholder Trading LLC');
+});
