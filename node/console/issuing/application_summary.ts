@@ -1,5 +1,4 @@
-// Shows what a trader has applied for, and what an officer has changed in it. An application is a trader's input, so
-// nothing here relies on the types of its fields.
+// Shows what a trader has applied for, and what an officer has changed in it.
 import {ApplicationContent} from '../api/office';
 import {originsText, territoryName} from '../parts/origins';
 import {Fields, Json} from '../proof/wire';
@@ -15,6 +14,12 @@ import {caratsLeft} from './stock';
 function formatted(value: Json|undefined, format: (hundredths: number) => string): string {
   const parsed = amountIn(value);
   return parsed === undefined ? translate('not_reported') : format(Number(parsed));
+}
+
+/// Like facts(), for texts that users typed. Each keeps its own direction, so that a Latin address reads correctly on
+/// an Arabic page.
+export function typedFacts(pairs: [string, string][]): HTMLElement {
+  return facts(pairs.map(([label, text]) => [label, text && h('bdi', {}, text)]));
 }
 
 function partyFacts({countries, names}: FormContext, {event, consignee}: ApplicationContent): [string, string][] {
@@ -78,7 +83,7 @@ export function applicationSummary(context: FormContext, content: ApplicationCon
   const sources = entriesOf(event['sources']);
   const parcels = h('span', {class: 'soft'}, translate('goods_parcels_count', {parcels: textOf(event['parcels'])}));
   return [
-    card(translate('section_parties'), facts(partyFacts(context, content))),
+    card(translate('section_parties'), typedFacts(partyFacts(context, content))),
     card(translate('section_goods'), goodsTable(event), parcels),
     card(
         translate('section_origin'),

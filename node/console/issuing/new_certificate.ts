@@ -8,12 +8,13 @@ import {SavedInput} from '../parts/saved_input';
 import {Fields} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
-import {card, facts} from '../ui/layout';
+import {card} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {showNotice} from '../ui/step';
 import {translate} from '../words/words';
 
+import {typedFacts} from './application_summary';
 import {certificateForm, formValues} from './certificate_form';
 import {entriesOf, textOf} from './controls';
 import {copyOfCertificate, reexportOf} from './copies';
@@ -42,7 +43,7 @@ export function ownerWarnings({stock, names}: FormContext, event: Fields): strin
 /// Renders the consignee for the review step, or null if there is none.
 export function consigneeCard({name, address}: ForeignParty): HTMLElement|null {
   if (name === '') return null;
-  const details = facts([[translate('consignee_name'), name], [translate('consignee_address'), address]]);
+  const details = typedFacts([[translate('consignee_name'), name], [translate('consignee_address'), address]]);
   return card(translate('consignee'), details, h('small', {}, translate('consignee_is_private')));
 }
 

@@ -115,7 +115,7 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
   const destinationField = field(translate('destination'), destination);
   destinationField.append(notice);
   const element = sectionOf(
-      'section_parties',
+      asksExporter ? 'section_parties' : 'consignee',
       asksExporter ?
           field(translate('exporter_company'), exporter, {hint: translate('exporter_hint'), isOptional: true}) :
           null,

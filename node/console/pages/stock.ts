@@ -21,6 +21,8 @@ export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void
   };
   const isEmpty = view.lots.length === 0;
   replace(
-      page, pageHead(translate(isTrader ? 'nav_my_stock' : 'nav_stock'), {lead: translate('stock_lead')}),
+      page, pageHead(translate(isTrader ? 'nav_my_stock' : 'nav_stock'), {
+        lead: translate(isTrader ? 'stock_lead_trader' : 'stock_lead')
+      }),
       isEmpty ? h('div', {class: 'card'}, emptyState(translate('stock_empty'))) : [stockTotals(view), stockList(view)]);
 }

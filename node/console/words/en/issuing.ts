@@ -103,12 +103,13 @@ export const issuingTexts = {
 
   // Stock
   stock_lead: 'Confirmed imports and opening stock that have not been re-exported yet.',
+  stock_lead_trader: 'Your confirmed imports that have not been re-exported yet.',
   stock_empty: 'There is no stock. An import appears here once its receipt is confirmed.',
   stock_available: 'Available for re-export',
   stock_frozen: 'Frozen',
   stock_lots: 'Lots',
   stock_oldest: 'Oldest lot',
-  stock_filter: 'Filter by number, company or country',
+  stock_filter: 'Filter by number or name',
   stock_all_owners: 'All owners',
   stock_all_origins: 'All origins',
   stock_no_match: 'No lots match. Check the spelling or clear the filters.',

@@ -11,7 +11,6 @@ export const publicEnglish = {
   skip: 'Skip to content',
   sign_in: 'Sign in',
   nav_today: 'Work queue',
-  nav_new: 'New certificate',
   nav_my: 'My shipments',
   nav_scheme: 'Decisions',
   nav_figures: 'Statistics',
