@@ -75,7 +75,7 @@ export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'
   const isDisputed = row['dispute_at'] && !row['dispute_closed'];
   const isReported = discrepancies.some(({number}) => number === row['number']);
   return h(
-      'span', {class: 'tags'}, awaitsOffice ? tag('waiting', translate('my_awaits_office')) : stateTag(state),
+      'span', {class: 'shipment-tags'}, awaitsOffice ? tag('waiting', translate('my_awaits_office')) : stateTag(state),
       isDisputed ? tag('attention', translate('my_disputed')) : null,
       isReported ? tag('attention', translate('my_discrepancy_reported')) : null);
 }

@@ -19,6 +19,7 @@ import {awaitsConfirmation} from './shipments';
 export interface Shipment {
   ledger: Ledger;
   certificate: Row;       ///< a row of the table `certificates`, with its `seals` as text
+  declaredValue: string;  ///< a sentence with the amount, or with the participants that know it
   takesRemarks: boolean;  ///< true if this node keeps the records of the trader's own office
 }
 
@@ -67,10 +68,11 @@ class Findings {
         this.valueField());
   }
 
-  /// A trader's report has no value on a network with confidential values.
+  /// A trader's report has no value on a network with confidential values, so only the declared one is shown there.
   private valueField(): Child {
     const {value_cents: declared, acknowledgement_value_cents: reported} = this.shipment.certificate;
-    if (isConfidential(this.shipment.ledger) || declared === undefined) return null;
+    if (isConfidential(this.shipment.ledger) || declared === undefined)
+      return h('p', {class: 'soft'}, this.shipment.declaredValue);
     if (reported !== undefined && reported !== declared) this.value.value = (Number(reported) / 100).toFixed(2);
     const hint = translate('my_value_hint', {value: dollars(declared)});
     return h(
@@ -120,7 +122,7 @@ function remarkSender({ledger, certificate}: Shipment, kind: Remark['kind']): (t
 
 /// Opens the review of the trader's findings, or returns the node's refusal. `remark` is sent just before signing.
 async function reviewFindings(
-    {ledger, certificate}: Shipment, findings: Findings, event: Fields,
+    {ledger, certificate, declaredValue}: Shipment, findings: Findings, event: Fields,
     remark: {text: string, send: (text: string) => Promise<void>}): Promise<FieldError[]|void> {
   const measured = {
     centicarats: Number(hundredths(String(event['carats']))),
@@ -130,7 +132,7 @@ async function reviewFindings(
   const content = [
     card(
         translate('my_figures_of', {number: String(certificate['number'])}),
-        comparison(certificate, confirmedIn(certificate), measured)),
+        [comparison(certificate, confirmedIn(certificate), measured), h('footer', {}, declaredValue)]),
     remark.text ? card(translate('my_message'), padded(h('p', {class: 'remark'}, remark.text))) : null
   ];
   return reviewEvent(ledger, event, {

@@ -6,10 +6,11 @@ import {isOwnTrader, Remark, remarks} from '../api/office';
 import {actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
 import {comparison} from '../parts/comparison';
+import {confidentialText} from '../parts/vouching';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
-import {moment, TextKey, translate} from '../words/words';
+import {dollars, moment, TextKey, translate} from '../words/words';
 
 import {partnerText, receiptLink, statusTags} from './lists';
 import {confirmationForm, discrepancyForm, disputeForm, Shipment} from './report_forms';
@@ -65,14 +66,20 @@ function discrepancyOffer(certificate: Row): HTMLElement {
       h('p', {}, link(formAddress(certificate, 'discrepancy'), translate('my_report_discrepancy'))));
 }
 
-function overview(certificate: Row, forms: ShipmentForm[]): Child {
+function declaredValueText({value_cents: cents, exporter, importer}: Row, countries: Map<string, string>): string {
+  const nameOf = (code: Row[string]) => countries.get(String(code)) ?? String(code);
+  const value = cents === undefined ? confidentialText(undefined, nameOf(exporter), nameOf(importer)) : dollars(cents);
+  return translate('my_declared_value', {value});
+}
+
+function overview({certificate, declaredValue}: Shipment, forms: ShipmentForm[]): Child {
   const button = ({name, title}: ShipmentForm) => h(
       'a', {href: formAddress(certificate, name), class: name === 'confirm' ? 'btn primary' : 'btn'}, translate(title));
   return [
     h('div', {class: 'row acts'}, certificate['received'] ? receiptLink(certificate, 'btn primary') : null,
       forms.map(button)),
     card(
-        translate('my_figures'), comparison(certificate),
+        translate('my_figures'), [comparison(certificate), h('footer', {}, declaredValue)],
         link(`/certificate/${certificate['number']}`, translate('my_view_certificate')))
   ];
 }
@@ -89,7 +96,8 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
     isOwnTrader(ledger) ? unlessRefused(remarks(ledger, number)) : undefined
   ]);
   const certificate = {...row, seals: seals.map(({value}) => value).join(', ')};
-  const shipment = {ledger, certificate, takesRemarks: written !== undefined};
+  const shipment =
+      {ledger, certificate, declaredValue: declaredValueText(row, countries), takesRemarks: written !== undefined};
   const forms = availableForms(shipment, actions.map(({event}) => event));
   const sender = partnerText({companies, countries}, certificate, 'exporter');
   const discrepancies = (written ?? []).filter(({kind, response}) => kind === 'discrepancy' && response === undefined);
@@ -102,6 +110,6 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
         form.draw === confirmationForm && shipment.takesRemarks ? discrepancyOffer(certificate) : null);
   draw(
       pageHead(number, {lead: sender, status: statusTags({ledger, discrepancies}, certificate)}),
-      wanted ? alertBox('attention', translate('my_form_unavailable')) : null, overview(certificate, forms),
+      wanted ? alertBox('attention', translate('my_form_unavailable')) : null, overview(shipment, forms),
       messagesCard(certificate, written ?? []));
 }

@@ -77,6 +77,7 @@ export const traderTexts = {
   my_parcels_hint: 'The certificate lists {count} parcels.',
   my_parcels_hint_one: 'The certificate lists 1 parcel.',
   my_parcels_missing: 'Enter the number of parcels that you received',
+  my_declared_value: 'Declared value: {value}',
   my_value_differs: 'Report a different value',
   my_value_label: 'Value at import',
   my_value_hint: 'If you leave this empty, your report has the declared value, {value}.',
