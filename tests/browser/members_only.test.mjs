@@ -185,7 +185,7 @@ test('an applicant opens its duties and its review', async () => {
   const own = await Browser.open();
   try {
     await own.signIn(nodes.BW, key);
-    await own.see('RM-KE');
+    await own.see('No tasks are open.');
     assert.doesNotMatch(await own.text(), forPrograms);
     await own.go(`http://${nodes.BW}/record/review/RM-KE`);
     await own.see('experts');

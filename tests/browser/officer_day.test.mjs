@@ -57,7 +57,11 @@ before(async () => {
   sendAs('AE-AUTHORITY', {action: 'receipt.hold', number: held, cause: 'the parcel is damaged'});
   browser = await Browser.open();
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
-  await invite(browser, nodes.AE, {name: company, trader});
+  await browser.go(`${home}/traders/${trader}`);
+  await browser.press('Add details');
+  await browser.type('[name=name]', company);
+  await browser.press('Save details');
+  await browser.see('The company’s details are saved');
 });
 after(async () => {
   await browser?.close();

@@ -24,7 +24,7 @@ function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
   return loadCompanyNames(ledger, rows.filter((row) => sides.some((side) => row[side] === ledger.status.participant)));
 }
 
-/// Downloads all pages, with all columns and the names of the companies.
+/// Downloads all pages, with all columns and the names of the companies. The file is named after the page.
 async function saveList(ledger: Ledger, list: Selection): Promise<void> {
   const table = await ledger.fullTable(list.table, list.query);
   const companies = await companiesOn(ledger, table.rows);
@@ -32,7 +32,8 @@ async function saveList(ledger: Ledger, list: Selection): Promise<void> {
     [translate('list_exporting_company'), translate('list_importing_company')],
     ...table.rows.map((row) => sides.map((side) => companies.details(row, side)?.name ?? ''))
   ];
-  saveCsv('certificates.csv', csvRows(ledger, 'parcels', table).map((cells, at) => [...cells, ...names[at] ?? []]));
+  const rows = csvRows(ledger, 'parcels', table).map((cells, at) => [...cells, ...names[at] ?? []]);
+  saveCsv(`${location.pathname.split('/').pop()}.csv`, rows);
 }
 
 /// Below the number, names a one-sided voucher, and the seals if the search text `text` is part of them.

@@ -1,11 +1,5 @@
 // The English texts of pending tasks: headings (duty_), instructions (next_) and advice.
 export const dutyTexts = {
-  today_title: 'Work queue: {who}',
-  today_office: 'This list shows the tasks of your office ({office}).',
-  today_all: 'Show the tasks of all offices',
-  today_done: 'There are no open tasks.',
-  advice_discrepancy:
-      'The importing trader reports broken seals or a different weight. Check the goods before you confirm receipt.',
   advice_confirmation_to_request:
       'The importer does not use this ledger. Request its import confirmation, then record it here.',
   advice_contest_to_answer: 'The exporter denies a certificate that you recorded. Investigate, and respond.',

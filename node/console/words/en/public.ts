@@ -10,7 +10,6 @@ export const publicEnglish = {
   menu: 'Menu',
   skip: 'Skip to content',
   sign_in: 'Sign in',
-  nav_today: 'Work queue',
   nav_my: 'My shipments',
   nav_scheme: 'Decisions',
   nav_figures: 'Statistics',

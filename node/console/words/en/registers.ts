@@ -63,7 +63,6 @@ export const registerTexts = {
   register_correct: 'Download rows with errors',
   register_actor: 'This row must be signed by another participant: {who}.',
   register_all: 'Show all ({count})',
-  register_signed: 'Certificates: {count}.',
   why_two_columns: 'Several columns could contain this field: {field}. Is it “{name}”?',
   why_other_unit: 'The column “{name}” is in {unit}, which certificates do not use. What does it contain?',
   why_unread_days: 'The column “{name}” contains dates. Which dates are they?',

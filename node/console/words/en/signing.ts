@@ -2,8 +2,6 @@
 export const signingTexts = {
   several_none: 'Fill in at least one row.',
   preview_final: 'I understand that this cannot be undone.',
-  drafts_title: 'Drafts from colleagues',
-  draft_look: 'Review',
   draft_shared: 'The draft is saved. Your colleagues will find it in their work queue.',
   on_behalf_notice: 'You are recording what another participant ({who}) did on paper. Only your office vouches for it.',
   amend_notice: 'If the receipt is already confirmed, you must confirm it again after this correction.',
