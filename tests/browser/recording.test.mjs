@@ -213,7 +213,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
 test('the exporter records what an unconnected importer did', async () => {
   office.send('IN', {action: 'cert.ship', number: 'IN-0000001', seals: ['S-1']});
   await open('today?list=other');
-  await browser.see('mport confirmations to request');
+  await browser.see('Import confirmations to request');
   await browser.press('IN-0000001');
   await browser.press('Record that the importer held the goods');
   await fill({cause: 'a broken seal'});
@@ -343,7 +343,7 @@ test('an exporter that has connected contests a record, and later attests it', a
 
   await signIn('AO');
   await open('today?list=other');
-  assert.match(await textOf('main table'), /ecorded certificates to attest[^]*AO-0000124-BW/);
+  assert.match(await textOf('main table'), /AO-0000124-BW\s+Botswana\s+Recorded certificates to attest/);
   await open(`certificate/${ours}`);
   await browser.press('Attest the certificate');
   await preview();
