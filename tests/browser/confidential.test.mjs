@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
+import {fillCertificate} from './certificate_form.mjs';
 import {FaultProxy} from './fault_proxy.mjs';
 import {LocalConsole} from './local_console.mjs';
 import {startNetwork} from './own_network.mjs';
@@ -62,11 +63,12 @@ async function see(text) {
 }
 async function preview() {
   await browser.press('Continue');
-  return see('Review before signing');
+  await browser.find('.review');
+  return see('Check before you sign');
 }
 async function sign() {
-  await browser.click('.preview > .buttons button');
-  await browser.until('it is signed', () => browser.run('return !document.querySelector(".preview")'));
+  await browser.click('.step:last-child .review button.primary');
+  await browser.until('it is signed', () => browser.run('return !document.querySelector(".review")'));
 }
 async function download(name) {
   const file = join(network.home, name);
@@ -82,10 +84,8 @@ async function catchUp(signer) {
 test('the page refuses an encrypted value that differs from the typed one', async () => {
   await signIn('BW', 'BW');
   await open('new');
-  await fill({importer: 'IN', origin: 'BW', weight_centicarats: '330.77', value_cents: '20524.27', parcels: '1'});
-  await fill({exporter_trader: 'BW-TRADER-01', importer_trader: 'IN-TRADER-01'});
-  await browser.choose('basis', 'production');
-  await browser.choose('hs_lines[0].code', '710231');
+  const traders = {exporter_trader: 'BW-TRADER-01', importer_trader: 'IN-TRADER-01'};
+  await fillCertificate(browser, {importer: 'IN', carats: '330.77', usd: '20524.27', parcels: '1', ...traders});
   assert.doesNotMatch(await see('Continue'), /encrypted value|This node can see/i);
   await preview();
   // This node encrypts a lower price correctly, and claims to have filled it in.
@@ -100,7 +100,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
   ]) {
     proxy.change = (path, body) => path === '/v1/complete' ? change(body) : undefined;
     await browser.press('Continue');
-    assert.doesNotMatch(await see(refusal), /Review before signing/);
+    assert.doesNotMatch(await see(refusal), /Check before you sign/);
   }
   proxy.change = () => undefined;
 });
@@ -108,7 +108,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
 test('an office reviews the price in plaintext, and signs it encrypted', async () => {
   assert.match(await preview(), /20,524\.27[^]*The value is encrypted/);
   await sign();
-  assert.match(await see('Signatures verified in this browser'), /Value: 20,524\.27 US dollars/);
+  assert.match(await see('Signatures verified in this browser'), /US\$20,524\.27/);
   const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/${number}`)).json();
   assert.equal(Number(record.usd ?? 0), 0);
   assert.equal(record.declared_value.number, number);
@@ -119,10 +119,12 @@ test('the importing trader reads the price, and acknowledges the goods without i
   await signIn('IN', 'IN', 'trader-IN-TRADER-01');
   await catchUp('BW');
   await open(`certificate/${number}`);
-  await browser.click('[data-event="receipt.acknowledge"]');
-  await see('Declared value: 20,524.27 US dollars');
-  assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
-  await browser.choose('seals_intact', 'yes');
+  await see('US$20,524.27');
+  await browser.act('receipt.acknowledge');
+  await browser.find('[name=carats]');
+  assert.equal(await browser.run('return document.querySelector("[name=usd], [name=value_cents]")'), null);
+  await fill({carats: '330.77'});
+  await browser.choose('seals', 'yes');
   await preview();
   await sign();
 });
@@ -132,11 +134,12 @@ test('another government’s node gets no price before the user accepts the warn
   await catchUp('IN');
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see('only on its own node'), /20,524/);
-  await browser.click('[data-event="receipt.confirm"]');
+  await browser.act('receipt.confirm');
   assert.match(await see('This node can see the prices that you enter'), /another government \(Botswana\)/);
   assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
   await browser.press('Use this node');
   await browser.find('[name=value_cents]');
+  await fill({weight_centicarats: '330.77'});
   await browser.press('Continue');
   await see('cannot be decrypted here');
 
@@ -147,7 +150,7 @@ test('another government’s node gets no price before the user accepts the warn
           'AO-0000123,AO,2007-03-01,2007-03-05,AO,710231,300.00,27123.45,1\n');
   await open('import');
   await browser.type('#register', file);
-  await browser.find('.drop form.verdict');
+  await see('This node can see the prices that you enter');
   assert.ok(!requests.some((body) => body.includes('27123.45')));
 });
 
@@ -155,17 +158,18 @@ test('an importer confirms in a batch, and records and confirms from a register'
   await signIn('IN', 'IN');
   await open('several/receipt.confirm');
   await browser.type(`input[name="${number}"]`, '330.77');
+  await browser.press('All seals are intact');
   await browser.press('Continue');
-  await see('together 330.77 carats, 20,524.27 US dollars');
-  await browser.press('Sign all');
-  await browser.see('Signed and recorded');
+  assert.match(await see('Check receipts before you sign'), /Total to sign\s+330\.77/);
+  await sign();
+  await open(`certificate/${number}`);
+  assert.match(await see('Signatures verified in this browser'), /US\$20,524\.27[^]*US\$20,524\.27/);
   await open('import');
   await browser.type('#register', join(network.home, 'imports.csv'));
   await see('27,123.45');
-  await browser.press('Sign');
-  await browser.see('Signed and recorded');
+  await sign();
   await open('certificate/AO-0000123-IN');
-  assert.match(await see('AO-0000123-IN'), /US dollars\s+27,123\.45\s+27,123\.45/);
+  assert.match(await see('AO-0000123-IN'), /US\$27,123\.45[^]*US\$27,123\.45/);
 });
 
 test('a third government and an observer see who knows the price, and never a zero', async () => {
@@ -186,7 +190,7 @@ test('a third government and an observer see who knows the price, and never a ze
   await open('table/parcels');
   assert.doesNotMatch(await see('no total in US dollars'), /20,524|27,123|\b0\.00/);
   await browser.press('Download CSV');
-  assert.match(readFileSync(await download('parcels.csv'), 'utf8'), /330\.77,Confidential/);
+  assert.match(readFileSync(await download('parcels.csv'), 'utf8'), /330\.77,,/);
 });
 
 test('the local console encrypts a price itself, so the page needs no warning', async () => {
@@ -202,7 +206,8 @@ test('the local console encrypts a price itself, so the page needs no warning', 
     await browser.choose('issue_day', '2007-03-01');
     assert.match(await preview(), /950\.50[^]*The value is encrypted/);
     await sign();
-    await see('Value: 950.50 US dollars');
+    await browser.go(`${localConsole.origin}/certificate/AO-0000124-EC`);
+    await see('US$950.50');
   } finally {
     await localConsole.end();
   }
@@ -211,10 +216,13 @@ test('the local console encrypts a price itself, so the page needs no warning', 
 test('findings and a dissent stay in the browser until the report is published', async () => {
   const id = 'RV-GH-2007';
   const digest = 'ab'.repeat(32);
-  const act = async (code, event) => {
+  const openReview = async (code) => {
     await signIn('BW', code, 'root');
     await open(`record/review/${id}`);
-    await browser.click(`[data-event="${event}"]`);
+  };
+  const act = async (code, event) => {
+    await openReview(code);
+    await browser.act(event);
   };
   office.send('GH', {action: 'review.invite', id, round: 1, from_date: '2007-03-05', to_date: '2007-03-05'});
   office.send('EC', {action: 'review.team', id, leader: 'BW', governments: ['IN'], observers: ['WDC', 'PAC']});
@@ -225,9 +233,10 @@ test('findings and a dissent stay in the browser until the report is published',
   await sign();
   const findings = await download(`${id}.findings.json`);
 
-  await act('IN', 'review.sign');
+  await openReview('IN');
   await browser.type('#findings', findings);
   assert.match(await see('These findings match'), /Findings are confidential until publication/);
+  await browser.act('review.sign');
   await fill({digest, dissent: 'The grade is too mild'});
   await preview();
   await sign();
@@ -254,7 +263,7 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   await browser.press('Continue');
   assert.doesNotMatch(await see('Withheld: the figure is not published'), /20,524/);
   await browser.press('Publish withheld totals');
-  await browser.click('.preview details input');
+  await browser.click('.review .disclose input');
   await see('may work out the price');
   await browser.press('Include the totals');
   await see('20,524.27');
@@ -270,6 +279,9 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   await sign();
   await open('table/totals?quarter=2007Q1');
   const totals = await see('Proven: every node has checked that this is the sum of the signed values');
-  for (const row of [/BW\s+export.*20,524\.27\s+proven/, /IN\s+export.*900\.00\s+reported/, /IN\s+import.*withheld/])
-    assert.match(totals, row);
+  const rows = [
+    /Botswana\s+export[\s\d.]*20,524\.27\s+Proven/, /India\s+export[\s\d.]*900\.00\s+Reported/,
+    /India\s+import[\s\d.]*withheld\s+Withheld/
+  ];
+  for (const row of rows) assert.match(totals, row);
 });

@@ -10,7 +10,6 @@ export const shipmentTexts = {
   notes_no_picture: '{name} is not an image that this browser can read.',
   from_to: '{carats} carats of rough diamonds: {exporter} → {importer}. Value: {usd} US dollars.',
   from_to_carats: '{carats} carats of rough diamonds: {exporter} → {importer}.',
-  declared: 'declared',
   a_carat: 'US dollars per carat',
   parcels: 'parcels',
   goods: 'Goods',
@@ -56,9 +55,6 @@ export const shipmentTexts = {
   contest_raised: 'The exporter stated on {time}:',
   contest_responded: 'The importer responded on {time}:',
   contest_frozen: 'The remaining goods cannot be re-exported until the exporter attests the certificate.',
-  trust_record:
-      '✓ Signatures verified: this record was signed by the participants’ nodes ({who}; {needed} required), as of ' +
-      '{time}.',
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',
