@@ -65,7 +65,8 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   assert.deepEqual(
       await texts('.omitted button'), ['Change weight', 'Record a shortfall', 'Change weight', 'Hold these goods']);
   assert.deepEqual(
-      (await texts('.review tfoot td')).filter(Boolean), ['Total to sign', '12,000.00', '11,899.78', '−100.22']);
+      (await texts('.review tfoot td')).filter(Boolean),
+      ['Total to sign', '12,000.00', '11,899.78', '−100.22', '704,000.00']);
   assert.ok(browser.clicks + 1 <= 12, `${browser.clicks} clicks before the signature`);
 
   await browser.press('Change BW-0009104');

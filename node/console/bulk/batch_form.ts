@@ -192,7 +192,7 @@ export class BatchForm {
     return [
       ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({inputField}) => inputField},
       {label: translate('compare_seals'), cell: ({seals, parcel}) => [seals.element, h('small', {}, parcel['seals'])]},
-      {label: translate('optional_label', {label: translate('batch_value')}), cell: ({usdField}) => usdField}
+      {label: translate('batch_value'), cell: ({usdField}) => usdField}
     ];
   }
 

@@ -1,9 +1,11 @@
 // The review of a batch: the entries that are left out, the warnings, a table of all entries, and the signature.
 import {fieldLabel} from '../forms/labels';
 import {papersLink} from '../parts/certificate_link';
+import {isConfidential} from '../parts/confidentiality';
 import {startEvent} from '../parts/event_workflow';
 import {OmittedRow, Review, Signing} from '../parts/review';
-import {Fields, Json} from '../proof/wire';
+import {isUnset} from '../proof/prices';
+import {Fields, hundredths, Json} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {tag} from '../ui/status';
@@ -82,12 +84,19 @@ function weightColumns(sum: (value: (entry: Checked) => number) => number): Colu
   ];
 }
 
-/// Returns the column of the values that will be signed, if the user has entered any.
-function valueColumns(ready: Checked[], sum: (value: (entry: Checked) => number) => number): Column<Checked>[] {
-  if (!ready.some(({event}) => event?.['usd'])) return [];
-  const cents = ({row}: Checked) => Math.round(Number(row?.event['usd'] ?? 0) * 100);
-  const cell = (entry: Checked) => entry.row && amount(cents(entry));
-  return [{label: translate('batch_value'), isNumber: true, cell, total: amount(sum(cents))}];
+/// Returns the column of the values that will be signed. A confidential value that the user cannot read has no total.
+function valueColumn(
+    {ledger}: Batch, ready: Checked[], sum: (value: (entry: Checked) => number) => number): Column<Checked> {
+  const isUnknown = ({row}: Checked) => isConfidential(ledger) && isUnset(row?.event['usd']);
+  const cents = ({row}: Checked) => Number(hundredths(String(row?.event['usd'])));
+  const cell = (entry: Checked) =>
+      entry.row && (isUnknown(entry) ? translate('confidential_short') : amount(cents(entry)));
+  return {
+    label: translate('batch_value'),
+    isNumber: true,
+    cell,
+    total: ready.some(isUnknown) ? null : amount(sum(cents))
+  };
 }
 
 function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Exits): HTMLElement {
@@ -102,7 +111,7 @@ function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Ex
         (column, at) => at === 0 ? {...column, total: translate('batch_total')} : column),
     {label: translate('compare_seals'), cell: sealsText},
     {...declaredColumn(), total: amount(sum(({parcel}) => Number(parcel['weight_centicarats'])))},
-    ...batch.kind.noun === 'receipts' ? [...weightColumns(sum), ...valueColumns(ready, sum)] : [],
+    ...batch.kind.noun === 'receipts' ? [...weightColumns(sum), valueColumn(batch, ready, sum)] : [],
     {label: translate('batch_result'), cell: resultTag}, ...change ? [changeColumn] : []
   ];
   return dataTable(columns, all);

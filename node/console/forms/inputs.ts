@@ -127,13 +127,18 @@ function presetText({ledger}: FormContext, {field, preset}: Slot): string {
   return field.kind === 'time' && preset ? localTime(String(preset)) : String(preset);
 }
 
-/// Returns the label's companions. A field that shows the value that the node would fill in is not marked as optional.
+/// Returns a field's hint, and whether to mark it as optional. The mark is omitted for the figures in a group or line,
+/// and for a field that already shows its default.
 function decorations({field, scope, isRequired}: Slot, text: string): {hint: string, isOptional: boolean} {
   const hints = [
     fieldHint(scope, field.json), field.list ? translate('separate_with_semicolons') : undefined,
     field.default && !isRequired && !text ? optionalText(`default_${field.json}`) ?? translate('default_value') : ''
   ];
-  return {hint: hints.filter(Boolean).join(' '), isOptional: !isRequired && !(field.default && text)};
+  const isNestedFigure = !scope.includes('.') && !field.optional;
+  return {
+    hint: hints.filter(Boolean).join(' '),
+    isOptional: !isRequired && !isNestedFigure && !(field.default && text)
+  };
 }
 
 /// Builds an Input from a control. `parse` returns undefined for an empty control, and throws for malformed input.
@@ -205,7 +210,8 @@ function echo(context: FormContext, field: Field, input: HTMLInputElement): Chil
   const text = () => field.kind === 'time' ? `= ${moment(new Date(input.value).toISOString())}` :
                                              countryNotice(context, field, input.value.trim());
   const update = () => replace(line, input.value.trim() === '' ? '' : text());
-  input.addEventListener(field.kind === 'time' ? 'input' : 'change', update);
+  // On "change", the line would appear during a click on the next control, and move that control away.
+  input.addEventListener('input', update);
   if (field.kind === 'time') update();
   return line;
 }

@@ -146,7 +146,8 @@ function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
 
 /// Shows a review in `place`, which normally comes from openStep(). Scrolls to the top and focuses the heading.
 export function showReview(ledger: Ledger, place: HTMLElement, review: Review): void {
-  const {title = translate('check_title'), lead = translate('nothing_recorded_yet'), content, signing} = review;
+  const {title = translate('check_before_signing'), lead = translate('nothing_recorded_yet'), content, signing} =
+      review;
   replace(
       place,
       h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},

@@ -12,6 +12,7 @@ export const formsTexts = {
   default_value: 'Leave this empty to use the recorded details.',
   default_usd: 'Leave this empty if the value is as on the certificate.',
   default_parcels: 'Leave this empty if the number is as on the certificate.',
+  default_exporter: 'Leave this empty if the certificate number shows the country.',
   default_issue_date: 'Leave this empty for today.',
   default_expiry_date: 'Leave this empty for the standard period of validity.',
   default_release: 'Leave this empty for the release that this node runs.',
@@ -20,7 +21,7 @@ export const formsTexts = {
   motion_follows: 'This needs a decision by the participants. You open the motion in the next step.',
   figures_compared: 'Declared and measured',
 
-  check_title: 'Check before you sign',
+  check_before_signing: 'Check before you sign',
   nothing_recorded_yet: 'Nothing has been recorded yet.',
   warnings_title: 'Read these {count} warnings before you sign',
   warnings_title_one: 'Read this warning before you sign',
