@@ -1,5 +1,8 @@
-// Tests enrolment on a network that was founded under rules version 1, and therefore has no trader registry.
+// Tests enrolment on a network that was founded under rules version 1, and therefore has no trader registry. Its
+// nodes send e-mail.
 import assert from 'node:assert/strict';
+import {writeFileSync} from 'node:fs';
+import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
@@ -9,7 +12,11 @@ import {startNetwork} from './own_network.mjs';
 let network, node, office, officer, phone;
 
 before(async () => {
-  network = startNetwork((template) => template.replace('rules = 4', 'rules = 1'));
+  const sendmail = join(process.env.HOME_FOLDER, 'discard-mail');
+  writeFileSync(sendmail, '#!/bin/sh\ncat >/dev/null\n', {mode: 0o755});
+  network = startNetwork(
+      (template) => template.replace('rules = 4', 'rules = 1'),
+      `\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`);
   node = network.nodes.AE;
   office = await import('./office.mjs');
   [officer, phone] = await Promise.all([Browser.open(), Browser.open()]);
@@ -23,7 +30,8 @@ const signIn = (key) => officer.signIn(node, office.keyFile('AE', key));
 
 test('under old rules, an office invites and the root key approves', async () => {
   await signIn('body-AE-AUTHORITY');
-  const {link, trader} = await invite(officer, node, {name: 'Sample Gems FZE'});
+  const {link, trader} = await invite(officer, node, {name: 'Sample Gems FZE', email: 'office@gems.example.org'});
+  await officer.see('This link is being sent to the company by e-mail');
   await enrol(phone, link);
   await officer.reload();
   await officer.see('only your authority’s root key can approve');
@@ -33,12 +41,23 @@ test('under old rules, an office invites and the root key approves', async () =>
   await phone.seeHolder('Sample Gems FZE');
 });
 
+test('a trader turns its e-mail notifications off', async () => {
+  await officer.see('E-mail notifications\nOn');
+  await phone.press('Company details');
+  await phone.click('[name=wants_mail]');
+  await phone.press('Save contact details');
+  await phone.see('Your contact details are saved');
+  await officer.reload();
+  await officer.see('E-mail notifications\nOff');
+});
+
 test('without a trader registry, even a first key needs two officers', async () => {
   office.kimberlite('rules', 'begin', '4', '--yes');
   await officer.until(
       'the node has the new rules', async () => (await (await fetch(`http://${node}/v1/status`)).json()).rules === 4);
   await signIn('body-AE-AUTHORITY');
   const {link, trader} = await invite(officer, node, {name: 'Placeholder Trading LLC'});
+  await officer.see('Send this link to the company');
   await enrol(phone, link);
   await approve(officer, node, trader);
   await officer.see('A second officer must approve it');

@@ -37,8 +37,7 @@ function keyCard(title: TextKey, trader: Trader, name: string, publicKey: string
 
 function newKeyCard(trader: Trader, name: string, publicKey: string): Child {
   return keyCard(
-      'new_key_title', trader, name, publicKey, [translate('confirmation_code'), confirmationCode(publicKey)],
-      [translate('company_phone_label'), trader.company?.phone && h('bdi', {dir: 'ltr'}, trader.company.phone)]);
+      'new_key_title', trader, name, publicKey, [translate('confirmation_code'), confirmationCode(publicKey)]);
 }
 
 function renamedWarnings(trader: Trader, name: string): string[] {

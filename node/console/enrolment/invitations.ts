@@ -114,6 +114,11 @@ export function inviteAgain(ledger: Ledger, trader: Trader, sendsMail: boolean, 
   };
   openForm(
       translate(lostKey ? 'replace_lost_key' : 'create_new_link'), traderName(trader),
-      lostKey ? alertBox('progress', translate('replace_lost_key_text')) : null, addressWarning(ledger),
-      detailsForm(ledger, trader, sendsMail, translate('create_link'), next));
+      lostKey ?
+          [
+            alertBox('progress', translate('replace_lost_key_text')),
+            alertBox('attention', translate('stolen_key_warning'))
+          ] :
+          null,
+      addressWarning(ledger), detailsForm(ledger, trader, sendsMail, translate('create_link'), next));
 }

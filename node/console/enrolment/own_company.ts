@@ -27,7 +27,7 @@ function identityCard({name, address}: Company): HTMLElement {
 }
 
 function traderIdCard({holder}: Key): HTMLElement {
-  const id = h('b', {class: 'trader-id grow', dir: 'ltr'}, holder);
+  const id = h('b', {class: 'trader-id', dir: 'ltr'}, holder);
   const copy = h('div', {class: 'row'}, id, copyButton(translate('copy_trader_id'), id));
   return card(
       translate('trader_id_label'), padded(copy, h('p', {class: 'soft'}, translate('trader_id_for_exporters'))));

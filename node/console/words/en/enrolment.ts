@@ -212,7 +212,8 @@ export const enrolmentTexts = {
       'This key cannot be approved, because the node’s record of it does not match the company’s name. Reject the key, and tell the node’s operator.',
   company_renamed:
       'The company’s name was changed to “{company}” after the invitation. Its receipts will show the earlier name below. To use the new name, reject the key and create a new link.',
-  approval_meaning: 'You confirm that this key belongs to this company.',
+  approval_meaning:
+      'You confirm that this key belongs to this company. The ledger records the trader ID, but not the name.',
   revocation_meaning: 'Nobody will be able to sign with this key again. Its earlier signatures remain valid.',
   revoking_last_key:
       'This is the company’s only valid key. Until it has a new one, it cannot sign in, and new certificates that name it may be refused.',
@@ -227,7 +228,9 @@ export const enrolmentTexts = {
   no_trader_keys: 'This company has no approved key yet.',
   replace_lost_key: 'Replace a lost key',
   replace_lost_key_text:
-      'The company creates a new key with a new link. The lost key is revoked when you approve the new one. Unless you sign with the root key, a second officer must also approve the new key. If the key may have been stolen, go back and revoke it now.',
+      'The company creates a new key with a new link. The lost key is revoked when you approve the new one. Unless you sign with the root key, a second officer must also approve the new key.',
+  stolen_key_warning:
+      'If the key may have been stolen, go back and revoke it now. Also check the e-mail address and telephone number below, because anyone who has the key can change them.',
   revoke_trader_key: 'Revoke key',
 
   // The trader's own company
