@@ -32,9 +32,8 @@ SELECT 'issued', exporter_trader, c.key, private_digest, height, log_index, posi
 FROM recent e CROSS JOIN certificates c ON c.key = e.number
 WHERE action = 'cert.issue' AND exporter = ?1 AND private_digest IS NOT NULL
 UNION ALL
-SELECT iif(EXISTS (SELECT 1 FROM event_key_register r CROSS JOIN keys o ON o.key = r.public_key
-                   WHERE (r.log_index, r.position) < (e.log_index, e.position) AND o.key <> k.key AND o.party = k.party
-                     AND o.kind = k.kind AND o.holder = k.holder), 'further key', 'key'),
+SELECT iif(EXISTS (SELECT 1 FROM keys o WHERE o.key <> k.key AND o.party = k.party AND o.kind = k.kind
+                     AND o.holder = k.holder AND o.awaits_approval IS NOT 1), 'further key', 'key'),
        k.holder, NULL, NULL, height, e.log_index, e.position
 FROM recent e LEFT JOIN event_key_register n USING (log_index, position)
 LEFT JOIN event_key_approve a USING (log_index, position)

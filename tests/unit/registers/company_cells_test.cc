@@ -1,0 +1,71 @@
+// Tests registers that name traders by their company names.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "proto/base/json_object.h"
+#include "proto/text/event_json.h"
+#include "tests/unit/registers/office.h"
+
+namespace kimberlite::registers::test {
+namespace {
+
+class CompanyCellsTest : public testing::Test {
+ protected:
+  CompanyCellsTest() {
+    office_.options.companies = {{"BW-TRADER-01", "Échantillon Gems (Pty) Ltd"},
+                                 {"BW-TRADER-02", "Sample Stones"},
+                                 {"BW-TRADER-03", "Sample-Stones"},
+                                 {"BW-TRADER-04", "Gems24"}};
+  }
+
+  /// Reads an export with one trader. Returns the trader in the event, or the code of the question if there is none.
+  std::string trader(const std::string& key, const std::string& cell) {
+    office_.read("number,carats," + key + "\nBW-0000001,8.00," + cell + "\n");
+    const ImportLine& line = office_.file().lines.at(0);
+    return line.event ? text_at(event_to_json(*line.event), key) : std::string(question().why);
+  }
+  const Question& question() { return office_.file().reading->questions.back(); }
+
+  Office office_;
+};
+
+TEST_F(CompanyCellsTest, ANameBecomesThePseudonym) {
+  EXPECT_EQ(trader("exporter_trader", "ECHANTILLON GEMS PTY. LTD."), "BW-TRADER-01");
+  EXPECT_EQ(trader("exporter_trader", "GEMS24"), "BW-TRADER-04");
+  EXPECT_EQ(trader("exporter_trader", "bw-trader-02"), "BW-TRADER-02");
+  EXPECT_EQ(trader("exporter_trader", "BW-TRADER-77"), "BW-TRADER-77");
+  office_.read("action,number,exporter_trader\ncert.issue,BW-0000001,Gems24\n");
+  EXPECT_EQ(office_.file().lines.at(0).event->certificate_issue().exporter_trader(), "BW-TRADER-04");
+}
+
+TEST_F(CompanyCellsTest, AnAmbiguousNameIsAQuestionWithTheCandidates) {
+  EXPECT_EQ(trader("exporter_trader", "Sample Stones"), "ambiguous_company");
+  EXPECT_THAT(question().choices, testing::ElementsAre("BW-TRADER-02", "BW-TRADER-03"));
+  office_.answer("values", "Sample Stones", "BW-TRADER-03");
+  EXPECT_EQ(trader("exporter_trader", "Sample Stones"), "BW-TRADER-03");
+}
+
+TEST_F(CompanyCellsTest, AnUnknownNameIsNotTakenForAPseudonym) {
+  EXPECT_EQ(trader("exporter_trader", "Echantillon Gems"), "unknown_company");
+  EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "unknown_company");
+  EXPECT_THAT(office_.file().lines.at(0).fault->message, testing::HasSubstr("'FICTIVE' is not the name of a company"));
+  office_.answer("values", "FICTIVE", "FICTIVE");
+  EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "FICTIVE");
+}
+
+TEST_F(CompanyCellsTest, AForeignTraderIsNeverAnOwnCompany) {
+  EXPECT_EQ(trader("importer_trader", "Gems24"), "foreign_company");
+  EXPECT_EQ(trader("importer_trader", "IN-TRADER-01"), "IN-TRADER-01");
+}
+
+TEST_F(CompanyCellsTest, AnOfficeWithoutCompaniesMayUseAnyPseudonym) {
+  office_.options.companies.clear();
+  EXPECT_EQ(trader("exporter_trader", "Fictive"), "FICTIVE");
+}
+
+}  // namespace
+}  // namespace kimberlite::registers::test
