@@ -30,7 +30,6 @@ export const dutyTexts = {
   root_key_uses: 'Signed with the root key in the last 30 days: {count}',
   yesterday_issued: 'Issued since yesterday: {count} ({carats} carats)',
   yesterday_received: 'Received since yesterday: {count} ({carats} carats)',
-  due: 'due {day}',
   overdue: 'overdue since {day}',
   waits_for: 'Next step ({who}): {what}.',
   next_to_ship: 'ship the goods',
