@@ -67,7 +67,7 @@ function nextSteps({key}: Ledger, {actions, duties, participants, certificate}: 
   };
   return [
     actions.next.filter(({duty}) => duty).map(line),
-    certificate['state'] === 'held' ? h('small', {}, translate('next_held')) : null
+    certificate['state'] === 'held' ? h('small', {}, translate('held_goods_notice')) : null
   ];
 }
 

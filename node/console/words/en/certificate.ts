@@ -16,7 +16,7 @@ export const certificateTexts = {
   next_other: 'Next step ({who}): {what}',
   next_due: 'Due {date}',
   next_overdue: 'Overdue since {date}',
-  next_held: 'The goods must not be released while they are on hold.',
+  held_goods_notice: 'The goods must not be released while they are on hold.',
 
   print_certificate: 'Print certificate',
   print_receipt: 'Print import receipt',

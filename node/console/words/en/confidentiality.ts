@@ -28,8 +28,6 @@ export const confidentialityTexts = {
       'Confidential: only the exporting and importing governments and their traders can read a certificate’s ' +
       'value. A sum is confidential if it includes such a value.',
   confidential_sum: 'no total in US dollars, because some values are confidential',
-  value_declared: 'Declared value: {usd} US dollars. The value is confidential, so it is not included in your report.',
-  value_hidden: 'Value – {why}.',
   value_invalid_short: 'cannot be decrypted',
   value_invalid: 'The value cannot be decrypted',
   value_invalid_received:

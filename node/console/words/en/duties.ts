@@ -31,7 +31,6 @@ export const dutyTexts = {
   yesterday_issued: 'Issued since yesterday: {count} ({carats} carats)',
   yesterday_received: 'Received since yesterday: {count} ({carats} carats)',
   overdue: 'overdue since {day}',
-  waits_for: 'Next step ({who}): {what}.',
   next_to_ship: 'ship the goods',
   next_to_arrive: 'record the arrival',
   next_to_confirm: 'weigh the goods and confirm receipt',

@@ -18,7 +18,6 @@ export const publicEnglish = {
   behind: 'This node is not up to date: {why}',
   language: 'Language',
   loading: 'Loading…',
-  nothing: 'No records found.',
   failed: 'The request failed: {why}',
   members_only: 'Only members can view this. Sign in to continue.',
   members_other: 'You do not have permission to view this. Only the participants’ authorities do.',
