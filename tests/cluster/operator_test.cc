@@ -76,6 +76,26 @@ TEST(Operator, TheNodeCreatesItsNotesFileAndReportsDamageToIt) {
   }));
 }
 
+TEST(Operator, TheNodeCreatesTheOfficesRecordsAndDoctorReportsDamageToThem) {
+  ReadyNetwork network({.nodes = 2, .voters = 1});
+  const std::filesystem::path records = network.node_folder("BW") / "data" / "office.sqlite";
+  const auto doctor_prints = [&](const std::string& text) {
+    return DaemonNetwork::run_daemon({"doctor", "--config", network.configuration("BW").string()})
+        .output.contains(text);
+  };
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(records).contains("CREATE TABLE companies"); }));
+  network.signal("BW", SIGTERM);
+  EXPECT_TRUE(doctor_prints("the records of companies and applications are intact"));
+  const std::string damaged(4'096, 'x');
+  write(records, damaged);
+  const std::string warning = "office.sqlite cannot be opened";
+  EXPECT_TRUE(doctor_prints(warning));
+  network.start("BW");
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(network.log_file("BW")).contains(warning); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return doctor_prints(warning); }));
+  EXPECT_EQ(read(records), damaged);
+}
+
 TEST(Operator, UnderAServiceManagerANodeWaitsForItsPort) {
   namespace ip = boost::asio::ip;
   DaemonNetwork network({});

@@ -43,6 +43,7 @@ endif()
 # Tests `trace`, both its tables and the command.
 kimberlite_unit_test(custody 1 test_ledger kimberlite_cli)
 target_sources(unit_custody PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
+kimberlite_unit_test(office 1 kimberlite_office test_ledger)
 kimberlite_unit_test(registers 1 kimberlite_registers test_world PkgConfig::zip)
 kimberlite_unit_test(net 3 kimberlite_net)
 # This test replaces a function of the C library, so it must be compiled separately.

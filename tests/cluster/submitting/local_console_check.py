@@ -25,6 +25,7 @@ import urllib.error
 import urllib.request
 
 PRICE, CENTS = "20524.27", 2052427
+COMPANY = {"trader": "BW-TRADER-01", "name": "Sample Gems NV"}
 WAIT_SECONDS_MAX = 60
 kimberlite, folder, own_node_pid = sys.argv[1], pathlib.Path(sys.argv[2]), int(sys.argv[3])
 recorded = []  # the bytes that each connection sent to a foreign node
@@ -175,6 +176,8 @@ with contextlib.ExitStack() as consoles:
     first, second = trader.complete(*(acknowledgement | {"number": n} for n in ("BW-0000001", "BW-0000002")))
     expect((first["dropped"], first.get("refusal"), "usd" in first["event"]), ("usd", None, False))
     assert "refusal" in second, second
+    expect(officer.call("/v1/office/companies", COMPANY), (200, {}))
+    expect(officer.call("/v1/office/companies")[1]["companies"][0]["name"], COMPANY["name"])
 
     os.kill(own_node_pid, signal.SIGTERM)
     deadline = time.monotonic() + WAIT_SECONDS_MAX
@@ -195,6 +198,9 @@ with contextlib.ExitStack() as consoles:
         (f"/v1/certificates?order=-value_cents&after={CENTS}", None),
         (f"/v1/code?text=%23BW-0000003.ENVELOPE.{accepted['seed']}", None),
         ("/v1/office-notes", {"text": PRICE}),
+        ("/v1/office/applications", {"event": issue(PRICE)}),
+        ("/v1/office/companies", COMPANY),
+        ("/v1/office/companies", None),
         ("/v1//complete", officer.completion(issue(PRICE))),
     ):
         expect((target, officer.call(target, body)[0]), (target, 502))
@@ -211,6 +217,7 @@ with contextlib.ExitStack() as consoles:
     expect(officer.call("/v1/certificates?number=BW-0000002")[1]["rows"][0].get("value_cents"), None)
     assert was_sent(b"viewing-key/IN"), "the proxies recorded no request for a viewing key"
     assert not price_was_sent(), "a foreign node received the price"
+    assert not was_sent(b"/v1/office/", COMPANY["name"].encode()), "a foreign node received a private request"
     assert not was_sent(accepted["seed"].encode(), bytes.fromhex(accepted["seed"])), "a foreign node received the seed"
 
     # The control: the search finds the price if the same request goes to a foreign node.

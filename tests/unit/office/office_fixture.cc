@@ -1,0 +1,74 @@
+#include "tests/unit/office/office_fixture.h"
+
+#include <atomic>
+#include <latch>
+#include <stdexcept>
+#include <thread>
+
+namespace kimberlite::office {
+
+json::object changed(json::object object, const json::object& changes) {
+  for (const auto& change : changes) object[change.key()] = change.value();
+  return object;
+}
+
+std::string outcome(const Result<json::object>& response) {
+  return response ? "ok" : std::string(reason_name(response.error().reason)) + " " + response.error().field;
+}
+
+json::object accepted(const Result<json::object>& response) {
+  if (!response) throw std::runtime_error(response.error().to_string());
+  return *response;
+}
+
+OfficeFixture::OfficeFixture() {
+  // The tests of limits commit hundreds of times, and need not survive a power cut.
+  store_.execute("PRAGMA synchronous = OFF").value();
+}
+
+Result<json::object> OfficeFixture::request(Store& store, const User& user, const Request& sent) {
+  Session session{store, world_.state(), "BW", now_, user, std::string(test::world_chain_id().view())};
+  return respond(session, sent, send_notice_);
+}
+
+Result<json::object> OfficeFixture::get(const User& user, const std::string& target) {
+  return request(store_, user, {target});
+}
+
+Result<json::object> OfficeFixture::post(const User& user, const std::string& resource, const json::object& body) {
+  return request(store_, user, {resource, true, json::serialize(body)});
+}
+
+json::array OfficeFixture::list(const User& user, const std::string& target) {
+  return accepted(get(user, target)).at(target.substr(0, target.find('?'))).as_array();
+}
+
+std::size_t OfficeFixture::post_concurrently(const User& user, const std::string& resource,
+                                             const std::vector<json::object>& bodies) {
+  send_notice_ = nullptr;
+  std::atomic<std::size_t> successes = 0;
+  std::latch start(std::ssize(bodies));
+  const auto post_one = [&](const json::object& body) {
+    Store store = Store::open(file()).value();
+    start.arrive_and_wait();
+    const auto response = request(store, user, {resource, true, json::serialize(body)});
+    if (response) ++successes;
+    EXPECT_TRUE(response || error_for_user(response.error()).reason != Reason::UNAVAILABLE) << outcome(response);
+  };
+  std::vector<std::thread> threads;
+  threads.reserve(bodies.size());
+  for (const json::object& body : bodies) threads.emplace_back(post_one, std::cref(body));
+  for (std::thread& thread : threads) thread.join();
+  return successes;
+}
+
+void OfficeFixture::insert_rows(std::int64_t count, const std::string& insertion) {
+  const std::string numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?) ";
+  store_.execute(numbers + "INSERT INTO " + insertion + " FROM n", {count}).value();
+}
+
+void OfficeFixture::save_sample_company(const std::string& trader, const std::string& name) {
+  accepted(post(kOfficer, "companies", {{"trader", trader}, {"name", name}, {"email", "gems@example.org"}}));
+}
+
+}  // namespace kimberlite::office

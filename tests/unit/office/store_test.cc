@@ -1,0 +1,108 @@
+// Tests the file of the office's records: its mode, format and transactions, and the reports of damage.
+#include "node/office/store.h"
+
+#include <gmock/gmock.h>
+
+#include <fstream>
+#include <sstream>
+
+#include "node/tables/notes.h"
+#include "tests/unit/office/office_fixture.h"
+
+namespace kimberlite::office {
+namespace {
+
+namespace fs = std::filesystem;
+using testing::HasSubstr;
+using OfficeStore = OfficeFixture;
+
+std::string bytes_in(const fs::path& file) {
+  std::ostringstream bytes;
+  bytes << std::ifstream(file, std::ios::binary).rdbuf();
+  return bytes.str();
+}
+
+TEST_F(OfficeStore, IsPrivateDurableAndVersioned) {
+  constexpr fs::perms kPrivate = fs::perms::owner_read | fs::perms::owner_write;
+  constexpr std::int64_t kSynchronousExtra = 3;
+  EXPECT_EQ(fs::status(file()).permissions(), kPrivate);
+  save_sample_company("BW-TRADER-01");
+  Store reopened = Store::open(file()).value();
+  EXPECT_EQ(reopened.number("PRAGMA user_version").value(), 1);
+  EXPECT_EQ(reopened.number("PRAGMA synchronous").value(), kSynchronousExtra);
+  EXPECT_EQ(reopened.number("SELECT count(*) FROM companies").value(), 1);
+  fs::permissions(file(), fs::perms::others_read, fs::perm_options::add);
+  EXPECT_EQ(store_file_warning(file()), "");
+  EXPECT_EQ(fs::status(file()).permissions(), kPrivate);
+}
+
+TEST_F(OfficeStore, UndoesAFailedTransaction) {
+  save_sample_company("BW-TRADER-01");
+  const auto result = store_.transact([&]() -> Result<void> {
+    TRY(store_.execute("DELETE FROM companies"));
+    return fail(Reason::WRONG_STATE, "id", "refused");
+  });
+  EXPECT_EQ(result.error().reason, Reason::WRONG_STATE);
+  EXPECT_EQ(list(kOfficer, "companies").size(), 1U);
+}
+
+TEST_F(OfficeStore, RefusesANewerFormat) {
+  store_.execute("PRAGMA user_version = 2").value();
+  EXPECT_EQ(Store::open(file()).error().reason, Reason::STORE_NEWER_FORMAT);
+  EXPECT_THAT(store_file_warning(file()), HasSubstr("install the release that wrote it"));
+}
+
+TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
+  constexpr std::size_t kPageBytes = 4'096;
+  const std::string intact = bytes_in(file());
+  const std::string garbage(kPageBytes, 'x');
+  const fs::path copy = folder_.path() / "copy.sqlite";
+  for (const std::string& damaged :
+       {intact.substr(0, intact.size() - kPageBytes) + garbage, intact.substr(0, 2 * kPageBytes), garbage}) {
+    std::ofstream(copy, std::ios::binary) << damaged;
+    EXPECT_THAT(store_file_warning(copy), HasSubstr("restore the file from a backup"));
+    EXPECT_EQ(bytes_in(copy), damaged);
+  }
+  const Error shown = error_for_user(Store::open(copy).error());
+  EXPECT_EQ(shown.reason, Reason::UNAVAILABLE);
+  EXPECT_THAT(shown.message, HasSubstr("Ask its operator to run `kimberlited doctor`."));
+}
+
+TEST_F(OfficeStore, LeavesTheNotesAndDraftsOfEarlierReleasesUnchanged) {
+  const fs::path notes_file = folder_.path() / "notes.sqlite";
+  // These are the statements with which the first release that had notes wrote them.
+  tables::Database::open(notes_file, tables::Database::Mode::kWrite)
+      ->run(R"(PRAGMA journal_mode = WAL;
+        CREATE TABLE notes (id INTEGER PRIMARY KEY AUTOINCREMENT, about TEXT, at TEXT, public_key TEXT, text TEXT,
+                            picture TEXT);
+        CREATE INDEX notes_by_about ON notes (about);
+        INSERT INTO notes (about, at, public_key, text, picture) VALUES
+          ('BW-0000001', '2026-12-24T06:00:00Z', 'ab', 'Seal S1 was checked.', '/9j/'),
+          ('draft', '2026-12-24T07:00:00Z', 'cd', '[{"action":"cert.ship"}]', ''))")
+      .value();
+  const std::string before = bytes_in(notes_file);
+  save_sample_company("BW-TRADER-01");
+  EXPECT_EQ(store_file_warning(file()), "");
+  EXPECT_EQ(Store::open(notes_file).error().reason, Reason::STORE_CORRUPT) << "the store adopts no other database";
+  EXPECT_EQ(bytes_in(notes_file), before);
+
+  tables::Notes notes = tables::Notes::open(notes_file).value();
+  const tables::Note note = notes.about("BW-0000001").value().at(0);
+  EXPECT_EQ(note.text, "Seal S1 was checked.");
+  EXPECT_EQ(note.picture, "/9j/");
+  EXPECT_EQ(notes.about("draft").value().at(0).text, R"([{"action":"cert.ship"}])");
+}
+
+TEST_F(OfficeStore, AnswersOnlyKnownRequestsOfSignedInUsers) {
+  for (const char* resource : {"companies", "foreign-parties", "invitations", "applications", "remarks", "other"}) {
+    EXPECT_EQ(outcome(get(kAnonymous, resource)), "NOT_A_PARTICIPANT office") << resource;
+    EXPECT_EQ(outcome(post(kAnonymous, resource, {})), "NOT_A_PARTICIPANT office") << resource;
+  }
+  EXPECT_EQ(outcome(get(kOfficer, "other")), "NOT_FOUND path");
+  EXPECT_EQ(outcome(get(kAnonymous, "enrolment?token=1")), "NOT_FOUND path") << "a token never goes into a URL";
+  for (const char* body : {"", "[]", R"({"name":"a","name":"b"})", "{\"name\":\"\xff\"}"})
+    EXPECT_EQ(outcome(request(store_, kOfficer, {"companies", true, body})), "BAD_REQUEST body") << body;
+}
+
+}  // namespace
+}  // namespace kimberlite::office
