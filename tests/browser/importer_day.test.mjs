@@ -30,7 +30,8 @@ before(async () => {
   writeFileSync(sendmail, `#!/bin/sh\ncd '${folder}' && cat > part.$$ && mv part.$$ mail.$$\n`, {mode: 0o755});
   network = startNetwork(
       (template) =>
-          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
+          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false')
+              .replace(/(code = "IN"[^]*?)authority_only/, '$1importer_suffices'),
       `\n[access]\nreaders = []\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`);
   node = network.nodes.EC;
   office = await import('./office.mjs');
@@ -54,6 +55,9 @@ function mails() {
   const files = readdirSync(folder).filter((name) => name.startsWith('mail.'));
   return files.map((name) => readFileSync(join(folder, name), 'utf8').replace(/=\r?\n/g, ''));
 }
+
+const get = async (path) => (await fetch(`http://${node}/v1/${path}`)).json();
+const checkRow = async (number) => (await get(`check?number=${number}`)).rows[0];
 
 function ship(number) {
   office.issue(number, 'EC', {importer_trader: trader});
@@ -252,16 +256,32 @@ test('the importer’s name does not verify the receipt of another trader', asyn
       withImporter(unnamed, () => Buffer.from(code.split('.')[3], 'base64url')), 'red', /does not match/);
 });
 
+test('a receipt that only the importer has confirmed says so', async () => {
+  const number = 'BW-0000007';
+  office.issue(number, 'IN');
+  office.send('BW', {action: 'cert.ship', number});
+  await phone.signIn(network.nodes.IN, office.keyFile('IN', 'trader-IN-TRADER-01'));
+  await phone.press('Confirm receipt');
+  await phone.type('[name=carats]', '1500');
+  await phone.click('[name=seals][value=yes]');
+  await phone.press('Continue');
+  await sign();
+  await phone.press('Download receipt');
+  const unchecked = /Only the importing company has confirmed the import/;
+  assert.match(await textOf(phone, '.sheet'), unchecked);
+  await bank.until('the bank’s node has the receipt', async () => (await checkRow(number)).receipt === 'confirmed');
+  await assertVerdict(await scanPrint(), 'amber', unchecked);
+});
+
 test('the receipt outlasts the importer’s key, but not its withdrawal', async () => {
   const key = Buffer.from(code.split('.')[3], 'base64url').subarray(0, 32).toString('hex');
   const awaitNode = (condition) => bank.until('the node has the event', condition);
-  const get = async (path) => (await fetch(`http://${node}/v1/${path}`)).json();
   office.send('EC', {action: 'key.revoke', public_key: key});
   await awaitNode(async () => (await get(`record/key/${key}`)).record.revoked);
   await assertVerdict(code, 'green', /Sample Gems NV/);
   assert.match(office.kimberlite('check', code, '--read-as', 'EC'), /^IMPORT CONFIRMED[^]*1500\.00 ct/);
 
   office.send('EC', {action: 'receipt.withdraw', number: whole, cause: 'THE WRONG PARCEL'});
-  await awaitNode(async () => (await get(`check?number=${whole}`)).rows[0].receipt === 'withdrawn');
+  await awaitNode(async () => (await checkRow(whole)).receipt === 'withdrawn');
   await assertVerdict(code, 'red', /Receipt withdrawn/);
 });

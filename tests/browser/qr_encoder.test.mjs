@@ -9,8 +9,9 @@ import {nodes} from './office.mjs';
 import {readQrCode} from './qr_code.mjs';
 
 const {encodeQr, qrBytesMax} = await import(`${process.env.MODULES}/qr_encoder.mjs`);
-/// The bytes that versions 20 to 30 hold at level M.
-const capacities = [666, 711, 779, 857, 911, 997, 1_059, 1_125, 1_190, 1_264, 1_370];
+/// The bytes that versions 10 to 30 hold at level M.
+const capacities =
+    [213, 251, 287, 331, 362, 412, 450, 504, 560, 624, 666, 711, 779, 857, 911, 997, 1_059, 1_125, 1_190, 1_264, 1_370];
 const quietZone = 4;
 const textsMax = 100;
 
@@ -38,7 +39,7 @@ test('each version holds its capacity, and can be scanned', () => {
   for (const [index, capacity] of capacities.entries()) {
     const text = randomText(capacity, 0);
     const rows = encodeQr(text);
-    assert.equal(rows.length, 17 + 4 * (20 + index));
+    assert.equal(rows.length, 17 + 4 * (10 + index));
     const width = scale * (rows.length + 2 * quietZone);
     const moduleAt = (pixel) => Math.floor(pixel / scale) - quietZone;
     const pixels =

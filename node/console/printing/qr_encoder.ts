@@ -1,11 +1,14 @@
 // Encodes a printed certificate's URL as a QR code (ISO/IEC 18004, byte mode, error correction level M). The node's
-// /v1/code cannot draw a URL that contains the seed of a confidential value, because the seed must stay in the browser.
+// /v1/code cannot draw a URL that contains a company's name or the seed of a confidential value, which must stay in the
+// browser.
 
 /// The supported versions. Each entry has the version, the number of blocks, the error correction bytes per block, and
-/// the distance between alignment patterns. No signed envelope with an encrypted value needs a smaller version.
+/// the distance between alignment patterns. Smaller versions would need a shorter length field.
 const versions = [
-  [20, 16, 26, 28], [21, 17, 26, 22], [22, 17, 28, 24], [23, 18, 28, 24], [24, 20, 28, 26], [25, 21, 28, 26],
-  [26, 23, 28, 28], [27, 25, 28, 28], [28, 26, 28, 24], [29, 28, 28, 24], [30, 29, 28, 26]
+  [10, 5, 26, 22],  [11, 5, 30, 24],  [12, 8, 22, 26],  [13, 9, 22, 28],  [14, 9, 24, 20],  [15, 10, 24, 22],
+  [16, 10, 28, 24], [17, 11, 28, 24], [18, 13, 26, 26], [19, 14, 26, 28], [20, 16, 26, 28], [21, 17, 26, 22],
+  [22, 17, 28, 24], [23, 18, 28, 24], [24, 20, 28, 26], [25, 21, 28, 26], [26, 23, 28, 28], [27, 25, 28, 28],
+  [28, 26, 28, 24], [29, 28, 28, 24], [30, 29, 28, 26]
 ] as const;
 
 /// Rows of modules. A module is true if it is dark, and undefined while it is free for data.
