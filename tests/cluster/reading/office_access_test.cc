@@ -76,9 +76,8 @@ TEST_F(OfficeAccess, OnlyOwnOfficersAndTheTraderItselfSeeACompany) {
                  {"public_key", delegate.public_key().hex()},
                  {"proof", proof_of(delegate, "BW-DELEGATE")}});
   submit(root_, {{"action", "key.revoke"}, {"public_key", office_.key->public_key().hex()}});
-  const std::string foreign = network_.codes().at(network_.codes().front() == "BW" ? 1 : 0);
-  const cli::Signer foreign_root = network_.wallet().root(foreign).value();
-  const cli::Signer foreign_trader = network_.wallet().trader(foreign, foreign + "-TRADER-01").value();
+  const cli::Signer foreign_root = network_.wallet().root("EC").value();
+  const cli::Signer foreign_trader = network_.wallet().trader("EC", "EC-TRADER-01").value();
   const cli::Signer observer = network_.wallet().observer("WDC").value();
   const std::vector<std::pair<test::Signer, unsigned>> refused{{{}, 403},
                                                                {caller_of(foreign_root), 403},
