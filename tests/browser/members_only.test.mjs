@@ -188,7 +188,7 @@ test('an applicant opens its duties and its review', async () => {
     await own.see('No tasks are open.');
     assert.doesNotMatch(await own.text(), forPrograms);
     await own.go(`http://${nodes.BW}/record/review/RM-KE`);
-    await own.see('experts');
+    await own.see('Expert mission');
     assert.doesNotMatch(await own.text(), forPrograms);
   } finally {
     await own.close();
