@@ -2,6 +2,8 @@
 // new event fails these tests until it has a label and a page.
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 import {promisify} from 'node:util';
 
@@ -124,7 +126,7 @@ test('a participant opens a motion, and another objects on its page', async () =
 });
 
 test('a delegate, whose key gives no read access, supports the motion', async () => {
-  const file = keyFile('IN', 'delegate-IN-RAO');
+  const file = join(tmpdir(), 'delegate-IN-RAO.key');
   const ends = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 19) + 'Z';
   kimberlite('keys', 'new', file);
   kimberlite('key', 'register', file, '--as', 'IN', '--kind', 'delegate', '--holder', 'IN-RAO', '--to', ends, '-y');
