@@ -56,9 +56,9 @@ std::string receipt_token(const v1::CertificateRecord& certificate) {
   const auto first_receipt =
       std::ranges::find_if(history, [](const v1::HistoryLine& line) { return line.event().starts_with("receipt."); });
   if (first_receipt == history.end()) return "";
-  const Digest digest =
-      tagged_digest("kimberlite/v1/receipt-token",
-                    history.begin()->envelope_id() + first_receipt->envelope_id() + certificate.number());
+  const Digest digest = tagged_digest(
+      "kimberlite/v1/receipt-token", history.begin()->envelope_id() + first_receipt->envelope_id() +
+                                         certificate.number() + ' ' + std::to_string(certificate.weight_centicarats()));
   return std::string(digest.view().substr(0, kReceiptTokenBytes));
 }
 

@@ -30,8 +30,9 @@ std::string describe_receipt(const v1::CertificateRecord& certificate);
 
 /// Returns the secret in a receipt's QR code, which entitles its holder to the importing trader and the weights of this
 /// one certificate. It is derived from the ids of the envelopes of the certificate's first event and first receipt
-/// event, so it never changes, and only readers of the certificate can compute it. Returns an empty string if there is
-/// no receipt event. The web console computes the same in trader/receipt_code.ts.
+/// event, and from the declared weight. Another certificate may share both envelopes, but its trader would still have
+/// to guess the weight. Returns an empty string if there is no receipt event. The web console computes the same in
+/// trader/receipt_code.ts.
 std::string receipt_token(const v1::CertificateRecord& certificate);
 
 /// Returns true if `token` is the certificate's receipt_token(). The time taken reveals nothing about that token.

@@ -160,7 +160,7 @@ test('an importer confirms in a batch, and records and confirms from a register'
   await browser.type(`input[name="${number}"]`, '330.77');
   await browser.press('All seals are intact');
   await browser.press('Continue');
-  assert.match(await see('Check receipts before you sign'), /Total to sign\s+330\.77/);
+  assert.match(await see('Check receipts before you sign'), /Total to sign\s+330\.77[^]*20,524\.27/);
   await sign();
   await open(`certificate/${number}`);
   assert.match(await see('Signatures verified in this browser'), /US\$20,524\.27[^]*US\$20,524\.27/);

@@ -33,8 +33,9 @@ export async function receiptToken(ledger: Ledger, number: string): Promise<stri
   const history = await unlessRefused(ledger.query('certificates_history', {key: number, order: 'entry'})) ?? [];
   const firstReceipt = history.find(({event}) => String(event).startsWith('receipt.'));
   if (!firstReceipt) return undefined;
+  const [{weight_centicarats: weight} = {} as Row] = await ledger.query('certificates', {number});
   const ids = [history[0], firstReceipt].map((line) => fromHex(String(line?.['envelope_id'])));
-  return toHex(tagged('kimberlite/v1/receipt-token', ...ids, utf8(number)).subarray(0, tokenBytes));
+  return toHex(tagged('kimberlite/v1/receipt-token', ...ids, utf8(`${number} ${weight}`)).subarray(0, tokenBytes));
 }
 
 /// Returns true if `key`, a key record, was approved for the certificate's importing trader under this name. A key that

@@ -51,6 +51,9 @@ TEST(ImportReceipts, KeepsItsTokenWhenItIsWithdrawnAndConfirmedAgain) {
   v1::CertificateRecord other = record();
   other.set_number("BW-0999999");
   EXPECT_FALSE(is_receipt_token(other, token)) << "a token opens only one certificate of an envelope";
+  other = record();
+  other.set_weight_centicarats(other.weight_centicarats() + 1);
+  EXPECT_FALSE(is_receipt_token(other, token)) << "the envelopes and the number must not suffice to derive a token";
 }
 
 }  // namespace
