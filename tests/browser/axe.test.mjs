@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import {existsSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {enrol, invite} from './enrolment.mjs';
-import {issue, keyFile, nodes, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {enrol, invite} from './support/enrolment.mjs';
+import {issue, keyFile, nodes, send} from './support/office.mjs';
 
 const {AXE: file, KIMBERLITE_REQUIRE_AXE: required} = process.env;
 const leftOut = existsSync(file) || required ? false : `axe-core is not in ${file}: CI installs it`;

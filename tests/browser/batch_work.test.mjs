@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
 
 const numbers = (first, length) => Array.from({length}, (_, at) => `BW-000${first + at}`);
 const arrivals = numbers(9101, 10);

@@ -6,11 +6,11 @@ import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {LocalConsole} from './local_console.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {LocalConsole} from './support/local_console.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 const number = 'BW-0000001';
 const hidden = 'Confidential: known to Botswana and India';
@@ -35,7 +35,7 @@ before(async () => {
   const start = 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true';
   network = startNetwork(
       (template) => template.replace('clock = "wall"', start).replace('"public"', '"members"') + morePartners);
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.BW)]);
   proxy.intercept = (_, body) => void requests.push(body.toString('latin1'));
   await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: network.home});

@@ -6,10 +6,10 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {startNetwork} from './own_network.mjs';
-import {readQrCode} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {startNetwork} from './support/own_network.mjs';
+import {readQrCode} from './support/qr_code.mjs';
 
 const [reexport, longest, tooLong, corrected, lost, replacement] =
     [1, 2, 3, 4, 5, 6].map((serial) => `IN-000000${serial}`);
@@ -36,7 +36,7 @@ before(async () => {
           `[[lots]]\nlot = "${lot(index)}"\nholder = "IN"\norigin = "${origins[index % 4]}"\ncarats = "1000.00"\n`);
   network = startNetwork(
       (template) => [template.replace('rules = 4', '$&\nparameters.confidential_values = true'), ...lots].join('\n'));
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   issueReexport(reexport, 4);
   browser = await Browser.open();
   proxy = await FaultProxy.open(network.nodes.IN);

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, keyFile, nodes, rowsAt, send} from './support/office.mjs';
 
 const number = 'IN-0000071';
 const today = new Date().toISOString().slice(0, 10);

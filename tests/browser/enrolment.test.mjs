@@ -5,10 +5,10 @@ import {existsSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {approve, enrol, invite, samplePassphrase, shownLink, sign} from './enrolment.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {keyFile, kimberlite, nodes, rowsAt} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {approve, enrol, invite, samplePassphrase, shownLink, sign} from './support/enrolment.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {keyFile, kimberlite, nodes, rowsAt} from './support/office.mjs';
 
 const home = process.env.HOME_FOLDER;
 const node = nodes.AE;

@@ -5,9 +5,9 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {approve, enrol, invite} from './enrolment.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {approve, enrol, invite} from './support/enrolment.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 let network, node, office, officer, phone;
 
@@ -18,7 +18,7 @@ before(async () => {
       (template) => template.replace('rules = 4', 'rules = 1'),
       `\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`);
   node = network.nodes.AE;
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   [officer, phone] = await Promise.all([Browser.open(), Browser.open()]);
 });
 after(async () => {

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import {afterEach, beforeEach, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {LocalConsole} from './local_console.mjs';
-import {keyFile, nodes} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {LocalConsole} from './support/local_console.mjs';
+import {keyFile, nodes} from './support/office.mjs';
 
 const office = keyFile('EC', 'body-EC-AUTHORITY');
 let browser;

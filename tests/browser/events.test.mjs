@@ -1,8 +1,8 @@
 // Tests actions that only some keys or some states of a record offer.
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, keyFile, nodes, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, keyFile, nodes, send} from './support/office.mjs';
 
 let browser;
 

@@ -5,10 +5,10 @@ import {existsSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 const approvalClicksMax = 4;
 const phoneWidth = 360;
@@ -34,7 +34,7 @@ before(async () => {
   network = startNetwork(
       (template) =>
           template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = true'));
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   [officer, phone, proxy] = await Promise.all([Browser.open(), Browser.open(), FaultProxy.open(network.nodes.IN)]);
   proxy.intercept = (path, body) => void requests.push({path, body: body.toString('latin1')});
   node = proxy.address.slice('http://'.length);

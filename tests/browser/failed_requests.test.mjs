@@ -4,17 +4,17 @@
 import assert from 'node:assert/strict';
 import {after, afterEach, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {LocalConsole, selectKey} from './local_console.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {LocalConsole, selectKey} from './support/local_console.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 let browser, proxy, network, office;
 let certificates = 0;
 
 before(async () => {
   network = startNetwork((template) => template.replace('rules = 4', 'rules = 2'));
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   browser = await Browser.open();
   proxy = await FaultProxy.open(network.nodes.IN);
   await browser.signIn(proxy.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));

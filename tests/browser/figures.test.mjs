@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, nodes, rowsAt, send} from './support/office.mjs';
 
 const page = `http://${nodes.BW}/figures`;
 const year = String(new Date().getUTCFullYear());

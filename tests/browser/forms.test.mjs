@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
 
 let browser;
 

@@ -6,9 +6,9 @@ import {mkdtempSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
-import {readQrCode} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, keyFile, nodes, rowsAt, send} from './support/office.mjs';
+import {readQrCode} from './support/qr_code.mjs';
 
 const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'forms-'));
 const number = 'IN-0000801';

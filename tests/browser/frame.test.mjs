@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {keyFile, nodes} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {keyFile, nodes} from './support/office.mjs';
 
 let browser;
 

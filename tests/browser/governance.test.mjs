@@ -7,9 +7,9 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 import {promisify} from 'node:util';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
 
 const node = nodes.EC;
 const {english} = await import(process.env.WORDS);

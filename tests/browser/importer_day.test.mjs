@@ -6,11 +6,11 @@ import {mkdtempSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {approve, enrol, invite} from './enrolment.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {startNetwork} from './own_network.mjs';
-import {readQrCode} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {approve, enrol, invite} from './support/enrolment.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {startNetwork} from './support/own_network.mjs';
+import {readQrCode} from './support/qr_code.mjs';
 
 const tapsMax = 15;
 const phoneWidth = 360;
@@ -34,7 +34,7 @@ before(async () => {
               .replace(/(code = "IN"[^]*?)authority_only/, '$1importer_suffices'),
       `\n[access]\nreaders = []\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`);
   node = network.nodes.EC;
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   [officer, phone, bank] = await Promise.all([Browser.open(), Browser.open(), Browser.open()]);
   await phone.setWidth(phoneWidth);
   await officer.signIn(node, office.keyFile('EC', 'body-EC-AUTHORITY'));

@@ -5,9 +5,9 @@ import {mkdtempSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {keyFile, nodes} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {keyFile, nodes} from './support/office.mjs';
 
 const file = keyFile('IN', 'body-IN-AUTHORITY');
 const [, seed] = /^kimberlite-key-v1 (\S+)/m.exec(readFileSync(file, 'utf8'));

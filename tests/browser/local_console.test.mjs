@@ -9,10 +9,10 @@ import {get} from 'node:http';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {LocalConsole, selectKey} from './local_console.mjs';
-import {keyFile} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {LocalConsole, selectKey} from './support/local_console.mjs';
+import {keyFile} from './support/office.mjs';
 
 let browser, localConsole;
 

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {LocalConsole, selectKey} from './local_console.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {LocalConsole, selectKey} from './support/local_console.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 let browser, localConsole, network;
 

@@ -12,9 +12,9 @@ import {after, before, test} from 'node:test';
 import {createServer as createTlsServer} from 'node:tls';
 import {gunzipSync} from 'node:zlib';
 
-import {Browser} from './browser.mjs';
-import {LocalConsole} from './local_console.mjs';
-import {kimberlite, nodes} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {LocalConsole} from './support/local_console.mjs';
+import {kimberlite, nodes} from './support/office.mjs';
 
 /// The mock node's script. It tries to obtain the session secret and a signature, and reports back to the mock.
 const hostileScript = `(async () => {

@@ -7,8 +7,8 @@ import {createServer} from 'node:http';
 import {dirname, join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {LocalConsole} from './local_console.mjs';
+import {Browser} from './support/browser.mjs';
+import {LocalConsole} from './support/local_console.mjs';
 
 /// A home folder that other accounts can read, except for its keys. It is in /tmp because other accounts cannot enter
 /// the test run's own temporary folder, which would hide a secret that the product left readable.

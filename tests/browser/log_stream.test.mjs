@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {issue, keyFile, nodes, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {issue, keyFile, nodes, send} from './support/office.mjs';
 
 let browser;
 let proxy;

@@ -5,8 +5,8 @@ import {mkdirSync, readdirSync, readFileSync} from 'node:fs';
 import {dirname, join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 let browser, profile, nodes, office, bash;
 
@@ -17,7 +17,7 @@ before(async () => {
       '\n[access]\nreaders = []\n');
   ({nodes, bash} = own);
   profile = join(own.home, '../profile');
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   office.issue('BW-0000001', 'IN');
   office.send('BW', {action: 'cert.ship', number: 'BW-0000001', seals: ['S-1']});
   office.issue('IN-0000001', 'EC');

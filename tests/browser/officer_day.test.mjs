@@ -5,13 +5,13 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {enrol, invite} from './enrolment.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {enrol, invite} from './support/enrolment.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 const {nodes, bash} = startNetwork((template) => template);
-const {keyFile, kimberlite, rowsAt} = await import('./office.mjs');
+const {keyFile, kimberlite, rowsAt} = await import('./support/office.mjs');
 
 const clicksMax = 15;
 const home = `http://${nodes.AE}`;

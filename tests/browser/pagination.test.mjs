@@ -4,8 +4,8 @@ import {mkdtempSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {keyFile, kimberlite, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
 
 const issued = 1_020;
 let browser;

@@ -5,9 +5,9 @@ import {mkdtempSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, nodes, send} from './office.mjs';
-import {readQrCode} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, nodes, send} from './support/office.mjs';
+import {readQrCode} from './support/qr_code.mjs';
 
 /// The resolution of a scanner, or of a phone held over the whole page.
 const dotsPerInch = 150;

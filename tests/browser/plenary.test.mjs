@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 let browser, node, office, bash;
 
@@ -13,7 +13,7 @@ before(async () => {
       (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2006-10-16T08:00:00Z'));
   bash = own.bash;
   node = own.nodes.BW;
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   office.kimberlite(
       'meeting', 'convene', 'PLENARY-2006', '--kind', 'plenary', '--place', 'Gaborone', '--begins',
       '2006-11-06T08:00:00Z', '--ends', '2006-11-09T18:00:00Z');

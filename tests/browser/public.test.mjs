@@ -4,10 +4,10 @@ import {createPrivateKey, generateKeyPairSync, sign} from 'node:crypto';
 import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {issue, keyFile, nodes, send} from './office.mjs';
-import {rawPublicKey, signedBy} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {issue, keyFile, nodes, send} from './support/office.mjs';
+import {rawPublicKey, signedBy} from './support/qr_code.mjs';
 
 const number = 'IN-0000021';
 const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();

@@ -5,8 +5,8 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {test} from 'node:test';
 
-import {nodes} from './office.mjs';
-import {readQrCode} from './qr_code.mjs';
+import {nodes} from './support/office.mjs';
+import {readQrCode} from './support/qr_code.mjs';
 
 const {encodeQr, qrBytesMax} = await import(`${process.env.MODULES}/qr_encoder.mjs`);
 /// The bytes that versions 10 to 30 hold at level M.

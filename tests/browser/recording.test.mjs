@@ -7,10 +7,10 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {startNetwork} from './own_network.mjs';
-import {signedBy} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {startNetwork} from './support/own_network.mjs';
+import {signedBy} from './support/qr_code.mjs';
 
 const number = 'AO-0000123';
 const [ours, theirs] = [`${number}-IN`, `${number}-AE`];
@@ -24,7 +24,7 @@ before(async () => {
   network = startNetwork(
       (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
           unconnected('AO', 'Angola') + unconnected('NA', 'Namibia'));
-  office = await import('./office.mjs');
+  office = await import('./support/office.mjs');
   browser = await Browser.open();
 });
 after(async () => {

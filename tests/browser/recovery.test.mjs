@@ -4,8 +4,8 @@ import {copyFileSync, realpathSync, rmSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {startNetwork} from './own_network.mjs';
+import {Browser} from './support/browser.mjs';
+import {startNetwork} from './support/own_network.mjs';
 
 let browser, network;
 
@@ -30,7 +30,7 @@ function recover({home, bash}) {
 
 before(async () => {
   network = startNetwork((template) => template);
-  (await import('./office.mjs')).issue('BW-0000001', 'IN');
+  (await import('./support/office.mjs')).issue('BW-0000001', 'IN');
   recover(network);
   browser = await Browser.open({folder: join(network.home, '../profile')});
 });

@@ -6,9 +6,9 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {LocalConsole} from './local_console.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {LocalConsole} from './support/local_console.mjs';
+import {issue, keyFile, nodes, rowsAt, send} from './support/office.mjs';
 
 const day = new Date().toISOString().slice(0, 10);
 const [year, month, date] = day.split('-');

@@ -4,9 +4,9 @@ import {createDecipheriv, createHmac} from 'node:crypto';
 import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {keyFile, nodes} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {keyFile, nodes} from './support/office.mjs';
 
 let browser;
 let proxy;

@@ -7,7 +7,7 @@ import {test} from 'node:test';
 const {encodeElement} = await import(`${process.env.MODULES}/ristretto255.mjs`);
 const {commitTo, openValue, revealPrices} = await import(`${process.env.MODULES}/value.mjs`);
 const vectors = JSON.parse(readFileSync(new URL('../data/vectors/confidential.json', import.meta.url), 'utf8'));
-const oracle = await import('./value_oracle.mjs').catch((error) => {
+const oracle = await import('./support/value_oracle.mjs').catch((error) => {
   if (process.env.KIMBERLITE_REQUIRE_AXE || error.code !== 'MODULE_NOT_FOUND') throw error;
 });
 const skip = oracle ? false : '@noble/curves is not in build/browser: CI installs it';

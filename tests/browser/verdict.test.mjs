@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {issue, kimberlite, nodes, rowsAt, send} from './office.mjs';
-import {scanPage} from './qr_code.mjs';
+import {Browser} from './support/browser.mjs';
+import {issue, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {scanPage} from './support/qr_code.mjs';
 
 const {states, verdicts} = await (await fetch(`http://${nodes.IN}/v1/schema`)).json();
 /// The events that bring a certificate from India to the European Community into each state. Expiry needs time to pass,

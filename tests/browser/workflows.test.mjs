@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './browser.mjs';
-import {fillCertificate} from './certificate_form.mjs';
-import {FaultProxy} from './fault_proxy.mjs';
-import {keyFile, kimberlite, nodes} from './office.mjs';
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {keyFile, kimberlite, nodes} from './support/office.mjs';
 
 const home = process.env.HOME_FOLDER;
 /// The number of the certificate that all four roles handle.

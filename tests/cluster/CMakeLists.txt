@@ -63,7 +63,7 @@ set_tests_properties(connect few_governments safeguards recorded_trade proven_ke
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
-add_executable(proof_oracle ../browser/proof_oracle.cc "${samples}/sample_proof.cc" "${samples}/sample_recovery.cc"
+add_executable(proof_oracle ../browser/support/proof_oracle.cc "${samples}/sample_proof.cc" "${samples}/sample_recovery.cc"
                "${samples}/samples.cc")
 target_include_directories(proof_oracle PRIVATE "${samples}")
 target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)

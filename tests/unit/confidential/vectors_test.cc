@@ -1,4 +1,4 @@
-// Tests the construction against vectors that an independent library computed (tests/browser/value_oracle.mjs).
+// Tests the construction against vectors that an independent library computed (tests/browser/support/value_oracle.mjs).
 // tests/browser/values.test.mjs checks the web console against the same file.
 #include <gtest/gtest.h>
 

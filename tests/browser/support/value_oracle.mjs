@@ -1,12 +1,12 @@
 // Computes confidential values with @noble/curves and Node's SHA-512, and with no code of this project. The following
 // command rewrites the shared test vectors:
 //
-//   node tests/browser/value_oracle.mjs > tests/data/vectors/confidential.json
+//   node tests/browser/support/value_oracle.mjs > tests/data/vectors/confidential.json
 import {createHash} from 'node:crypto';
 import {createRequire} from 'node:module';
 import {fileURLToPath} from 'node:url';
 
-const require = createRequire(new URL('../../build/browser/', import.meta.url));
+const require = createRequire(new URL('../../../build/browser/', import.meta.url));
 export const {RistrettoPoint, ed25519} = require('@noble/curves/ed25519');
 
 export const order = ed25519.CURVE.n;
@@ -83,7 +83,8 @@ export function vectors() {
       ({cents: String(cents), blind: hexOf(reduce(blind)), commitment: point.toHex()});
   const base = numberOf(RistrettoPoint.BASE.toRawBytes());
   return {
-    about: 'Computed with @noble/curves by tests/browser/value_oracle.mjs. Bytes are hexadecimal, and scalars are ' +
+    about:
+        'Computed with @noble/curves by tests/browser/support/value_oracle.mjs. Bytes are hexadecimal, and scalars are ' +
         'little-endian. Amounts are in cents.',
     blinding_base: blindingBase.toHex(),
     values: valueVectors(),

@@ -27,7 +27,7 @@ export function startNetwork(change, settings = '') {
   const kimberlited = join(realpathSync(process.env.KIMBERLITE), '../../node/kimberlited');
   const bash = (script) => execFileSync(
       'bash', ['-c', `source deploy/lib/common.sh; source deploy/lib/network.sh; ${script}`, 'bash', home], {
-        cwd: fileURLToPath(new URL('../..', import.meta.url)),
+        cwd: fileURLToPath(new URL('../../..', import.meta.url)),
         env: {KIMBERLITED: kimberlited, ...process.env},
         encoding: 'utf8'
       });
