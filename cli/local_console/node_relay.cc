@@ -130,13 +130,13 @@ Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t fir
 
 Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, BrowserConnection& browser) {
   // An office's private notes are stored only at its own node, which is the first. Request them there even if that node
-  // is not ready.
-  const bool is_private = request.target().starts_with("/v1/office-notes");
-  std::size_t chosen = is_private ? 0 : selector.selected();
+  // is not ready, and never send them to another.
+  if (request.target().starts_with("/v1/office-notes")) return relay_only_to(selector.nodes(), 0, request, browser);
+  std::size_t chosen = selector.selected();
   const auto superseded = [&] { return selector.selected() != chosen; };
   const auto chooses_another = [&] {
     const std::size_t before = chosen;
-    if (!is_private) chosen = selector.select_again();
+    chosen = selector.select_again();
     return chosen != before;
   };
   TRY_ASSIGN(const auto relayed,

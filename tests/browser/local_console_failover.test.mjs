@@ -51,3 +51,8 @@ test('an officer finishes a certificate although the node stops meanwhile', asyn
       await browser.until('it is final', async () => (await read(`/v1/record/certificate/${number}`)).record);
   assert.equal(record.importer, 'IN');
 });
+
+test('private notes do not follow to the other node', async () => {
+  // The other node would respond with 403.
+  assert.equal((await fetch(`${localConsole.origin}/v1/office-notes?about=draft`)).status, 502);
+});
