@@ -110,7 +110,7 @@ test('trader pages have no violations', {skip: leftOut}, async () => {
   await browser.signIn(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
   await browser.go(`http://${nodes.EC}/apply`);
   const consignee = {consignee_name: 'Example Polishing Pvt Ltd', consignee_address: '1 Sample Road, Surat'};
-  await fillCertificate(browser, {importer: 'IN', carats: '10', usd: '700', parcels: '1', ...consignee});
+  await fillCertificate(browser, {importer: 'IN', origin: 'BW', carats: '10', usd: '700', parcels: '1', ...consignee});
   await browser.press('Continue');
   await browser.find('.check-answers');
   assert.deepEqual(await findingsHere('the answers', 'en'), []);

@@ -1,6 +1,7 @@
 // The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
 import {Ledger, Refusal} from '../api/ledger';
 import {Application, applications} from '../api/office';
+import {fieldErrorOf} from '../forms/refusals';
 import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication} from '../issuing/application_decision';
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
@@ -47,11 +48,10 @@ function stateNote({state, reason, number}: Application, isTrader: boolean): HTM
 
 function checkNotes({problem, warnings}: ApplicationCheck): Child {
   if (!problem && warnings.length === 0) return alertBox('done', translate('application_check_passed'));
-  return [
-    problem ? alertBox('blocked', h('h2', {}, translate('application_refused')), h('p', {class: 'remark'}, problem)) :
-              null,
-    warnings.map((warning) => alertBox('attention', warning))
-  ];
+  const {message, detail} = fieldErrorOf(problem, {});
+  const texts =
+      [h('h2', {}, translate('application_refused')), h('p', {}, message), h('small', {}, h('bdi', {}, detail))];
+  return [problem ? alertBox('blocked', texts) : null, warnings.map((warning) => alertBox('attention', warning))];
 }
 
 /// Renders a button that opens a step. It shows in `problem` why the step could not be opened.
