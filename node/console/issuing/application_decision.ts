@@ -1,11 +1,12 @@
 // The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
-import {refusalMessage} from '../api/ledger';
+import {refusalFrom} from '../api/ledger';
 import {Application, ApplicationContent, declineApplication, reserveNumber} from '../api/office';
+import {fieldErrorOf} from '../forms/refusals';
 import {complete} from '../parts/completion';
 import {reviewEvent} from '../parts/event_workflow';
 import {Fields} from '../proof/wire';
 import {h, replace} from '../ui/dom';
-import {field, formCard} from '../ui/fields';
+import {field, FieldError, formCard} from '../ui/fields';
 import {pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {openStep, showNotice} from '../ui/step';
@@ -21,8 +22,8 @@ import {nextNumber, numberAndDates, numberSection} from './number_section';
 import {sharedOrigin} from './stock';
 
 export interface ApplicationCheck {
-  event: Fields;    ///< the applied fields, with those that the node fills in
-  problem: string;  ///< why the ledger would refuse the certificate; empty if it would accept it
+  event: Fields;                  ///< the applied fields, with those that the node fills in
+  problem: FieldError|undefined;  ///< why the ledger would refuse the certificate
   warnings: string[];
 }
 
@@ -55,7 +56,7 @@ export async function checkApplication(context: FormContext, application: Applic
   const [completed] = await complete(context.ledger, [event], 'try');
   return {
     event: completed?.event ?? event,
-    problem: refusalMessage(completed?.refusal),
+    problem: completed?.refusal && fieldErrorOf(refusalFrom(completed.refusal), {}),
     warnings: [...ownerWarnings(context, event), ...completed?.warnings ?? []]
   };
 }

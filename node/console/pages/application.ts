@@ -1,7 +1,6 @@
 // The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
 import {Ledger, Refusal} from '../api/ledger';
 import {Application, applications} from '../api/office';
-import {fieldErrorOf} from '../forms/refusals';
 import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication} from '../issuing/application_decision';
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
@@ -48,9 +47,10 @@ function stateNote({state, reason, number}: Application, isTrader: boolean): HTM
 
 function checkNotes({problem, warnings}: ApplicationCheck): Child {
   if (!problem && warnings.length === 0) return alertBox('done', translate('application_check_passed'));
-  const {message, detail} = fieldErrorOf(problem, {});
-  const texts =
-      [h('h2', {}, translate('application_refused')), h('p', {}, message), h('small', {}, h('bdi', {}, detail))];
+  const texts = [
+    h('h2', {}, translate('application_refused')), h('p', {}, problem?.message),
+    h('small', {}, h('bdi', {}, problem?.detail))
+  ];
   return [problem ? alertBox('blocked', texts) : null, warnings.map((warning) => alertBox('attention', warning))];
 }
 
@@ -94,7 +94,7 @@ function officerActions(
   return [
     check && !check.problem ? button('application_approve', () => approveApplication(context, application), true) :
                               null,
-    check ? button('application_edit', () => editApplication(context, application), check.problem !== '') : null,
+    check ? button('application_edit', () => editApplication(context, application), check.problem !== undefined) : null,
     isWaiting ? button('application_request_changes', () => askReason(context, application, 'request_changes')) : null,
     button('application_reject', () => askReason(context, application, 'reject'))
   ];
