@@ -21,12 +21,15 @@ export const enrolmentTexts = {
   session_ended:
       'You were signed out automatically. This happens after {minutes} minutes without activity, or when you close the last tab.',
   connection_insecure:
-      'You cannot sign in because this connection is not secure. Use an address that starts with https://, or open this page on the computer that runs the node.',
+      'You cannot sign in because this connection is not secure. Use an address that starts with https://, or ' +
+      'open this page on the server itself.',
   browser_unsupported:
-      'This browser cannot create digital signatures. Use Chrome or Edge 137, Firefox 129, Safari 17 or a later version. With an older browser, use the command “kimberlite console”.',
+      'This browser cannot create digital signatures. Use Chrome 137, Edge 137, Firefox 129, Safari 17 or a ' +
+      'later version. If you cannot update your browser, ask your administrator about the “kimberlite console” ' +
+      'program.',
   approval_pending: 'Your office has not approved your key yet. Try again later, or contact the office.',
   enrolment_started: 'You started an enrolment in this browser. You can sign in after your office approves it.',
-  view_enrolment: 'Check the status',
+  view_enrolment: 'Check enrolment status',
   remove_key: 'Remove this key from this browser',
   remove_key_warning:
       'After you remove the key, you need its key file or backup file to sign in. If you have neither, you must ask for a new key.',
@@ -40,45 +43,57 @@ export const enrolmentTexts = {
   save_key_button: 'Save key',
   key_saved: 'Your key is saved in this browser, protected by your passphrase.',
   new_passphrase: 'Choose a passphrase',
-  new_passphrase_hint: 'Use at least {count} characters, such as four unrelated words. Nobody can reset it for you.',
+  new_passphrase_hint:
+      'Use at least {count} characters, for example four unrelated words. If you forget your passphrase, nobody ' +
+      'can reset it.',
   new_passphrase_again: 'Repeat the passphrase',
   new_passphrase_short: 'Enter a passphrase of at least {count} characters.',
   new_passphrase_differs: 'The two passphrases are different. Enter the same passphrase twice.',
   unprotected_key_title: 'Anyone who uses this browser can sign with your key.',
   unprotected_key_link: 'Protect your key',
   unprotected_key_text:
-      'An earlier version of Kimberlite stored your key without a passphrase. Select your key file again to delete that copy. If you no longer have the file, ask for a new key.',
+      'An earlier version of Kimberlite saved your key in this browser without a passphrase. To delete that ' +
+      'unprotected copy, select your key file again. If you no longer have the file, ask for a new key.',
 
   // The local console
   local_console_code: 'Sign-in code',
-  local_console_code_hint: 'The code is shown in the terminal in which you started “kimberlite console”.',
+  local_console_code_hint: 'The code is shown in the command window where you started “kimberlite console”.',
   local_console_code_invalid:
-      'This code is incorrect, expired or already used. Enter the latest code from the terminal.',
+      'This code is incorrect, has expired or has already been used. Enter the latest code shown in the command ' +
+      'window.',
   local_console_stopped:
-      'The local console has stopped or restarted. Start it if necessary, and open the address that it shows.',
+      'The “kimberlite console” program on this computer has stopped or restarted. Make sure it is running, then ' +
+      'open the web address that it shows.',
   local_console_select_key: 'Select a key',
-  local_console_key_hint: 'These keys are in the local console’s home folder.',
-  local_console_root_keys: 'To use a root key, restart with --root-keys',
+  local_console_key_hint: 'These keys are stored on this computer, in the folder used by “kimberlite console”.',
+  local_console_root_keys: 'To use a root key, restart “kimberlite console” with the option --root-keys',
 
   // The trader's enrolment
   enrol_title: 'Enrol your company',
   enrol_replace_title: 'Replace your lost key',
-  enrol_lead: 'Create the digital key with which your company signs in and confirms its shipments.',
+  enrol_lead: 'Create the digital key that your company will use to sign in and confirm its shipments.',
   company_label: 'Company',
   invited_by: 'Invited by',
   create_key: 'Create key',
   enrol_footnote:
-      'The key is saved only in this browser, so use your own device and do not use a private window. This link expires on {time}.',
-  enrol_not_for_officers: 'This link is for the trader, and it works only once. Do not create the key yourself.',
+      'The key is saved only in this browser. Use your own device, and do not use a private browsing window. ' +
+      'This link expires on {time}.',
+  enrol_not_for_officers:
+      'Only the trader should use this link, and it works only once. Do not create the key on the trader’s ' +
+      'behalf.',
   enrol_not_on_local_console:
-      'The local console cannot enrol a trader. Open the link at the public address of your office’s website.',
+      'Traders cannot enrol through the “kimberlite console” program. Open the enrolment link on your office’s ' +
+      'public website instead.',
   enrol_cannot_store:
-      'This browser cannot save your key, perhaps because this is a private window. Your link is still valid. Open it in a normal window or in another browser.',
+      'This browser cannot save your key, perhaps because you are using private browsing. Your link is still ' +
+      'valid. Open the link in a normal window or in another browser.',
   enrol_waiting_title: 'Waiting for approval',
   enrol_waiting:
-      'Your key is saved in this browser. Your office must now approve it. This page continues automatically.',
+      'Your key is saved in this browser. Your office must now approve the key. This page will then update ' +
+      'automatically.',
   enrol_waiting_second:
-      'One officer has approved your key. A second officer must also approve it. This page continues automatically.',
+      'One officer has approved your key. A second officer must also approve it. This page will then update ' +
+      'automatically.',
   enrol_come_back:
       'You can close this page. To continue later, open your link again in this browser, or sign in with your passphrase.',
   confirmation_code: 'Confirmation code',
@@ -88,8 +103,8 @@ export const enrolmentTexts = {
   enrol_complete: 'Your office approved your key, and you are signed in.',
   back_up_key: 'Back up your key',
   backup_title: 'Key backup',
-  backup_text:
-      'With the backup file and your passphrase, you can sign in on another device, or after this browser’s data is deleted. Keep the file in a safe place.',
+  backup_text: 'The backup file and your passphrase let you sign in on another device, or if this browser’s data is ' +
+      'deleted. Keep the file in a safe place.',
   download_backup: 'Download backup file',
   already_enrolled: 'Do you already have a key?',
   link_incomplete: 'This link is incomplete',
@@ -102,10 +117,12 @@ export const enrolmentTexts = {
   link_expired_advice: 'Ask your office for a new link.',
   link_cancelled: 'This enrolment was cancelled',
   link_cancelled_advice:
-      'Your office cancelled the link, rejected the key, or sent you a newer link. Use the newest link, or contact your office.',
+      'Your office cancelled the link, rejected your key, or sent you a newer link. If you have a newer link, ' +
+      'use that one. Otherwise, contact your office.',
   link_used: 'This link has already been used',
   link_used_advice:
-      'If you used it, continue in the browser in which you created your key, or sign in with your backup file. If nobody in your company used it, tell your office immediately.',
+      'If you used this link yourself, continue in the browser where you created your key, or sign in with your ' +
+      'backup file. If nobody in your company used the link, tell your office immediately.',
 
   // The list of traders
   traders_lead: 'The companies that export and import through your authority.',
@@ -113,7 +130,8 @@ export const enrolmentTexts = {
   trader_not_found: 'No trader has the ID {id}.',
   view_all_traders: 'View all traders',
   no_office_records:
-      'This node has no company records for your authority, so only trader IDs and keys are shown. To see names and invite traders, use your own authority’s node with the current software.',
+      'This website does not have your authority’s company records, so it shows only trader IDs and keys. To see ' +
+      'names and invite traders, use your own authority’s website, which must run up-to-date software.',
   no_traders: 'There are no traders yet. Invite a trader to add the first one.',
   no_traders_match: 'No traders match. Check the spelling or clear the filters.',
   traders_shown: 'Traders shown: {shown} of {total}',
@@ -149,10 +167,13 @@ export const enrolmentTexts = {
   detail_not_given: 'Not provided',
   trader_id_label: 'Trader ID',
   trader_id_lead: 'Trader ID: {id}',
-  trader_id_hint: 'Other governments see this ID instead of the company’s name, so it must not reveal the name.',
+  trader_id_hint:
+      'Other governments see this ID instead of the company’s name. Choose an ID that does not reveal the name.',
   trader_id_invalid: 'Enter a trader ID of up to 32 letters (A to Z), digits and hyphens.',
   trader_id_taken: 'Another trader has this ID. Enter a different one.',
-  details_stay_here: 'The name and contact details stay on your authority’s node. They are not recorded on the ledger.',
+  details_stay_here:
+      'The name and contact details are stored only on your authority’s server. They are not recorded on the ' +
+      'ledger.',
   no_company_details: 'No name or contact details are recorded for this trader.',
   add_details: 'Add details',
   edit_details: 'Edit details',
@@ -163,26 +184,33 @@ export const enrolmentTexts = {
 
   // Invitations
   invite_trader: 'Invite a trader',
-  invite_lead: 'You get a link to send to the company. The company uses it to create a key, which you then approve.',
+  invite_lead:
+      'Create a link and send it to the company. The company opens the link to create its signing key. You then ' +
+      'approve the key.',
   create_link: 'Create link',
   create_new_link: 'Create a new link',
-  add_trader_key: 'Create a link for another key',
+  add_trader_key: 'Create a link to set up another key',
   enrolment_link_title: 'Enrolment link',
   link_send_yourself: 'Send this link to the company. Copy it now, because it cannot be shown again later.',
   link_mailed:
-      'This link is being sent to the company by e-mail. If you also need it, copy it now, because it cannot be shown again later.',
+      'This link is being sent to the company by e-mail. If you need a copy, make one now. The link cannot be ' +
+      'shown again later.',
   link_not_shown_again:
-      'The company has not used its link yet. The link cannot be shown again. If it is lost, create a new link, which cancels the old one.',
-  link_expiry: 'The link works once, and expires on {time}.',
+      'The company has not used its link yet. The link cannot be shown again. If the company has lost it, create ' +
+      'a new link. The old link will then stop working.',
+  link_expiry: 'The link can be used only once. It expires on {time}.',
   copy_link: 'Copy link',
   clipboard_copied: 'Copied.',
-  clipboard_forbidden: 'The text is selected. Copy it with your keyboard or menu.',
+  clipboard_forbidden: 'The text could not be copied automatically. It is now selected, so you can copy it yourself.',
   no_public_address:
-      'This node has no public address, so traders may not be able to open its links. Ask the node’s operator to set listen.public_address.',
+      'Traders may not be able to open these links, because this server has no public web address. Ask the ' +
+      'server’s administrator to enter one in the setting “listen.public_address”.',
   public_address_is_local:
-      'Links to {address} work only on the computer that runs the node, not on a trader’s phone. Ask the node’s operator to set listen.public_address to a public HTTPS address.',
+      'Links to {address} work only on the server itself, not on a trader’s phone. Ask the server’s ' +
+      'administrator to enter a public HTTPS address in the setting “listen.public_address”.',
   public_address_insecure:
-      'Traders cannot create a key at {address}, because browsers sign only over HTTPS. Ask the node’s operator to set listen.public_address to an HTTPS address.',
+      'Traders cannot create a key at {address}, because it is not a secure (HTTPS) address. Ask the server’s ' +
+      'administrator to enter an HTTPS address in the setting “listen.public_address”.',
   cancel_invitation: 'Cancel invitation',
   cancel_invitation_text: 'The link will stop working. You can create a new link later.',
   invitation_cancelled: 'The invitation is cancelled.',
@@ -193,12 +221,18 @@ export const enrolmentTexts = {
   second_approval_title: 'The company’s new key needs a second approval',
   second_approval_text: 'Another officer registered this key. The company can use it after you approve it.',
   second_approval_by_another:
-      'You registered this key, so you cannot give the second approval. An officer with a different office key, or the holder of the root key, must approve it on this page.',
+      'You registered this key, so you cannot give the second approval. Ask an officer with a different office ' +
+      'key, or the holder of your authority’s root key, to approve it on this page.',
   confirmation_code_for_officer:
-      'Call the company at a number that you already know, and ask for the code on its screen. If the company has no code or a different one, reject the key, because someone else may have used the link.',
+      'Call the company on a telephone number that you already know. Ask for the confirmation code shown on the ' +
+      'company’s screen. If the company has no code or a different code, reject the key: someone else may have ' +
+      'used the link.',
   root_key_approves:
-      'Under this network’s current rules, only your authority’s root key can approve a trader’s key. Ask its holder to sign in and open this page.',
-  root_key_revokes: 'Under this network’s current rules, only your authority’s root key can revoke a trader’s key.',
+      'Under this network’s current rules, only your authority’s root key (its main key) can approve a trader’s ' +
+      'key. Ask the person who holds the root key to sign in and open this page.',
+  root_key_revokes:
+      'Under this network’s current rules, only your authority’s root key (its main key) can revoke a trader’s ' +
+      'key.',
   approve_key: 'Approve key',
   reject_key: 'Reject key',
   reject_key_text:
@@ -209,14 +243,18 @@ export const enrolmentTexts = {
   revoked_key_title: 'Key to revoke',
   public_key_label: 'Public key',
   name_digest_differs:
-      'This key cannot be approved, because the node’s record of it does not match the company’s name. Reject the key, and tell the node’s operator.',
+      'This key cannot be approved, because the details stored with it do not match the company’s name. Reject ' +
+      'the key, and tell the server’s administrator.',
   company_renamed:
-      'The company’s name was changed to “{company}” after the invitation. Its receipts will show the earlier name below. To use the new name, reject the key and create a new link.',
+      'The company’s name was changed to “{company}” after the invitation was created. If you approve this key, ' +
+      'receipts will carry the old name, shown below. To use the new name, reject the key and create a new link.',
   approval_meaning:
-      'You confirm that this key belongs to this company. The ledger records the trader ID, but not the name.',
-  revocation_meaning: 'Nobody will be able to sign with this key again. Its earlier signatures remain valid.',
+      'By signing, you confirm that this key belongs to this company. The ledger records the trader ID, but not ' +
+      'the company’s name.',
+  revocation_meaning: 'Nobody will be able to sign with this key again. Signatures already made with it remain valid.',
   revoking_last_key:
-      'This is the company’s only valid key. Until it has a new one, it cannot sign in, and new certificates that name it may be refused.',
+      'This is the company’s only valid key. If you revoke it, the company cannot sign in until it has a new ' +
+      'key. Until then, new certificates that name the company may be refused.',
   sign_trader_approval: 'Sign approval',
   sign_key_replacement: 'Sign and replace key',
   sign_trader_revocation: 'Sign and revoke key',
@@ -228,9 +266,12 @@ export const enrolmentTexts = {
   no_trader_keys: 'This company has no approved key yet.',
   replace_lost_key: 'Replace a lost key',
   replace_lost_key_text:
-      'The company creates a new key with a new link. The lost key is revoked when you approve the new one. Unless you sign with the root key, a second officer must also approve the new key.',
+      'You send the company a new link, which it uses to create a new key. When you approve the new key, the ' +
+      'lost key is revoked. A second officer must also approve the new key, unless you sign with your ' +
+      'authority’s root key.',
   stolen_key_warning:
-      'If the key may have been stolen, go back and revoke it now. Also check the e-mail address and telephone number below, because anyone who has the key can change them.',
+      'If the key may have been stolen, go back and revoke it now. Also check that the e-mail address and ' +
+      'telephone number below are correct. Anyone who has the key could have changed them.',
   revoke_trader_key: 'Revoke key',
 
   // The trader's own company
@@ -241,7 +282,8 @@ export const enrolmentTexts = {
       'This website does not have your company’s details. They are stored only on your own office’s website.',
   office_changes_name: 'To change the name or address, contact your office.',
   trader_id_for_exporters:
-      'Give this ID to your suppliers abroad. They enter it on the certificate, so that the shipment appears in your list.',
+      'Give this ID to your suppliers abroad. When the ID is entered on a certificate, that shipment appears in ' +
+      'your list.',
   copy_trader_id: 'Copy ID',
   contacts_title: 'Contact details',
   save_contacts: 'Save contact details',

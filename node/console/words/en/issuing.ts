@@ -1,19 +1,20 @@
 // The English texts of new certificates, applications and stock.
 export const issuingTexts = {
   // The page for a new certificate
-  new_needs_exporting_office: 'Only an exporting office can issue a certificate. Sign in with its key.',
+  new_needs_exporting_office:
+      'Only an exporting office can issue a certificate. Sign in with an exporting office’s key.',
   copy_last: 'Copy last certificate',
   copied_from_certificate: 'Copied from {number}. Enter the weights, the values and the number of parcels.',
   copied_from_application: 'Copied from application {id}. Enter the weights, the values and the number of parcels.',
   copy_not_found: '{number} cannot be copied, because it is not one of your exports.',
-  certificate_draft_opened: 'A colleague prepared this draft. Check every answer before you sign.',
+  certificate_draft_opened: 'A colleague prepared this draft. Check every field before you sign.',
   certificate_draft_gone: 'This draft no longer exists. A colleague may have signed or deleted it.',
   other_ways: 'Related tasks',
   other_way_spreadsheet: 'Import spreadsheet',
   other_way_spreadsheet_hint: 'Issue many certificates at once.',
   other_way_stock: 'View stock',
-  other_way_stock_hint: 'Select lots and start a re-export from them.',
-  other_way_record_hint: 'For an import from a participant that does not use this ledger.',
+  other_way_stock_hint: 'Choose lots from your stock to re-export.',
+  other_way_record_hint: 'Use this for an import from a participant that does not use this ledger.',
   certificate_form_footnote: 'Nothing is recorded until you review and sign.',
   certificate_signed: 'Certificate {number} is signed and recorded.',
 
@@ -24,7 +25,7 @@ export const issuingTexts = {
   exporter_unknown: '{text} is not a registered trader. Choose an exporter from the list.',
   destination: 'Destination country',
   destination_missing: 'Enter the destination country.',
-  destination_is_own: 'Enter the country that the goods are exported to. It cannot be your own.',
+  destination_is_own: 'The destination cannot be your own country. Enter the country that the goods are exported to.',
   destination_not_participant: 'Enter a destination that is a Kimberley Process participant.',
   consignee: 'Consignee',
   consignee_name: 'Consignee’s name',
@@ -33,16 +34,18 @@ export const issuingTexts = {
   consignee_address: 'Consignee’s address',
   consignee_address_missing: 'Enter the consignee’s address.',
   consignee_trader_id: 'Consignee’s trader ID',
-  consignee_trader_hint: 'The consignee needs this to see the shipment and confirm delivery. It appears on the ledger.',
+  consignee_trader_hint:
+      'Enter this ID so that the consignee can see the shipment and confirm delivery. The ID is recorded on the ' +
+      'ledger.',
   consignee_is_private: 'Not recorded on the ledger',
-  consignee_not_stored: 'This node cannot store the consignee’s name and address for your office.',
+  consignee_not_stored: 'This server cannot store the consignee’s name and address for your office.',
   consignee_not_saved: 'The consignee’s name and address could not be saved: {why}',
 
   // The goods
   section_goods: 'Goods',
   goods_hs_code: 'HS code',
   goods_hs_code_missing: 'Choose the HS code.',
-  goods_hs_code_repeated: 'Choose another HS code, or combine the two lines that have this one.',
+  goods_hs_code_repeated: 'This HS code is used on two lines. Combine the lines or choose another code.',
   goods_weight: 'Weight (ct)',
   goods_weight_missing: 'Enter the weight in carats.',
   weight_is_zero: 'Enter a weight greater than 0.',
@@ -65,31 +68,38 @@ export const issuingTexts = {
   basis_missing: 'Choose own production or re-export.',
   origin_country: 'Country of origin',
   origin_country_missing: 'Enter the country where the diamonds were mined.',
-  origin_more: 'Add a mining zone or more countries',
+  origin_more: 'Add a mining zone or another country of origin',
   origin_zone: 'Mining zone',
-  origin_zone_hint: 'Required if exports are limited to certain zones, or if a mining area is closed.',
+  origin_zone_hint: 'Required if exports are allowed only from certain mining zones, or if a mining area is closed.',
   origin_further: 'Other countries of origin',
-  origin_further_hint: 'Only for a participant with several territories. Separate the countries with semicolons.',
-  sources_title: 'Sources',
-  sources_hint: 'Add the lots that the goods come from. They determine the origin.',
-  sources_missing: 'Add at least one source.',
-  sources_differ: 'The sources add up to {drawn}, but the goods weigh {weight}. Make the two weights equal.',
-  sources_match: 'The sources match the weight',
-  sources_short: '{weight} still missing',
+  origin_further_hint:
+      'Use this only if your participant covers several countries or territories. Separate their names with ' +
+      'semicolons.',
+  sources_title: 'Sources of the goods',
+  sources_hint: 'Add the lots that the goods are taken from. These lots determine the origin shown on the certificate.',
+  sources_missing: 'Add at least one lot or import certificate that the goods come from.',
+  sources_differ:
+      'You have taken {drawn} from the source lots, but the goods weigh {weight}. These two weights must be ' +
+      'equal.',
+  sources_match: 'The source lots add up to the weight of the goods',
+  sources_short: '{weight} still to be added',
   sources_over: '{weight} too much',
   source_add: 'Add',
   source_add_named: 'Add {number}',
-  source_add_by_number: 'Add a source by its number',
+  source_add_by_number: 'Add a certificate or lot by its number',
   source_number: 'Certificate or lot',
   source_number_missing: 'Enter the number of the source certificate or lot.',
   source_weight: 'Weight used (ct)',
-  source_weight_missing: 'Enter the weight used from this source.',
+  source_weight_missing: 'Enter the weight taken from this certificate or lot.',
   source_left: '{weight} in stock',
   source_top_up: 'Use {weight} more',
   source_overdrawn: '{number} has only {weight} left. Enter this weight or less.',
   source_repeated: '{number} is listed twice. Remove one of the two lines.',
-  source_frozen: '{number} is frozen, because its exporter contests it. Use another source.',
-  source_of_other_owner: 'Another trader imported {number}: {company}. Check that the exporter has bought these goods.',
+  source_frozen:
+      'Goods from {number} cannot be used, because the exporting authority contests that certificate. Choose ' +
+      'another certificate or lot.',
+  source_of_other_owner:
+      '{number} was imported by another trader ({company}). Check that the exporter has bought these goods.',
 
   // The number and the dates
   section_number: 'Number and dates',
@@ -97,9 +107,10 @@ export const issuingTexts = {
   certificate_number_missing: 'Enter the certificate number.',
   date_of_issue: 'Date of issue',
   date_of_expiry: 'Valid until',
-  late_entry: 'Enter a certificate that was issued offline',
+  late_entry: 'Enter a certificate that was issued earlier, outside this system',
   late_entry_reason: 'Reason for late entry',
-  late_entry_hint: 'Required if the date of issue is more than a few days ago. It appears on the ledger.',
+  late_entry_hint:
+      'Give a reason if the date of issue is more than a few days ago. The reason is recorded on the ledger.',
 
   // Stock
   stock_lead: 'Confirmed imports and opening stock that have not been re-exported yet.',
@@ -114,7 +125,7 @@ export const issuingTexts = {
   stock_all_origins: 'All origins',
   stock_no_match: 'No lots match. Check the spelling or clear the filters.',
   stock_none_to_add: 'There are no lots to add.',
-  stock_more_to_filter: 'Showing the oldest {shown} of {all} lots. Use the filter to find others.',
+  stock_more_to_filter: 'Showing the {shown} oldest lots out of {all}. Use the filter to find others.',
   stock_show_more: 'Show more lots',
   stock_lot: 'Certificate or lot',
   stock_imported_from: 'From: {who}',
@@ -141,11 +152,13 @@ export const issuingTexts = {
   // Applications
   apply_title: 'Apply for a certificate',
   apply_lead: 'The exporting office reviews your application and issues the certificate.',
-  applications_elsewhere: 'Applications are kept on your own authority’s node',
-  applications_this_node: 'This node belongs to another participant: {who}. Nothing has been sent to it.',
+  applications_elsewhere: 'Applications are kept on your own authority’s server',
+  applications_this_node:
+      'This server belongs to another participant ({who}). None of your application details have been sent to it.',
   applications_own_node:
-      'Sign in at your own participant’s node: {who}. If you do not know its web address, ask the authority that registered your key.',
-  applications_unsupported: 'This node does not support applications yet. Its operator needs to upgrade it.',
+      'Sign in on your own participant’s website ({who}). If you do not know the web address, ask the authority ' +
+      'that registered your key.',
+  applications_unsupported: 'This server cannot accept applications until its administrator updates the software.',
   applications_not_for_key: 'Only the applicant and the exporting authority can see an application.',
   application_title: 'Application {id}',
   application_unknown: 'This application does not exist, or it belongs to another company.',
@@ -168,7 +181,8 @@ export const issuingTexts = {
   application_changes_asked: 'The office has asked for changes',
   application_was_rejected: 'The office has rejected this application',
   application_was_approved: 'The office has approved this application',
-  application_approved_note: 'The details below are those of the application. The certificate shows what was issued.',
+  application_approved_note:
+      'The details below are from the application. See the certificate for the details as issued.',
   application_edit: 'Edit',
   application_edit_title: 'Edit application {id}',
   application_withdraw: 'Withdraw application',
@@ -176,11 +190,11 @@ export const issuingTexts = {
   application_withdraw_text: 'The office will not issue this certificate. You can apply again later.',
   application_withdrawn: 'Application {id} has been withdrawn.',
   application_approve: 'Approve',
-  application_check_passed: 'The ledger would accept this certificate, and there are no warnings.',
-  application_refused: 'The ledger would refuse this certificate',
+  application_check_passed: 'This certificate passes the ledger’s checks with no warnings.',
+  application_refused: 'This certificate does not pass the ledger’s checks',
   application_changes: 'Your changes to the application',
   application_answer: 'Field',
-  application_as_applied: 'Applied for',
+  application_as_applied: 'In the application',
   application_as_edited: 'Changed to',
   application_left_empty: 'Left empty',
   application_reason: 'Reason',
@@ -192,7 +206,7 @@ export const issuingTexts = {
   application_request_changes_done: 'Application {id} has been returned to the trader.',
   application_reject: 'Reject',
   application_reject_title: 'Reject application {id}',
-  application_reject_hint: 'The trader will read this. A rejected application cannot be reopened.',
+  application_reject_hint: 'The trader will see the reason you give. A rejected application cannot be reopened.',
   application_reject_send: 'Reject application',
   application_reject_done: 'Application {id} has been rejected.',
 };

@@ -19,15 +19,17 @@ export const printingTexts = {
       'Scan the QR code or open {address} to verify this certificate and see its current status. Printed {time}.',
   paper_printed: 'Printed {time}.',
   paper_no_address:
-      'There is no QR code, because this node has no public address. Verify the number on another participant’s site.',
+      'No QR code can be printed, because this server has no public web address. Verify the certificate number ' +
+      'on another participant’s website.',
   paper_confidential: 'confidential',
   paper_code_reveals:
       'The QR code reveals the value to anyone who scans it. If you cover the printed value, cover the QR code too.',
   paper_code_no_value: 'The QR code does not include this value, so a scan cannot confirm it.',
-  paper_code_number_only: 'The QR code contains only the number, so it cannot be verified offline.',
+  paper_code_number_only:
+      'The QR code contains only the certificate number, so the certificate cannot be verified offline.',
   paper_value_missing:
-      'This printout omits the value, because this node cannot decrypt it for you. To print the value, sign in at ' +
-      'the exporter’s or importer’s node with a key of that participant.',
+      'This printout omits the value, because this server cannot decrypt it for you. To print the value, sign in ' +
+      'on the exporting or importing participant’s server with one of that participant’s keys.',
   paper_received: 'Received',
   paper_confirmed_by: 'Confirmed by',
   receipt_title: 'Receipt of rough diamonds',
@@ -35,10 +37,11 @@ export const printingTexts = {
   receipt_day: 'Date of receipt',
   receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
   receipt_recorded:
-      'The exporter issued that certificate outside this ledger. The importing authority recorded it as {id}.',
+      'The exporting country issued the certificate outside this ledger. The importing authority recorded the ' +
+      'certificate here as {id}.',
   paper_recorded:
       'This certificate cannot be printed, because the exporter issued it outside this ledger. Use the original. ' +
-      'You can print the receipt after it is confirmed.',
+      'You can print the import receipt after the import is confirmed.',
   paper_recorded_receipt:
       'This receipt cannot be printed, because the importer issued it outside this ledger. Use the original.',
   paper_stamp: 'Stamp',
@@ -50,8 +53,9 @@ export const printingTexts = {
   paper_not_found: 'No certificate with this number is available to you. Check the number.',
   paper_no_receipt: 'There is no receipt to print, because the import is not confirmed.',
   paper_name_unverifiable:
-      'A bank can verify the import with this receipt, but not the importer’s name. For that, the importing authority ' +
-      'must have enrolled the company, and the importer or that authority must print the receipt on its own site.',
+      'With this receipt, a bank can verify the import but not the importer’s name. To make the name verifiable, ' +
+      'the importing authority must have enrolled the company. The company or that authority must then print the ' +
+      'receipt from that authority’s website.',
   receipt_check: 'Scan the QR code or open {address} to verify this receipt. Printed {time}.',
   paper_no_exporter: 'The exporting company’s name is missing.',
   paper_no_importer: 'The consignee’s name is missing.',
@@ -61,17 +65,16 @@ export const printingTexts = {
   paper_party_address: 'Address',
   paper_party_name_missing: 'Enter the company’s name',
   paper_party_save: 'Save',
-  paper_party_private: 'These details stay on your own node. They are not put on the ledger.',
+  paper_party_private: 'These details stay on your own server. They are not recorded on the ledger.',
   paper_party_saved: 'The company’s name and address are saved.',
   officer: 'Your name (printed below the signature line)',
   form_title: 'Set up a pre-printed form',
   form_paper: 'Print on a pre-printed form',
-  form_unset:
-      'The standard layout is shown, because this browser has no layout for this participant’s pre-printed form. ' +
-      'Set one up below, or open a colleague’s layout file.',
+  form_unset: 'No layout for this participant’s pre-printed form is saved in this browser, so the standard layout is ' +
+      'shown. Set up a layout below, or open a colleague’s layout file.',
   form_text:
-      'Position each field to match your form: drag it, use the arrow keys, or enter millimetres. This browser ' +
-      'saves the layout for your participant. Download it to share it with colleagues.',
+      'Position each field to match your form: drag it, use the arrows on your keyboard, or enter millimetres. ' +
+      'This browser saves the layout for your participant. Download it to share it with colleagues.',
   form_scan: 'Use a scan of the form as background',
   form_scan_text: 'The scan stays in this browser and is not uploaded.',
   form_scan_wrong: '{name} is not an image that this browser can show. Save the scan as PNG or JPEG.',
@@ -82,14 +85,14 @@ export const printingTexts = {
   form_open: 'Open a layout file',
   form_file_other: 'This is not a layout file. Choose a file downloaded from this page, whose name ends in .form.json.',
   form_file_field:
-      'The file contains an unknown field: {field}. It was saved by a newer version. Ask for this node to be ' +
-      'updated, or set up the layout here.',
+      'The file was saved by a newer version of this software and contains an unknown field: {field}. Ask for ' +
+      'this server to be updated, or set up the layout again here.',
   form_number: '{what}: {value} is not allowed. Enter a number from {min} to {max}.',
   form_width: 'Page width (mm)',
   form_height: 'Page height (mm)',
   form_points: 'Font size (points)',
-  form_right: 'Printer offset to the right (mm)',
-  form_down: 'Printer offset downwards (mm)',
+  form_right: 'Shift printing to the right (mm)',
+  form_down: 'Shift printing down (mm)',
   form_field: 'field',
   form_left: 'from the left',
   form_top: 'from the top',
@@ -101,7 +104,7 @@ export const printingTexts = {
   form_exporters_only: 'Only an office that issues certificates can set up a pre-printed form.',
   form_no_companies: 'Your layout does not print company names. To add them, set up the pre-printed form again.',
   form_cannot_fit:
-      'The form cannot be printed, because these fields do not fit their boxes even at {points} points: {fields}. ' +
+      'The form cannot be printed. These fields do not fit their boxes, even at font size {points}: {fields}. ' +
       'Give them more space in the layout, or print the standard certificate.',
   form_code: 'QR code',
   form_officer: 'officer’s name',

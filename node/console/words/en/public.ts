@@ -14,36 +14,36 @@ export const publicEnglish = {
   nav_scheme: 'Decisions',
   nav_figures: 'Statistics',
   nav_node: 'Network',
-  replay: 'Practice network: its date is {day}, not today.',
-  behind: 'This node is not up to date: {why}',
+  replay: 'Practice network: the date here is {day}.',
+  behind: 'This server is not up to date: {why}',
   language: 'Language',
   loading: 'Loading…',
   failed: 'The request failed: {why}',
   members_only: 'Only members can view this. Sign in to continue.',
-  members_other: 'You do not have permission to view this. Only the participants’ authorities do.',
+  members_other: 'Only the participants’ authorities can view this.',
   check_title: 'Is this certificate genuine?',
   check_label: 'Certificate number, such as BW-0002601',
   check: 'Verify',
   seal_title: 'What the printed certificate must show',
   seal_text:
-      'The authority ({who}) signed these details. If the printed certificate differs, it was altered: hold the ' +
-      'goods and report it.',
+      'The authority ({who}) signed these details. If the printed certificate differs, hold the goods and report ' +
+      'it as altered.',
   as_of: 'As of {time}.',
   asking: 'Checking the ledger…',
-  no_answer: 'The node is not responding. Nothing was lost. Try again.',
+  no_answer: 'The server is not responding. Nothing was lost. Try again.',
   no_line: 'You are offline, so the ledger cannot be reached.',
   code_incomplete: 'NOT FULLY CHECKED',
   code_unreadable: 'The QR code is incomplete. Scan it again.',
   code_signed_text: 'The signing key was last checked on {time}.',
-  code_left_in_time: 'Goods shipped before expiry may still arrive. Verify again when you are online.',
+  code_left_in_time: 'Goods shipped before expiry may still arrive. Verify again online.',
   code_network: 'The QR code belongs to another network. No authority of {network} signed it.',
   code_other: 'The QR code belongs to another certificate, {number}.',
   code_not_taken: 'The certificate in this QR code was never recorded.',
   code_corrected: 'The exporter corrected the certificate on {day}. Earlier printouts show the old details.',
-  code_value_absent: 'This QR code does not include the value, so it cannot confirm the printed value.',
+  code_value_absent: 'This QR code has no value in it, so it cannot confirm the printed value.',
   code_value_wrong:
-      'The value in this QR code is not the one that the authority signed. Do not trust the printed value, and ' +
-      'report it.',
+      'The authority did not sign the value in this QR code. Do not rely on the printed value. Report this ' +
+      'certificate.',
   code_value_before: 'Before the correction, the value was US$ {usd}.',
   weight_label: 'Weight on the printed certificate, in carats',
   weight_compare: 'Compare',
@@ -52,21 +52,19 @@ export const publicEnglish = {
   weight_altered: 'The weight does not match the official record.',
   did_you_mean: 'That number has too few digits. Did you mean',
   code_key_unknown:
-      'This QR code was signed with a key that this browser did not know on {time}. The key may be new or forged. ' +
+      'The key that signed this QR code may be new or forged: it was not on this browser’s list on {time}. ' +
       'Verify online before you release the goods.',
   code_key_ended:
-      'This QR code was signed with a key that is invalid since {day} ({who}) and may have been misused. Verify ' +
+      'The key that signed this QR code ({who}) has been invalid since {day} and may have been misused. Verify ' +
       'online before you release the goods.',
-  code_number_alone: 'You are offline, so a number cannot be verified. Scan the certificate’s QR code.',
+  code_number_alone: 'A number alone cannot be verified offline. Scan the certificate’s QR code.',
   code_first_visit: 'To verify certificates offline, first open this page once while online.',
   bad_number: 'Enter two letters, a hyphen and digits, such as BW-0002601.',
-  vouch_exporter: 'The exporter vouches for this certificate.',
-  vouch_importer: 'The importer vouches for the receipt.',
-  vouch_importer_only:
-      'Only the importer vouches for this certificate. It copied the printed certificate, and the exporter has not ' +
-      'attested it.',
+  vouch_exporter: 'The exporting country has confirmed this certificate.',
+  vouch_importer: 'The importing country has confirmed receipt.',
+  vouch_importer_only: 'Only the importing country has confirmed this certificate, using the printed copy.',
   vouch_exporter_only:
-      'Only the exporter vouches for the receipt. It copied the import confirmation that came back on paper.',
+      'Only the exporting country has confirmed that the goods arrived, using the paper import confirmation.',
   records_several: 'These certificates have the same printed number:',
   do_cert_record: 'Record printed certificate',
   roll_unconnected: 'Not connected to this ledger',
@@ -78,13 +76,12 @@ export const publicEnglish = {
   dollars_amount: 'US${amount}',
   confidential_known: 'Confidential: known to {parties}',
   history: 'History',
-  receipt_holder: 'That instruction is for border officers. If you hold an import receipt, it does not apply to you.',
+  receipt_holder: 'The instruction above is for border officers, not for holders of an import receipt.',
   receipt_verify: 'Verify an import receipt',
   receipt_signed: 'What the importing authority signed',
   key_wanted: 'Sign in to use this page.',
   outcome_unknown:
-      'The node did not confirm this, so it may or may not be recorded. Press the button again to resend it. It ' +
-      'cannot be recorded twice.',
+      'It is not known whether this was recorded. Press the button again. This will not create a duplicate.',
   yes: 'yes',
   no: 'no',
   table_long: 'There are more than {count} rows. Choose a shorter period.',
@@ -117,5 +114,5 @@ export const publicEnglish = {
   name_monitored_export: 'monitored exports',
   name_partial_export: 'restricted exports',
   name_ec: 'European Community',
-  clock_apart: 'This computer’s clock differs from the node’s by {time}. The node’s time is used.',
+  clock_apart: 'This computer’s clock differs from the server’s by {time}. The server’s time is used.',
 };

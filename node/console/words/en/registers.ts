@@ -3,7 +3,7 @@ export const registerTexts = {
   register_title: 'Import spreadsheet',
   register_lead: 'Issue certificates or confirm receipts from your office’s own register.',
   register_lead_statistics: 'Report statistics from your own spreadsheet.',
-  register_key_wanted: 'Only an office or a root key can import a spreadsheet. Sign in with such a key.',
+  register_key_wanted: 'To import a spreadsheet, sign in with an office key or a root key.',
   register_asks: 'Questions about the file',
   register_answer: 'Answer question {number}',
   register_column: 'Column in the file',
@@ -16,13 +16,13 @@ export const registerTexts = {
   register_omitted_one: '1 row has an error and will not be signed',
   register_refused: '{count} rows were not recorded',
   register_refused_one: '1 row was not recorded',
-  register_more_faults: 'Further rows with errors: {count}',
+  register_more_faults: 'Additional rows with errors: {count}',
   register_correct_title: 'What to do',
   register_correct_text: 'Download the rows with errors, correct them, and import that file.',
   register_line: 'Line {line}',
   register_line_subject: '{subject}, line {line}',
   register_rows: 'Rows to sign',
-  register_records: 'This row first records the printed certificate.',
+  register_records: 'The printed certificate will be recorded first, then its receipt.',
   register_total_weight: 'Total weight',
   register_total_value: 'Total value',
   register_price: 'US$ per carat',
@@ -49,36 +49,42 @@ export const registerTexts = {
   register_one: 'You can import one file at a time. Only {name} was opened.',
   register_reading: 'Reading the file…',
   register_sheet: 'Sheet',
-  why_missing_field: 'The file has no column for this field: {field}. Which value applies to all rows?',
-  register_read: 'Column mapping',
+  why_missing_field: 'The file has no column for “{field}”. Which value should be used for all rows?',
+  register_read: 'How the columns will be imported',
   register_unread: 'not imported',
   register_defaults: 'Default values for empty cells',
   register_judging: 'Checking the rows ({count})…',
   register_found: 'Certificates in the file: {count} ({carats} carats, {usd} US dollars).',
   register_agrees: '✓ This matches the total in the file.',
   register_known: 'Already recorded: {count}.',
-  register_held: 'The certificate is recorded, but the goods are held. Open the certificate to decide. Reason: {cause}',
-  register_voided: 'The record {id} had the same details and was voided. Correct or remove the row.',
-  register_contradicts: 'The issue date or the origins differ from the record {id}. Correct the row or the record.',
+  register_held:
+      'The certificate is recorded, but the goods are being held. Open the certificate to decide what happens to ' +
+      'them. Reason for holding them: {cause}',
+  register_voided: 'A record with the same details ({id}) was voided earlier. Correct or remove this row.',
+  register_contradicts:
+      'The date of issue or the countries of origin in this row differ from those in record {id}. Correct either ' +
+      'the row or the record.',
   register_correct: 'Download rows with errors',
   register_actor: 'This row must be signed by another participant: {who}.',
   register_all: 'Show all ({count})',
-  why_two_columns: 'Several columns could contain this field: {field}. Is it “{name}”?',
-  why_other_unit: 'The column “{name}” is in {unit}, which certificates do not use. What does it contain?',
+  why_two_columns: 'More than one column could contain “{field}”. Is “{name}” the right column?',
+  why_other_unit:
+      'The column “{name}” uses a unit that certificates do not use ({unit}). What does this column contain?',
   why_unread_days: 'The column “{name}” contains dates. Which dates are they?',
   why_unread_amounts: 'The column “{name}” contains amounts. Which amounts are they?',
-  why_unread_countries: 'The column “{name}” contains countries. Which field are they for?',
-  why_unread_cancelled: 'The column “{name}” marks some rows as cancelled. What does it contain?',
+  why_unread_countries: 'The column “{name}” contains countries. Which field do they belong in?',
+  why_unread_cancelled: 'The column “{name}” seems to mark some rows as cancelled. What does this column contain?',
   why_either_day: 'The column “{name}” has dates such as {text}. How would 31 December be written in this file?',
   why_either_amount: 'The column “{name}” has amounts such as {text}. Which number format does it use?',
   why_turned_days:
-      'In the column “{column}”, the spreadsheet may have swapped day and month. It stores {stored}, where ' +
-      '{swapped} may have been meant. Are this file’s dates correct?',
+      'The spreadsheet may have swapped day and month in the column “{column}”. For example, {stored} may have ' +
+      'been meant as {swapped}. Are the dates in this file correct?',
   why_empty_cells: 'The column “{name}” has empty cells. What do they mean?',
   why_unknown_country: 'Which country is “{name}”?',
   why_unknown_code: 'Which code does “{name}” stand for ({field})?',
   why_ambiguous_company: 'Several companies are named “{name}”. Which trader is meant?',
-  why_unknown_company: 'Your office has no company named “{name}”. What is the trader’s pseudonym?',
+  why_unknown_company:
+      'Your office’s list has no company named “{name}”. What is this trader’s pseudonym on the ledger?',
   why_foreign_company: 'What is the pseudonym of the foreign trader “{name}”?',
   why_total_differs:
       'Line {line} shows a total of {total}, but the rows above it add up to {sum} ({field}). Is a row missing or ' +
@@ -87,74 +93,84 @@ export const registerTexts = {
   choice_above: 'the same as the row above',
   choice_none: 'no value',
   choice_differs: 'No, the total is wrong',
-  choice_cancelled: 'marks cancelled rows',
+  choice_cancelled: 'shows which rows are cancelled',
   left_cancelled: 'cancelled',
   left_heading: 'column headings',
   left_note: 'notes',
-  left_number: 'only a number',
+  left_number: 'nothing but a number on the line',
   left_total: 'totals',
   register_joined: 'Merged lines:',
   register_ignored_columns: 'Columns that are not imported:',
   register_ignored_texts: 'Text that is not imported:',
-  why_unread_column: 'The column “{name}” would not be imported. It has cells such as “{text}”. What does it contain?',
+  why_unread_column:
+      'The column “{name}” was not recognized and is set to be skipped. It has entries such as “{text}”. What ' +
+      'does this column contain?',
   why_changed_column:
-      'The column “{name}” was ignored until now, but it has changed. It has cells such as “{text}”. What does it ' +
-      'contain?',
+      'The column “{name}” was skipped in earlier imports, but its contents have changed. It has entries such as ' +
+      '“{text}”. What does this column contain?',
   why_unread_unit:
-      'The column “{name}” names the unit “{text}”, but amounts are read as carats and US dollars. What does it ' +
-      'contain?',
+      'All amounts will be treated as carats and US dollars, although the column “{name}” mentions the unit ' +
+      '“{text}”. What does this column contain?',
   why_received_weight:
-      'Several columns contain weights. Is “{name}” the weight measured on arrival? Choose carats for one column ' +
-      'only.',
+      'Several columns contain weights. Is “{name}” the weight measured on arrival? Choose “carats” only for the ' +
+      'column with that weight.',
   why_long_amount:
       'The column “{name}” has amounts with more than two decimals, such as {text} on line {line}. What should ' +
       'happen to them?',
   why_no_prefix:
-      'The number {digits} in the column “{name}” has no prefix. Which two letters precede such numbers, as in ' +
-      'BW-{digits}?',
+      'The number {digits} in the column “{name}” has no country code. Which two letters should go in front of ' +
+      'such numbers (as in BW-{digits})?',
   why_unknown_status: 'Line {line} has “{text}” in the column “{column}”. What should happen to such rows?',
   why_struck_rows: 'Text on line {line} is struck through. What should happen to rows with such text?',
   why_row_without_number: 'Line {line} looks like a certificate, but has no number. What should happen to such rows?',
   why_note:
-      'The text “{name}” on line {line} would not be imported. If it changes what the rows mean, correct the file.',
+      'The text “{name}” on line {line} will not be imported. If this text affects the data in the rows, correct ' +
+      'the file first.',
   why_comment:
-      'The cell comment “{name}” on line {line} would not be imported. If it changes what the row means, correct ' +
-      'the file.',
+      'The cell comment “{name}” on line {line} will not be imported. If this comment affects the data in the ' +
+      'row, correct the file first.',
   why_note_unit:
-      'The text “{name}” mentions another unit ({unit}), but amounts are read as carats and US dollars. If they ' +
-      'are in other units, convert them in the file.',
+      'All amounts will be treated as carats and US dollars, although the text “{name}” mentions another unit ' +
+      '({unit}). If your amounts are in other units, convert them in the file first.',
   why_note_cancelled:
-      'The text “{name}” mentions a cancellation. If it refers to single rows, remove them from the file.',
-  why_note_flow:
-      'The text “{name}” suggests another flow, but all rows are read as this one: {field}. If that is wrong, add ' +
-      'a column “Flow” to the file.',
-  why_second_table:
-      'Line {line} has other column headings than the table above it. To import the rows below it, move them to a ' +
-      'sheet of their own. Ignore the line only if their columns and units are those of the first table.',
-  why_other_sheet:
-      'The sheet “{name}” has content, but it would not be imported. If it changes what the rows mean, correct the ' +
+      'The text “{name}” mentions a cancellation. If any rows have been cancelled, remove those rows from the ' +
       'file.',
-  why_several_events: 'The table has both production and trade. Which do you want to import now?',
+  why_note_flow:
+      'All rows will be treated as {field}, although the file mentions “{name}”. If that is wrong, add a column ' +
+      'headed “Flow” to show the direction of trade in each row.',
+  why_second_table:
+      'Line {line} seems to start a second table with different column headings. To import that table, move it ' +
+      'to a separate sheet. Ignore this line only if both tables have the same columns and units.',
+  why_other_sheet:
+      'The sheet “{name}” is not empty, but will not be imported. If that sheet affects the rows you are ' +
+      'importing, correct the file first.',
+  why_several_events: 'The table contains both production figures and trade figures. Which do you want to import now?',
   why_yearly_trade:
-      'The table has production and yearly trade. Trade can be imported only by quarter. Do you want to import ' +
-      'only the production?',
-  why_reporter_or_partner: 'Which country does the column “{name}” name?',
+      'The table contains production figures and yearly trade figures. Trade figures must be quarterly to be ' +
+      'imported. Do you want to import only the production figures?',
+  why_reporter_or_partner: 'Does the column “{name}” show the reporting country or the trading partner?',
   why_note_country:
-      'The text “{name}” names a country, but all rows are read as your own report. If that is wrong, add a column ' +
-      '“Participant” or “Partner” to the file.',
+      'All rows will be treated as your own report, although the text “{name}” mentions a country. If that is ' +
+      'wrong, add a column headed “Participant” or “Partner” to the file.',
   why_row_is_sum:
-      'Line {line} equals the sum of the other rows of {period}. If it is their total, remove it from the file.',
-  why_no_flow: 'What are the figures in this table?',
-  why_no_figure: 'The file has no column for this field: {field}. Assign or add a column, or choose 0 to report zero.',
+      'Line {line} equals the sum of the other rows for {period}. If this line is a total, remove it from the ' +
+      'file.',
+  why_no_flow: 'What do the figures in this table show?',
+  why_no_figure:
+      'The file has no column for “{field}”. Select an existing column, add one to the file, or choose 0 to ' +
+      'report zero.',
   why_halves_or_quarters:
-      'Production is reported by half-year. What do the numbers 1 and 2 in the column “{name}” count?',
+      'Production is reported by half-year. Do the numbers 1 and 2 in the column “{name}” mean half-years or ' +
+      'quarters?',
   why_repeated_period:
-      'Line {line} has further figures for {period}, and nothing distinguishes it from an earlier row. What should ' +
-      'happen to such rows?',
+      'Line {line} has figures for {period}, but an earlier row already covers the same item and period. What ' +
+      'should happen to such rows?',
   why_empty_figures: 'The column “{name}” has empty cells. Should they be reported as zero?',
-  why_no_imports: 'The table has exports, but no imports. Add them to the file, or confirm that there were none.',
-  why_no_exports: 'The table has imports, but no exports. Add them to the file, or confirm that there were none.',
-  choice_unit: 'the unit of each row: reject rows in other units',
+  why_no_imports:
+      'The table has exports, but no imports. Add the imports to the file, or confirm that there were none.',
+  why_no_exports:
+      'The table has imports, but no exports. Add the exports to the file, or confirm that there were none.',
+  choice_unit: 'unit of measurement (rows in other units are rejected)',
   choice_ignore: 'Ignore it',
   choice_skip_below: 'Skip all rows below it',
   choice_skip: 'Skip them as cancelled',
@@ -162,7 +178,7 @@ export const registerTexts = {
   choice_join: 'Add them to the earlier row',
   choice_reject: 'Reject these rows',
   choice_zero: 'There were none',
-  choice_nearest: 'Round to the nearest hundredth',
+  choice_nearest: 'Round to two decimal places',
   choice_down: 'Round down',
   choice_correct: 'Yes, keep them',
   choice_swapped: 'No, swap day and month',
@@ -179,10 +195,10 @@ export const registerTexts = {
   choice_category: 'type of production',
   choice_certs: 'number of certificates',
   choice_declared_carats: 'carats on the certificate',
-  choice_declared_usd: 'US dollars on the certificate',
+  choice_declared_usd: 'value on the certificate, in US dollars',
   choice_declared_parcels: 'parcels on the certificate',
   left_no_receipt: 'without a date of receipt',
-  left_section: 'below a heading or note that excludes them',
+  left_section: 'excluded by a heading or note above them',
   left_no_figures: 'without figures',
   left_other_event: 'statistics that you did not choose',
   left_other_party: 'belonging to other countries',

@@ -18,12 +18,13 @@ export const shipmentTexts = {
   origin_unknown: 'unknown origin',
   origin_mixed: 'mixed: {list}',
   origin_derived: 'The certificate will state the origin as “{list}”.',
-  shares_title: 'Shares of the goods',
+  shares_title: 'Breakdown of the goods by share',
   shares_method: 'The shares are calculated in proportion to weight. Individual stones are not tracked.',
   shares_share: 'share',
   shares_either: 'any of: {list}',
   mining_title: 'Mine of origin and licence',
-  mining_text: 'Each weight is a share of this certificate, in proportion to weight.',
+  mining_text: 'Each weight shows how much of this certificate’s goods comes from that source. It is calculated in ' +
+      'proportion to weight.',
   mining_certificate: 'Certificate',
   mining_purchase: 'Purchase note',
   mining_production: 'Production note',
@@ -34,27 +35,30 @@ export const shipmentTexts = {
   dispute_open_title: 'The receipt is disputed',
   dispute_closed_title: 'The dispute is closed',
   dispute_raised: 'The importing trader disputed the receipt on {time}:',
-  dispute_waiting: 'The importing office has not decided yet. The confirmed figures still apply.',
+  dispute_waiting:
+      'The importing office has not yet decided on the dispute. The figures in the confirmed receipt still apply.',
   dispute_decided: 'The office {office} decided on {time}:',
   history_on_behalf:
-      'Recorded on behalf of another participant ({who}). Only the office {office} vouches for this step.',
-  twice_title: 'This number was presented more than once',
+      'Recorded on behalf of another participant ({who}). Only the office {office} has confirmed this step.',
+  twice_title: 'This certificate number was presented more than once',
   contest_title: 'The exporter contests this certificate',
   contest_raised: 'The exporter stated on {time}:',
   contest_responded: 'The importer responded on {time}:',
-  contest_frozen: 'The remaining goods cannot be re-exported until the exporter attests the certificate.',
+  contest_frozen: 'The remaining goods cannot be re-exported until the exporter confirms the certificate as genuine.',
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',
   trust_good:
-      '✓ Signatures verified in this browser: signed by the participants’ nodes ({who}; {needed} required), as of ' +
-      '{time}.',
-  trust_recovery: 'Disaster recovery on {time}. Root keys that signed it: {who}',
-  trust_fingerprint: 'Network fingerprint: {digits}',
-  trust_network: 'This node now shows a different network from the one that this browser saw here before.',
+      '✓ Signatures verified in this browser. Signed by the participants’ servers ({who}; {needed} signatures ' +
+      'required), as of {time}.',
+  trust_recovery:
+      'The ledger was restored after a major failure on {time}. Participants that signed the restoration with ' +
+      'their main (root) keys: {who}',
+  trust_fingerprint: 'Digital fingerprint of the network: {digits}',
+  trust_network: 'This server now shows a different ledger network than on your previous visit.',
   trust_none: 'Not verified: {why}',
   trust_bad: 'DO NOT TRUST THIS PAGE',
   trust_bad_text:
-      'This page shows details that the participants did not sign ({fields}). The signed status is: {state}. Open ' +
-      'this certificate on another participant’s node.',
+      'This page shows details that the participants did not sign ({fields}). The signed status is: {state}. ' +
+      'Open this certificate on another participant’s server.',
 };

@@ -3,9 +3,11 @@ export const signingTexts = {
   several_none: 'Fill in at least one row.',
   preview_final: 'I understand that this cannot be undone.',
   draft_shared: 'The draft is saved. Your colleagues will find it in their work queue.',
-  on_behalf_notice: 'You are recording what another participant ({who}) did on paper. Only your office vouches for it.',
-  amend_notice: 'If the receipt is already confirmed, you must confirm it again after this correction.',
-  twice_cause: 'This number was presented more than once. Enter your reason for accepting these goods.',
+  on_behalf_notice:
+      'You are recording an action that another participant ({who}) took on paper. Only your office confirms ' +
+      'this record.',
+  amend_notice: 'If the receipt is already confirmed, you must confirm the receipt again after this correction.',
+  twice_cause: 'This certificate number was presented more than once. Enter your reason for accepting these goods.',
   draft_save: 'Save draft for a colleague',
   draft_open: 'Open a draft file',
   draft_bad: 'This file does not contain a draft to sign.',
@@ -13,8 +15,8 @@ export const signingTexts = {
   add: 'Add a line',
   remove: 'Remove',
   preview_unanswered:
-      'You have already signed this, but the node did not confirm it. It will be resent, and cannot be recorded ' +
-      'twice.',
+      'You have already signed this, but it is not known whether it was recorded. It will be sent again. This ' +
+      'will not create a duplicate.',
   sent: 'Signed and recorded.',
   amount_unclear: '{text} is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
   amount_either: '{text} could mean {one} or {other}. Enter it with two decimal places.',
@@ -22,10 +24,10 @@ export const signingTexts = {
   count_unclear: '{text} is not a whole number. Use only digits, such as 12.',
   country_unknown: '{text} is not a known country. Enter its two-letter code, such as IN.',
   country_signs: 'Another participant signs for this country ({country}): {who}.',
-  country_unconnected: '{who}: not connected',
+  country_unconnected: '{who}: does not use this ledger',
   importer_unconnected:
-      'This importer ({who}) does not use the ledger. Leave the importing trader empty, or give a pseudonym, never ' +
-      'the company’s name. You will record the import confirmation yourself.',
+      'The destination ({who}) does not use this ledger, so you will record its import confirmation yourself. ' +
+      'Leave “Importing trader” empty, or enter a pseudonym. Never enter the company’s name.',
   left_empty: 'Fill in “{field}”.',
   sum: 'Total: {carats} carats, {usd} US dollars',
   sum_carats: 'Total: {carats} carats',
@@ -41,9 +43,9 @@ export const signingTexts = {
   go_on: 'Continue',
   new_title: 'New certificate',
   import_title: 'Record an import with a printed certificate',
-  import_text:
-      'Use this form if the exporter does not use this ledger. Copy the details from the printed certificate. You ' +
-      'confirm the receipt in the next step.',
+  import_text: 'Use this form if the exporting country does not use this ledger. Copy the details from the printed ' +
+      'certificate. In the next step, you confirm receipt of the goods.',
   import_key_wanted: 'Only an importing office can record a certificate. Sign in with its key.',
-  import_unsupported: 'This network cannot record printed certificates. It must first adopt rules version 4.',
+  import_unsupported:
+      'Printed certificates cannot be recorded until the participants adopt version 4 of the ledger’s rules.',
 };

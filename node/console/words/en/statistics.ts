@@ -2,17 +2,16 @@
 export const statisticsTexts = {
   all_participants: 'All participants',
   all_years: 'All years',
-  figures_text: 'An export counts when the goods leave, an import when their receipt is confirmed.',
+  figures_text: 'Exports are counted when the goods leave. Imports are counted when receipt of the goods is confirmed.',
   figures_export: 'Exported: {carats} carats',
   figures_import: 'Imported: {carats} carats',
   figures_export_unknown: 'Exported: not reported',
   figures_import_unknown: 'Imported: not reported',
   partial_totals:
-      'Totals of a participant that is not connected are partial. They include only its trade with connected ' +
-      'participants.',
+      'If a participant does not use this ledger, its totals include only its trade with participants that do.',
   partial_rows:
-      'Rows marked “partial” include only trade with connected participants, because the participant itself was ' +
-      'not connected.',
+      'Rows marked “partial” are for participants that were not using this ledger. These rows include only trade ' +
+      'with participants that were using it.',
   figures_others: 'All others ({count})',
   figures_table: 'View as table',
   figures_map: 'Trade routes',

@@ -2,7 +2,7 @@
 export const tableTexts = {
   csv: 'Download CSV',
   find: 'Search',
-  find_what: 'Search number, seal or trader',
+  find_what: 'Certificate, seal or trader',
   find_all: 'All',
   table_totals: 'Totals in US dollars: proven, reported or withheld',
   table_of_anomalies: 'Anomalies',
@@ -12,7 +12,7 @@ export const tableTexts = {
   table_of_goods: 'Trade by type of goods',
   table_of_indicators: 'Indicators',
   table_of_published: 'Published statistics',
-  table_of_root_key_uses: 'Recent signatures with the root key',
+  table_of_root_key_uses: 'Recent signatures with the main key (root key)',
   table_of_stock: 'Stock available for re-export',
   table_of_summary: 'Annual totals',
   table_of_today: 'Open tasks',

@@ -10,10 +10,11 @@ export const traderTexts = {
   my_applications: 'Applications',
   my_applications_empty: 'You have no applications.',
   my_received: 'Received',
-  my_received_empty: 'No imports are confirmed yet. When one is, you can download its receipt here.',
+  my_received_empty:
+      'You have no confirmed imports yet. Once an import is confirmed, you can download its receipt here.',
   my_sent: 'Sent',
-  my_ended: 'No longer expected',
-  my_bought: 'Purchases to sign',
+  my_ended: 'Shipments no longer expected',
+  my_bought: 'Purchases awaiting your signature',
   my_view_all: 'View all {count}',
   my_shipment: 'Shipment',
   my_application: 'Application',
@@ -48,7 +49,7 @@ export const traderTexts = {
 
   my_not_yours: 'Your company is not the importer of a shipment with this number. Check the number.',
   my_form_unavailable: 'This action is not available for the shipment now. The buttons below show what you can do.',
-  my_figures: 'Declared and measured',
+  my_figures: 'Declared and measured figures',
   my_figures_of: 'Shipment {number}',
   my_messages: 'Your messages to the office',
   my_message: 'Your message to the office',
@@ -58,7 +59,9 @@ export const traderTexts = {
   my_answered: 'Closed by the office',
   my_response: 'The office’s response',
   my_wrong_title: 'Is something wrong?',
-  my_wrong_text: 'If a parcel is missing, damaged or not what you ordered, keep the packaging and tell your office.',
+  my_wrong_text:
+      'If a parcel is missing, damaged or not what you ordered, keep the packaging and tell your Kimberley ' +
+      'Process office.',
   my_report_discrepancy: 'Report a discrepancy',
 
   my_yes: 'Yes',
@@ -71,7 +74,7 @@ export const traderTexts = {
   my_weight_missing: 'Enter the weight that you measured, in carats',
   my_weight_zero: 'Enter a weight above zero. If nothing arrived, report a discrepancy.',
   my_seals_question: 'Were the seals intact?',
-  my_seals_hint: 'Expect these seals: {seals}.',
+  my_seals_hint: 'The shipment should have these seals: {seals}.',
   my_seals_missing: 'Select whether the seals were intact',
   my_parcels_label: 'Parcels you received',
   my_parcels_hint: 'The certificate lists {count} parcels.',
@@ -80,9 +83,9 @@ export const traderTexts = {
   my_declared_value: 'Declared value: {value}',
   my_value_differs: 'Report a different value',
   my_value_label: 'Value at import',
-  my_value_hint: 'If you leave this empty, your report has the declared value, {value}.',
+  my_value_hint: 'If you leave this empty, the declared value ({value}) will be used.',
   my_comment: 'Comment',
-  my_remark_hint: 'Only your own authority can read this. It is not put on the ledger.',
+  my_remark_hint: 'Only your own authority can read this comment. It is not recorded on the ledger.',
   my_report_signed: 'Your report on shipment {number} is signed and recorded.',
   my_arrived_question: 'Did you receive any of the goods?',
   my_arrived_missing: 'Select whether you received any of the goods',
@@ -92,30 +95,35 @@ export const traderTexts = {
   my_discrepancy_sent: 'Your office has received your report on shipment {number}. Its response will appear here.',
   my_dispute_label: 'Why do you dispute the receipt?',
   my_dispute_hint:
-      'You can dispute a receipt only once. Your reason stays on the ledger, so do not include names or prices.',
+      'You can dispute a receipt only once. Your reason is recorded permanently on the ledger, so do not include ' +
+      'names or prices.',
   my_dispute_missing: 'Enter the reason for your dispute',
-  my_dispute_long: 'Shorten the reason to {count} Latin letters, or about half as many in other scripts',
+  my_dispute_long:
+      'Shorten the reason to {count} characters or fewer (about half as many if you do not use the Latin ' +
+      'alphabet)',
   my_dispute_signed: 'Your dispute about shipment {number} is signed. The office’s decision will appear here.',
 
   receipt_verify_lead: 'Scan the QR code on the receipt to verify the import and the importer’s name.',
   receipt_number_label: 'Certificate number on the receipt',
-  receipt_number_hint: 'For example, BW-0002601. A number alone cannot verify the importer’s name.',
+  receipt_number_hint: 'For example, BW-0002601. To verify the importer’s name too, scan the QR code.',
   receipt_confirmed: 'Import confirmed',
   receipt_with_reservations: 'Import confirmed, with reservations',
-  receipt_unnamed: 'Import confirmed, but the name cannot be verified',
-  receipt_name_verified: 'The importer’s name matches the name that its authority registered on the ledger.',
+  receipt_unnamed: 'Import confirmed, but the importer’s name cannot be verified',
+  receipt_name_verified: 'The importer’s name matches the name registered on the ledger by the importing authority.',
   receipt_name_unregistered:
-      'The QR code contains no registered name. Ask the importing authority whether the company on the receipt is ' +
-      'the importer.',
-  receipt_name_needs_code: 'A number alone does not show who the importer is. Scan the QR code on the receipt.',
-  receipt_is_short: 'Less arrived than the certificate declared.',
-  receipt_is_disputed: 'The importer disputes this receipt, and the authority has not decided yet.',
+      'The QR code does not contain a registered company name. Ask the importing authority whether the company ' +
+      'on the receipt is the importer.',
+  receipt_name_needs_code:
+      'The certificate number alone does not show who the importer is. Scan the QR code on the receipt.',
+  receipt_is_short: 'The quantity received was less than that declared on the certificate.',
+  receipt_is_disputed: 'The importer disputes this receipt. The authority has not yet decided on the dispute.',
   receipt_is_unchecked: 'Only the importing company has confirmed the import. The authority has not checked it yet.',
   receipt_certificate_questioned:
       'The certificate was contested or reported as a duplicate. Ask the importing authority before you accept the ' +
       'receipt.',
   receipt_dispute_closed: 'The importer disputed this receipt, and the authority has closed the dispute.',
-  receipt_is_revised: 'The receipt was revised after it was first confirmed. An older printout may show other figures.',
+  receipt_is_revised:
+      'The receipt was revised after it was first confirmed. An older printout may show different figures.',
   receipt_weight: 'Weight received',
   receipt_country: 'Imported into',
   receipt_certificate: 'Certificate',
@@ -124,15 +132,16 @@ export const traderTexts = {
   receipt_no_certificate: 'This is a receipt for a past import. It is not valid as a certificate for a shipment.',
   receipt_do_not_accept: 'Do not accept this receipt. Ask the importing authority about it.',
   receipt_not_genuine: 'Receipt not genuine',
-  receipt_code_foreign: 'The QR code does not belong to a receipt with this number on this ledger.',
+  receipt_code_foreign: 'The QR code does not match any receipt on the ledger with this certificate number.',
   receipt_not_a_receipt: 'Not a receipt',
-  receipt_code_of_certificate: 'The QR code belongs to a certificate. It does not show that the goods were imported.',
+  receipt_code_of_certificate:
+      'This QR code is from a certificate, not a receipt. It does not prove that the goods were imported.',
   receipt_withdrawn: 'Receipt withdrawn',
-  receipt_withdrawn_text: 'The confirmation of this import no longer stands.',
+  receipt_withdrawn_text: 'The confirmation of this import is no longer valid.',
   receipt_none: 'No confirmed import',
   receipt_none_text: 'The ledger has no confirmed import for this certificate number.',
   receipt_name_wrong: 'Importer’s name does not match',
-  receipt_name_wrong_text: 'The name in the QR code is not registered for the importer of this shipment.',
+  receipt_name_wrong_text: 'The name in the QR code is not the registered name of this shipment’s importer.',
   receipt_cannot_tell: 'Cannot verify the receipt now',
-  receipt_try_later: 'This node is not up to date. Try again later, or use another participant’s site.',
+  receipt_try_later: 'This server’s records are not up to date. Try again later, or use another participant’s website.',
 };

@@ -10,14 +10,15 @@ export const warningTexts = {
   doubt_importer_declared: 'The importing trader reports {reported} carats, but {declared} were declared.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
   doubt_banned:
-      'The importer ({importer}) bans these goods and may refuse them. Its ban concerns {origin}: {instrument}.',
+      'The importing country ({importer}) bans these goods and may refuse them. The ban applies to goods from ' +
+      '{origin}. Legal basis: {instrument}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_unopened:
-      'The declared value cannot be decrypted, so this receipt states a new value. Check it against the printed ' +
-      'certificate.',
+      'The declared value cannot be decrypted, so this receipt will record a new value. Check the new value ' +
+      'against the printed certificate.',
   doubt_unproven:
-      'All members and observers will permanently see these US dollars, which can reveal a single price if there ' +
-      'are few certificates.',
+      'These values in US dollars will be permanently visible to all members and observers. If there are only a ' +
+      'few certificates, the totals could reveal the price of a single shipment.',
   doubt_held: 'The goods will be held. Reason: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
 };
