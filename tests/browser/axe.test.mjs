@@ -165,7 +165,7 @@ test('the spreadsheet import, saved keys and enrolment have no violations', {ski
   await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
   await browser.go(`http://${nodes.IN}/import`);
   await browser.type('#register', register);
-  await browser.see('Column mapping');
+  await browser.see('How the columns will be imported');
   all.push(...await findingsHere('the import', 'en'));
   const {link} = await invite(browser, nodes.IN, {name: 'Sample Gems NV'});
   all.push(...await findingsHere('the invitation', 'en'));

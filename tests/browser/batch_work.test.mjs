@@ -144,7 +144,7 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await browser.find('.review');
   assert.deepEqual(
       await texts('.warnings li'),
-      [`${others[1]}: This receipt is an exception. Your reason: “The importer was present.”`]);
+      [`${others[1]}: This receipt will be recorded as an exception. Your reason: “The importer was present.”`]);
   await browser.press('Sign 2 receipts');
   await browser.see('Signed 2 receipts.');
   assert.deepEqual(others.map((number) => record(number).state), ['confirmed', 'confirmed', 'issued']);
@@ -204,7 +204,7 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   const photograph = `${process.env.HOME_FOLDER}/seal.png`;
   await browser.screenshot(photograph);
   await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
-  await browser.press('Add a note');
+  await browser.click('.notes ~ div button');
   await browser.type('.notes ~ div textarea', 'The invoice <b>is</b> in folder 7');
   await browser.type('#note-picture', photograph);
   await browser.press('Save note');

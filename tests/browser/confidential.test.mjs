@@ -86,7 +86,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
   await open('new');
   const traders = {exporter_trader: 'BW-TRADER-01', importer_trader: 'IN-TRADER-01'};
   await fillCertificate(browser, {importer: 'IN', carats: '330.77', usd: '20524.27', parcels: '1', ...traders});
-  assert.doesNotMatch(await see('Continue'), /encrypted value|This node can see/i);
+  assert.doesNotMatch(await see('Continue'), /encrypted value|This server can see/i);
   await preview();
   // This node encrypts a lower price correctly, and claims to have filled it in.
   const request = requests.findLast((body) => body.includes('20524.27')).replaceAll('20524.27', '10524.27');
@@ -95,8 +95,8 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
   const otherKey = (body) => body.toString().replace('"importer_serial":1', '"importer_serial":2');
   await browser.press('Back');
   for (const [change, refusal] of [
-           [() => JSON.stringify(lower), 'does not contain the amounts that you typed'],
-           [otherKey, 'not encrypted to the current viewing keys'],
+           [() => JSON.stringify(lower), 'does not match the amounts that you typed'],
+           [otherKey, 'not encrypted for the current price decryption keys'],
   ]) {
     proxy.change = (path, body) => path === '/v1/complete' ? change(body) : undefined;
     await browser.press('Continue');
@@ -133,11 +133,12 @@ test('another government’s node gets no price before the user accepts the warn
   await signIn('BW', 'IN');
   await catchUp('IN');
   await open(`certificate/${number}`);
-  assert.doesNotMatch(await see('only on its own node'), /20,524/);
+  assert.doesNotMatch(await see('To see this value, open this page on your own government’s server'), /20,524/);
   await browser.act('receipt.confirm');
-  assert.match(await see('This node can see the prices that you enter'), /another government \(Botswana\)/);
+  assert.match(
+      await see('This server can see the prices that you enter'), /another government’s server \(Botswana\)/);
   assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
-  await browser.press('Use this node');
+  await browser.press('Use this server');
   await browser.find('[name=value_cents]');
   await fill({weight_centicarats: '330.77'});
   await browser.press('Continue');
@@ -150,7 +151,7 @@ test('another government’s node gets no price before the user accepts the warn
           'AO-0000123,AO,2007-03-01,2007-03-05,AO,710231,300.00,27123.45,1\n');
   await open('import');
   await browser.type('#register', file);
-  await see('This node can see the prices that you enter');
+  await see('This server can see the prices that you enter');
   assert.ok(!requests.some((body) => body.includes('27123.45')));
 });
 
@@ -185,7 +186,7 @@ test('a third government and an observer see who knows the price, and never a ze
   const invalid = (body) => body.toString().replace('"role":"declared"', '"role":"declared","invalid_for":"IN"');
   proxy.change = (path, body) => path.startsWith('/v1/certificates_values') ? invalid(body) : undefined;
   await open(`certificate/${number}`);
-  assert.match(await see('The value cannot be decrypted'), /Hold the goods and ask for a correction/);
+  assert.match(await see('The value cannot be decrypted'), /Either hold the goods and ask for a correction/);
   proxy.change = () => undefined;
   await open('table/parcels');
   assert.doesNotMatch(await see('no total in US dollars'), /20,524|27,123|\b0\.00/);
@@ -259,12 +260,12 @@ test('findings and a dissent stay in the browser until the report is published',
 
 test('a thin total is held back, and is proven if the officer overrules that', async () => {
   await open('events/stats.trade/2007Q1');
-  await see('Your node fills in the figures');
+  await see('The figures are filled in from the ledger');
   await browser.press('Continue');
   assert.doesNotMatch(await see('Withheld: the figure is not published'), /20,524/);
   await browser.press('Publish withheld totals');
   await browser.click('.review .disclose input');
-  await see('may work out the price');
+  await see('may be able to work out the price');
   await browser.press('Include the totals');
   await see('20,524.27');
   await sign();
@@ -278,7 +279,7 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   await preview();
   await sign();
   await open('table/totals?quarter=2007Q1');
-  const totals = await see('Proven: every node has checked that this is the sum of the signed values');
+  const totals = await see('Proven: every server has checked that this figure is the sum of the signed values');
   const rows = [
     /Botswana\s+export[\s\d.]*20,524\.27\s+Proven/, /India\s+export[\s\d.]*900\.00\s+Reported/,
     /India\s+import[\s\d.]*withheld\s+Withheld/

@@ -110,7 +110,7 @@ test('the longest code can be scanned, and a longer one has only the number', as
       await browser.run('return document.querySelector(".code").viewBox.baseVal.width'), 17 + 4 * 30 + 8, 'version 30');
   await check(await scanPrint(), dollars);
   await openPaper(proxy.address, tooLong);
-  await browser.see('The QR code contains only the number');
+  await browser.see('The QR code contains only the certificate number');
   await browser.see('US$ 88,000.00');
   assert.ok((await browser.run('return document.querySelector(".code").src')).endsWith(`%23${tooLong}`));
 });
@@ -142,7 +142,7 @@ test('a replacement prints the value of the lost certificate', async () => {
   await waitFor(network.nodes.IN, lost, 'replaced');
   await openPaper(proxy.address, replacement);
   for (const figure of dollars) await browser.see(`US$ ${figure}`);
-  await browser.see('The QR code contains only the number');
+  await browser.see('The QR code contains only the certificate number');
 });
 
 test('a receipt and its code show the value at import', async () => {
@@ -185,8 +185,8 @@ test('offline, a code with three lines and four sources shows its value, and a w
   assert.doesNotMatch(await check(receiptCode, [...offline, '87,500.25'], '/receipt/'), /\bhold\b/i);
   const [number, envelope, seed] = code;
   for (const [other, message] of [
-           [(seed[0] === 'A' ? 'B' : 'A') + seed.slice(1), 'Do not trust the printed value'],
-           [seed.slice(0, 20), 'Scan it again'], ['', 'does not include the value']])
+           [(seed[0] === 'A' ? 'B' : 'A') + seed.slice(1), 'Do not rely on the printed value'],
+           [seed.slice(0, 20), 'Scan it again'], ['', 'has no value in it']])
     assert.doesNotMatch(await check([number, envelope, other], [...offline, message, knownTo]), /US\$|88,000/);
 });
 

@@ -44,7 +44,7 @@ test('a trader reports a broken seal, and corrects the weight', async () => {
   await browser.press('Correct my report');
   await reportDelivery('1400');
   await openCertificate();
-  await browser.see('Earlier reports');
+  await browser.see('The importer’s earlier reports');
   assert.match(await textOf('#earlier-reports li'), /140\.00 ct, parcels: 2, seals broken/);
 });
 
@@ -61,9 +61,9 @@ test('the office sees the report, and is warned before it confirms', async () =>
   assert.match(await textOf('.review'), /reports 1,400\.00 carats, but you are confirming 1,500\.00/);
 
   await openCertificate();
-  await browser.see('The importer reported 1,400.00 ct, but 1,500.00 ct were declared.');
+  await browser.see('The importer reported a weight of 1,400.00 ct, but the declared weight is 1,500.00 ct.');
   assert.match(
-      await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Applied\s+Broken/);
+      await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Sealed\s+Broken/);
   await browser.act('receipt.confirm');
   await browser.find('[name=late_cause]');
   assert.equal(await browser.run('return document.querySelector("[name=weight_centicarats]").value'), '');
@@ -74,7 +74,7 @@ test('the office sees the report, and is warned before it confirms', async () =>
   assert.match(
       await textOf('.review .warnings'), /seals were broken[^]*reports 1,400\.00 carats, but you are confirming/);
   await browser.click('.review button.primary');
-  await browser.see('The importer reported 1,400.00 ct, but the office weighed 1,500.00 ct.');
+  await browser.see('The importer reported a weight of 1,400.00 ct, but the office measured 1,500.00 ct.');
 });
 
 test('the trader disputes the receipt, and the office closes the dispute', async () => {
@@ -118,7 +118,7 @@ test('the office responds to a reported discrepancy, and the trader reads the re
   await browser.see('Enter your response to the trader');
   await browser.type('[name=response]', response);
   await browser.press('Send response');
-  await browser.see('Closed discrepancy');
+  await browser.see('Discrepancy (closed)');
 
   await signIn('trader-BW-TRADER-01');
   await openCertificate();

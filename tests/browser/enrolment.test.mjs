@@ -56,7 +56,7 @@ test('the invitation form lists all errors, and the link uses the public address
   await signInAs('AUTHORITY');
   await officer.press('Traders');
   await officer.press('Invite a trader');
-  await officer.see('work only on the computer that runs the node');
+  await officer.see('work only on the server itself');
   await officer.type('[name=email]', 'no address');
   await officer.type('[name=trader]', 'ae-trader-01');
   await officer.press('Create link');
@@ -67,7 +67,7 @@ test('the invitation form lists all errors, and the link uses the public address
   assert.equal(trader, 'AE-TRADER-03');
   const {public_address: address} = await (await fetch(`http://${node}/v1/status`)).json();
   await officer.see(`${address}/enrol${new URL(link).hash}`);
-  await officer.see('The link works once, and expires on');
+  await officer.see('The link can be used only once. It expires on');
   await officer.see(company.name);
   assert.ok(!await has(officer, 'main img'));
 });
@@ -102,7 +102,7 @@ test('the page refuses to sign for a name that the digest does not commit to', a
   await signInAs('AUTHORITY', proxied);
   await officer.go(`${proxy.address}/traders/${trader}`);
   await officer.press('Approve key');
-  await officer.see('does not match the company’s name');
+  await officer.see('do not match the company’s name');
   assert.ok(!await has(officer, '.review'));
 });
 
@@ -149,7 +149,7 @@ test('the name is in no envelope, and at no other node', async () => {
   }
   await signInAs('AUTHORITY', nodes.IN);
   await officer.go(`http://${nodes.IN}/traders`);
-  await officer.see('only trader IDs and keys are shown');
+  await officer.see('shows only trader IDs and keys');
   await officer.see(trader);
   assert.ok(!(await officer.text()).includes('Gems'));
 });
@@ -207,7 +207,7 @@ test('replacing a lost key revokes it, and needs two officers', async () => {
   await phone.type('#passphrase', 'another four unrelated words');
   await phone.press('Sign in');
   await phone.see('Your office has not approved your key yet');
-  await phone.press('Check the status');
+  await phone.press('Check enrolment status');
   await phone.see(newCode);
 
   assert.equal(await approve(officer, node, trader), newCode);
@@ -297,7 +297,10 @@ test('an expired or cancelled link says so, and a browser without storage leaves
 });
 
 test('the invitation form warns if there is no public address, or none with HTTPS', async (context) => {
-  const warnings = {'': 'This node has no public address', 'http://kp.example.org': 'browsers sign only over HTTPS'};
+  const warnings = {
+    '': 'this server has no public web address',
+    'http://kp.example.org': 'it is not a secure (HTTPS) address'
+  };
   await signInAs('AUTHORITY', proxied);
   for (const [address, warning] of Object.entries(warnings)) {
     changeResponses(context, '/v1/status', (status) => status.public_address = address);

@@ -34,7 +34,7 @@ test('under old rules, an office invites and the root key approves', async () =>
   await officer.see('This link is being sent to the company by e-mail');
   await enrol(phone, link);
   await officer.reload();
-  await officer.see('only your authority’s root key can approve');
+  await officer.see('only your authority’s root key (its main key) can approve');
   assert.ok(!(await officer.text()).includes('Approve key'));
   await signIn('root');
   await approve(officer, node, trader);

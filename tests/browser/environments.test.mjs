@@ -27,7 +27,7 @@ for (const aheadMinutes of [20, -20]) {
     await setClock(aheadMinutes);
     await browser.signIn(nodes.EC, office);
     await browser.find('main .tabs');
-    await browser.see('differs from the node’s by 20 min');
+    await browser.see('differs from the server’s by 20 min');
     assert.ok(!(await browser.text()).includes('The request failed'));
   });
 }
@@ -47,7 +47,7 @@ test('the local console works with a clock that is an hour ahead', async (contex
 test('the clock correction is limited to one day', async () => {
   await setClock(3 * 24 * 60);
   await browser.signIn(nodes.EC, office);
-  await browser.see('differs from the node’s by 3 days');
+  await browser.see('differs from the server’s by 3 days');
   await browser.see('Check the clock of the machine that signed the token');
 });
 

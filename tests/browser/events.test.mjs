@@ -24,7 +24,7 @@ test('an expert can deny an export, and a motion can be supported on its page', 
   await browser.act('motion.support');
   await browser.press('Continue');
   await browser.click('.review button.primary');
-  await browser.see('Supporters');
+  await browser.see('Supporters so far: 1 (');
 });
 
 test('a mistyped receipt can be withdrawn', async () => {

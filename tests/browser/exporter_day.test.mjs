@@ -217,7 +217,9 @@ test('a trader re-exports from its own stock, and the officer corrects what the 
   await submitApplication(4);
 
   await open(officer, 'application/4');
-  assert.match(await textOf(officer, 'main .alert.blocked'), /would refuse[^]*not registered the trader EC-NOBODY/);
+  assert.match(
+      await textOf(officer, 'main .alert.blocked'),
+      /does not pass the ledger’s checks[^]*not registered the trader EC-NOBODY/);
   assert.deepEqual(await textsOf(officer, '.acts > *'), ['Edit', 'Ask for changes', 'Reject']);
   await officer.press('Edit');
   await officer.press('Continue');
@@ -268,7 +270,7 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
   await officer.type('[name=stock_filter]', 'botswana');
   assert.deepEqual(await textsOf(officer, '#stock-picker tbody b'), [ownLot, smallLot, othersLot]);
   await officer.click(`[data-source="${smallLot}"]`);
-  assert.equal(await textOf(officer, '#source-balance'), '60.50 ct still missing');
+  assert.equal(await textOf(officer, '#source-balance'), '60.50 ct still to be added');
   await officer.click(`[data-source="${othersLot}"]`);
   const weights = ['sources[0].weight_centicarats', 'sources[1].weight_centicarats'];
   assert.deepEqual(await valuesOf(officer, ...weights), ['40.00', '60.50']);
@@ -278,10 +280,13 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
   assert.equal(await errorAt(officer, weights[0]), `${smallLot} has only 40.00 ct left. Enter this weight or less.`);
   await officer.type(`[name="${weights[0]}"]`, '39');
   await officer.press('Continue');
-  assert.match(await errorAt(officer, 'sources'), /add up to 99\.50 ct, but the goods weigh 100\.50 ct/);
+  assert.match(
+      await errorAt(officer, 'sources'), /taken 99\.50 ct from the source lots, but the goods weigh 100\.50 ct/);
   await officer.press('Use 1.00 ct more');
   await officer.press('Continue');
-  assert.match(await textOf(officer, '.review .warnings'), new RegExp(`imported ${othersLot}: IN-TRADER-02`));
+  assert.match(
+      await textOf(officer, '.review .warnings'),
+      new RegExp(`${othersLot} was imported by another trader \\(IN-TRADER-02\\)`));
   const {origin, value_cents: value, exporter_trader: trader} = await signCertificate('IN-0000003');
   assert.deepEqual([origin, value, trader], ['BW', 603_000, 'IN-TRADER-01']);
   assert.deepEqual(await drawnBy('IN-0000003'), [[smallLot, 4_000], [othersLot, 6_050]]);
@@ -350,7 +355,8 @@ test('another trader cannot open the application, and another node takes none', 
   await phone.signIn(node, office.keyFile('BW', 'trader-BW-TRADER-01'));
   requests.length = 0;
   await open(phone, 'apply');
-  assert.match(await textOf(phone, 'main .alert'), /another participant: India[^]*own participant’s node: Botswana/);
+  assert.match(
+      await textOf(phone, 'main .alert'), /another participant \(India\)[^]*own participant’s website \(Botswana\)/);
   assert.equal(await phone.run('return document.querySelector("form.certificate")'), null);
   assert.deepEqual(requests.filter(({path, body}) => path.startsWith('/v1/office') || body !== ''), []);
 });

@@ -29,7 +29,7 @@ after(async () => {
 });
 
 const unknown = 'This may already be recorded';
-const noResponse = 'The node is not responding';
+const noResponse = 'The server is not responding';
 const gatewayTimeout = (response) => response.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
 const cutShort = (response, content) => response.writeHead(200).end(content.subarray(0, content.length / 2));
 const receivedCarats = (number) =>

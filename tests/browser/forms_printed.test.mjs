@@ -77,7 +77,7 @@ async function openOnForm(which) {
 
 test('without a layout, the standard certificate is shown with a notice', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}?form`);
-  await browser.see('this browser has no layout');
+  await browser.see('No layout for this participant’s pre-printed form is saved in this browser');
   await browser.find('.sheet');
   assert.ok(!(await browser.text()).includes('Print on a pre-printed form'));
 });
@@ -133,7 +133,7 @@ test('fields are printed where they were put by typing, by keys and by the point
 
 test('a layout file works in another browser and omits the printer offset', async () => {
   await openSetting();
-  await put('Printer offset to the right (mm)', 4);
+  await put('Shift printing to the right (mm)', 4);
   await put('Page width (mm)', 180);
   await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
   await browser.press('Download layout');
@@ -321,7 +321,7 @@ test('the largest figures stay whole and inside their boxes, in every language',
 test('a form on which a figure cannot fit is not printed', async () => {
   await useLayout(layoutOf({number: [20, 20, 50], usd: [20, 40, 10]}));
   await openOnForm(largest);
-  await browser.see('do not fit their boxes even at 5 points: Total: US dollars.');
+  await browser.see('do not fit their boxes, even at font size 5: Total: US dollars.');
   assert.ok(await browser.run('return document.querySelector("main button.primary").disabled'));
   assert.ok(!(await printed()).words.some(({word}) => word.startsWith('99,')));
 });

@@ -136,13 +136,13 @@ test('a delegate, whose key gives no read access, supports the motion', async ()
   await browser.press('M-GOV');
   await browser.press('Support the motion');
   await sign();
-  await browser.see('1 of 3 required supporters');
+  await browser.see('Supporters so far: 1 (3 required)');
   await signIn('EC', 'root');
 });
 
 test('a measure’s page proposes to lift that measure', async () => {
   await open('/record/measure/M-GH');
-  await browser.press('Propose to lift the measure');
+  await browser.press('Propose lifting the measure');
   await browser.find('.step [name=id]');
   assert.deepEqual(await all('.step [name=id]', 'one.value'), ['M-GH']);
 });
@@ -158,7 +158,7 @@ test('the released addresses under /events open the form above its list', async 
   assert.equal(await browser.run('return location.pathname'), '/scheme');
   await signIn('EC', 'body-EC-AUTHORITY');
   await open('/events/stats.trade/2007Q1');
-  await browser.see('Your key cannot sign this.');
+  await browser.see('You cannot sign this with your key.');
 });
 
 test('a long list has pages, and opens a record by its ID', async () => {

@@ -199,7 +199,8 @@ test('the importer reports a discrepancy, reads the response, and disputes the r
   await sign();
   await phone.see('Disputed');
   await phone.press('Download receipt');
-  await assertVerdict(await scanPrint(), 'amber', /with reservations[^]*Less arrived[^]*disputes[^]*1,380\.00 ct/);
+  await assertVerdict(
+      await scanPrint(), 'amber', /with reservations[^]*quantity received was less[^]*disputes[^]*1,380\.00 ct/);
 });
 
 test('a bank without a key verifies the receipt and the importer’s name', async () => {
@@ -228,7 +229,7 @@ test('a changed name, salt or number is rejected, and a truncated code is not gr
     assert.doesNotMatch(await bank.text(), /Gems NV/);
   }
   await assertVerdict(code.replace(whole, short), 'red', /not genuine/);
-  await assertVerdict(withImporter(code, () => Buffer.alloc(0)), 'amber', /the name cannot be verified/);
+  await assertVerdict(withImporter(code, () => Buffer.alloc(0)), 'amber', /the importer’s name cannot be verified/);
   for (const cut of [5, 30]) await assertVerdict(code.slice(0, -cut), 'grey', /Scan it again/);
 });
 
@@ -251,7 +252,7 @@ test('the importer’s name does not verify the receipt of another trader', asyn
   await phone.click(`#received a[href="/paper/${other}?receipt"]`);
   await phone.see('but not the importer’s name');
   const unnamed = await scanPrint();
-  await assertVerdict(unnamed, 'amber', /the name cannot be verified[^]*1,500\.00 ct/);
+  await assertVerdict(unnamed, 'amber', /the importer’s name cannot be verified[^]*1,500\.00 ct/);
   await assertVerdict(
       withImporter(unnamed, () => Buffer.from(code.split('.')[3], 'base64url')), 'red', /does not match/);
 });

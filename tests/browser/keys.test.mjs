@@ -274,7 +274,7 @@ test('an unprotected key from an earlier release still works, with a warning', a
   await browser.see('Anyone who uses this browser can sign with your key');
   await browser.find('[name=importer]');
   await browser.press('Protect your key');
-  await browser.see('An earlier version of Kimberlite stored your key without a passphrase');
+  await browser.see('An earlier version of Kimberlite saved your key in this browser without a passphrase');
   await browser.type('#key-file', file);
   await browser.until('it is protected', async () => !(await browser.text()).includes('An earlier version'));
   await browser.seeHolder('IN-AUTHORITY');

@@ -88,7 +88,7 @@ test('the launch file works once and is then deleted', async () => {
     await browser.go(address);
     await browser.find('#desk-key');
     await other.go(address);
-    await other.see('This code is incorrect, expired or already used');
+    await other.see('This code is incorrect, has expired or has already been used');
     await other.type('#desk-code', localConsole.code.toUpperCase().replace(/-/g, ' '));
     await other.press('Sign in');
     await other.find('#desk-key');

@@ -101,7 +101,7 @@ test('an anonymous user reads public data, and gets an explanation for the rest'
 test('with the key of an office every link works, and lists are saved in carats and dollars', async () => {
   await browser.signIn(nodes.BW, office.keyFile('BW', 'body-BW-AUTHORITY'));
   const seen = await walk('BW-0000001');
-  assert.deepEqual(saying(seen, 'do not have permission to view this'), []);
+  assert.deepEqual(saying(seen, 'Only the participants’ authorities can view this'), []);
   assert.deepEqual(saying(seen, 'Only members can view this'), []);
   for (const kind
            of ['today', 'new', 'import', 'reports', 'figures', 'participant', 'table/yearbook', 'table/flows',
@@ -133,7 +133,8 @@ test('a trader reads only the certificates that name the trader', async () => {
   assert.match(seen.paper, /1,500\.00/);
   assert.doesNotMatch(seen['table/certificates'], /IN-0000001/);
   assert.match((await look(`http://${nodes.BW}/certificate/IN-0000001`)).text, /GENUINE/);
-  assert.match((await look(`http://${nodes.BW}/table/motions`)).text, /You do not have permission to view this/);
+  assert.match(
+      (await look(`http://${nodes.BW}/table/motions`)).text, /Only the participants’ authorities can view this/);
 });
 
 test('an observer reads everything but the dollars of a certificate', async () => {
@@ -141,10 +142,10 @@ test('an observer reads everything but the dollars of a certificate', async () =
   const seen = await walk('BW-0000001');
   assert.deepEqual(saying(seen, 'Only members can view this'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
-  assert.match(seen.paper, /You do not have permission to view this/);
-  assert.match(seen.certificate, /Observers cannot verify a certificate on this network/);
+  assert.match(seen.paper, /Only the participants’ authorities can view this/);
+  assert.match(seen.certificate, /Observers cannot verify certificates on this network/);
   await browser.go(`http://${nodes.BW}/scheme`);
-  await browser.see('Observers cannot read the log of this network');
+  await browser.see('It does not update automatically for observers');
   for (const kind of ['table/certificates', 'certificates', 'certificate'])
     assert.doesNotMatch(seen[kind], /88,000|US dollars|US\$/, kind);
 });
@@ -156,7 +157,7 @@ test('an observer offers assistance on a record whose proof it may not read', as
       'the tables', async () => (await fetch(`http://${nodes.BW}/v1/participants?wait_for=${height}`)).ok);
   await browser.go(`http://${nodes.BW}/record/need/N-1`);
   await browser.see('Valuation of rough diamonds');
-  await browser.see('is not verified');
+  await browser.see('could not verify this summary');
   await browser.act('assistance.offer');
   await browser.find('.step [name=text]');
   assert.equal(await browser.run('return document.querySelector(".step [name=id]").value'), 'N-1');

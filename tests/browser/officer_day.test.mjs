@@ -130,7 +130,7 @@ test('a discrepancy that the importer reports reaches the open queue', async () 
     parcels: 2,
     seals_intact: false
   });
-  await browser.see(`New discrepancy on ${
+  await browser.see(`A new discrepancy has been reported for certificate ${
       short}. The importer reported a broken seal. The importer reported a shortfall of 75.71 ct.`);
   assert.match(await rowOf(short), / Discrepancy /);
   await browser.click('.tabs a[href*="list=discrepancies"]');

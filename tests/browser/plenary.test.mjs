@@ -56,7 +56,7 @@ test('a participant proposes a measure to the meeting', async () => {
 test('other participants see the motion’s support and its event', async () => {
   await signIn('IN');
   await browser.go(`http://${node}/scheme`);
-  await browser.see('0 of 2 required supporters');
+  await browser.see('Supporters so far: 0 (2 required)');
   await browser.see('PLENARY-2006');
   await browser.press('MO-2006-01');
   await browser.see('What the motion authorises');
@@ -71,7 +71,7 @@ test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
   await browser.go(`http://${node}/record/motion/MO-2006-01`);
-  await browser.see('It can be carried out until 4 Feb 2007 08:30 UTC');
+  await browser.see('The deadline for carrying out the decision is 4 Feb 2007 08:30 UTC');
   await browser.press('Impose a measure');
   await sign();
   const measure = JSON.parse(office.kimberlite('--json', 'show', 'measure/M-AE'));

@@ -123,14 +123,14 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.see('Goods shipped before expiry may still arrive');
 
   await scan(signedBy(revoked.key, sealed));
-  await browser.see('a key that is invalid since');
+  await browser.see('has been invalid since');
 
   await scan(signedBy(generateKeyPairSync('ed25519').privateKey, sealed));
-  await browser.see('signed with a key that this browser did not know');
+  await browser.see('may be new or forged: it was not on this browser’s list');
 
   // Another participant's office cannot sign for India.
   await scan(signedBy(privateKey(keyFile('BW', 'body-BW-AUTHORITY')), sealed));
-  await browser.see('signed with a key that this browser did not know');
+  await browser.see('may be new or forged: it was not on this browser’s list');
 
   const elsewhere = (payload) => payload.fill(7, 2, 34);
   await scan(signedBy(privateKey(keyFile('IN', 'body-IN-AUTHORITY')), sealed, elsewhere));
@@ -146,7 +146,7 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.see('Scan it again');
   assert.ok(!(await browser.text()).includes('FORGED'));
   await scan('');
-  await browser.see('a number cannot be verified');
+  await browser.see('A number alone cannot be verified offline');
   assert.ok(!(await browser.text()).includes('SIGNED'));
 });
 

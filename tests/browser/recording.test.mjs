@@ -71,7 +71,7 @@ test('the public check is neutral about an unconnected exporter', async () => {
   await browser.click('#unconnected summary');
   assert.match(await textOf('#unconnected'), /Angola · Namibia/);
   await browser.press('Angola');
-  await browser.see('This participant is not connected to this ledger.');
+  await browser.see('This participant does not use this ledger.');
 });
 
 test('an importing officer goes from the check to the record, and on to the receipt', async () => {
@@ -80,7 +80,8 @@ test('an importing officer goes from the check to the record, and on to the rece
   await browser.press('Record printed certificate');
   await browser.find('form.event');
   assert.deepEqual([await valueOf('number'), await valueOf('exporter')], [number, 'AO']);
-  assert.deepEqual(await suggestions('exporter'), ['AO Angola: not connected', 'NA Namibia: not connected']);
+  assert.deepEqual(
+      await suggestions('exporter'), ['AO Angola: does not use this ledger', 'NA Namibia: does not use this ledger']);
   await fillRecord();
   assert.match(await preview(), /Record printed certificate\s+New status\s+Arrived/);
   await sign();
@@ -88,9 +89,9 @@ test('an importing officer goes from the check to the record, and on to the rece
   await fill({weight_centicarats: '300'});
   assert.match(await preview(), /Confirm receipt\s+New status\s+Received and confirmed/);
   await sign();
-  await browser.see('The importer vouches for the receipt.');
+  await browser.see('The importing country has confirmed receipt.');
   await browser.see('Signatures verified in this browser');
-  assert.match(await textOf('#vouching'), /Only the importer vouches for this certificate/);
+  assert.match(await textOf('#vouching'), /Only the importing country has confirmed this certificate/);
   assert.match(await textOf('.log li:last-child'), /on behalf of another participant \(Angola\)/);
   assert.match(await browser.text(), /mixed: Angola, Namibia/);
 });
@@ -147,9 +148,9 @@ test('a register records and confirms, but never confirms goods on hold', async 
   await signIn('IN');
   await browser.press('Import spreadsheet');
   await browser.type('#register', file);
-  await browser.see('This row first records the printed certificate.');
+  await browser.see('The printed certificate will be recorded first, then its receipt.');
   await browser.press('Sign 2 certificates');
-  await browser.see('The certificate is recorded, but the goods are held.');
+  await browser.see('The certificate is recorded, but the goods are being held.');
   assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
   assert.equal((await certificate('NA-0000002-IN')).state, 'held');
   await open('import');
@@ -171,8 +172,9 @@ test('a register neither repeats a voided record nor confirms a record that it c
   ].join('\n'));
   await open('import');
   await browser.type('#register', file);
-  await browser.see('The record NA-0000003-IN had the same details and was voided.');
-  await browser.see('The issue date or the origins differ from the record NA-0000004-IN.');
+  await browser.see('A record with the same details (NA-0000003-IN) was voided earlier.');
+  await browser.see(
+      'The date of issue or the countries of origin in this row differ from those in record NA-0000004-IN.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
   const corrected = join(network.home, 'true-import.csv');
@@ -200,7 +202,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
     await fill({[`sources[${at}].number`]: source, [`sources[${at}].weight_centicarats`]: carats});
   }
   await browser.see('the origin as “mixed: Angola, Namibia, unknown origin”');
-  assert.match(await textOf('#source-origins'), /bans these goods.*AO: Regulation 7/);
+  assert.match(await textOf('#source-origins'), /bans these goods.*AO\. Legal basis: Regulation 7/);
   await fill({importer: 'Namibia', importer_trader: 'buyer-7'});
   assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
   await sign();
@@ -226,7 +228,7 @@ test('the exporter records what an unconnected importer did', async () => {
   await fill({weight_centicarats: '100'});
   await preview();
   await sign();
-  await browser.see('Only the exporter vouches for the receipt.');
+  await browser.see('Only the exporting country has confirmed that the goods arrived');
   await open('paper/IN-0000001?receipt');
   await browser.see('This receipt cannot be printed');
 });
@@ -343,10 +345,10 @@ test('an exporter that has connected contests a record, and later attests it', a
 
   await signIn('AO');
   await open('today?list=other');
-  assert.match(await textOf('main table'), /AO-0000124-BW\s+Botswana\s+Recorded certificates to attest/);
+  assert.match(await textOf('main table'), /AO-0000124-BW\s+Botswana\s+Certificates to confirm as genuine/);
   await open(`certificate/${ours}`);
-  await browser.press('Attest the certificate');
+  await browser.press('Confirm as genuine');
   await preview();
   await sign();
-  await browser.see('The exporter vouches for this certificate.');
+  await browser.see('The exporting country has confirmed this certificate.');
 });

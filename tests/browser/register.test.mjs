@@ -74,7 +74,7 @@ test('a register in French is read, shown with its sums, and signed', async () =
   ].join('\r\n');
   await drop('registre.csv', Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(french, 'utf16le')]));
   await browser.see('registre.csv');
-  await browser.see('The column “Visa” would not be imported. It has cells such as “A. D.”.');
+  await browser.see('The column “Visa” was not recognized and is set to be skipped. It has entries such as “A. D.”.');
   await answer('not imported');
   await browser.see('Columns that are not imported: Visa');
   await browser.see('Text that is not imported: Registre des exportations');
@@ -93,9 +93,9 @@ test('answers are remembered, even if a later register has an extra column', asy
   const euros = names.replace('Value in US dollars', 'Value (€)').replace('Country of origin,', '');
   const cells = (number) => row(number).replace('EC,IN,', 'ANTW,');
   await drop('euros.csv', [euros, cells('IN-0000311')].join('\n'));
-  await browser.see('“Value (€)” is in EUR');
+  await browser.see('“Value (€)” uses a unit that certificates do not use (EUR)');
   await answer('value in US dollars', 'Belgium');
-  await browser.see('The file has no column for this field: origin');
+  await browser.see('The file has no column for “origin”');
   await answer('India');
   await browser.see('Sign 1 certificate');
   await drop('euros-2.csv', [`${euros},Visa`, `${cells('IN-0000312')},A. D.`].join('\n'));
@@ -143,7 +143,7 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
       throw new TypeError('the line is lost');
     };`);
   await browser.press('Sign 2 certificates');
-  await browser.see('it may or may not be recorded');
+  await browser.see('It is not known whether this was recorded');
   await browser.press('Sign 2 certificates');
   await browser.see('Signed 2 certificates.');
 });
@@ -176,7 +176,7 @@ test('the console and the command line ask the same questions', async () => {
   const printed = [...stderr.matchAll(/^  \[\w+\] "(.*?)" = /gm)].map(([, name]) => name);
   assert.deepEqual(printed, ['Northern sorting house', 'Currency', 'Status', 'Carats']);
   assert.deepEqual(shown.map((question) => /“(.*?)”/.exec(question)[1]), printed);
-  await answer('Ignore it', 'the unit of each row', 'marks cancelled rows', 'Round down');
+  await answer('Ignore it', 'unit of measurement', 'shows which rows are cancelled', 'Round down');
   await browser.see('1 row has an error and will not be signed');
   await browser.press('Sign 1 certificate');
   await browser.see('Signed 1 certificate.');
@@ -190,7 +190,7 @@ test('a column that was ignored because it was constant is asked about when it c
   await drop('january.csv', month('Issued', 'Issued'));
   await browser.see('Sign 2 certificates');
   await drop('february.csv', month('Shipped', 'Shipped'));
-  await browser.see('The column “Stage” was ignored until now, but it has changed.');
+  await browser.see('The column “Stage” was skipped in earlier imports, but its contents have changed.');
   await answer('not imported');
   await browser.see('Sign 2 certificates');
   await drop('march.csv', month('Issued', 'Packed'));

@@ -37,7 +37,7 @@ test('unsigned input is restored, even after a lost connection', async () => {
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '12,5');
   await proxy.stop();
   await browser.press('Continue');
-  await browser.see('The node is not responding. Nothing was lost');
+  await browser.see('The server is not responding. Nothing was lost');
   await proxy.start();
 
   await openForm();

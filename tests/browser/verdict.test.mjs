@@ -157,7 +157,8 @@ test('the QR code of a receipt neither clears goods nor orders them held', async
   const asInEarlierReleases = code.replace('/receipt/', '/').replace(/\.\.\.[\w-]+$/, '');
   for (const address of [code, code.replace('#', '%23'), asInEarlierReleases]) {
     await open(address);
-    assert.match(await verdictText(), /^Import confirmed, but the name cannot be verified[^]*1,500\.00 ct/);
+    assert.match(
+        await verdictText(), /^Import confirmed, but the importer’s name cannot be verified[^]*1,500\.00 ct/);
     assert.equal(await verdictShown(), 'verdict amber');
     assert.match(await verdictText(), /not valid as a certificate/);
     await browser.see('88,000.00');
@@ -175,7 +176,7 @@ test('the border verdict leads the holder of a receipt to its own check', async 
   const number = certificateIn('confirmed');
   await receiptCode(number, 150_000);
   await type(number);
-  assert.match(await verdictText(), /^ALREADY USED[^]*If you hold an import receipt, it does not apply to you/);
+  assert.match(await verdictText(), /^ALREADY USED[^]*for border officers, not for holders of an import receipt/);
   await browser.press('Verify an import receipt');
   await browser.see('Import confirmed');
   const proof = join(process.env.HOME_FOLDER, `${number}.proof`);
@@ -189,9 +190,9 @@ test('the QR code of a receipt shows the total after a supplement', async () => 
   send('EC', {action: 'receipt.supplement', number, id: 'REST', carats: '500.00', usd: '100.00', parcels: 1});
   await open(await receiptCode(number, 150_000));
   assert.match(await verdictText(), /Weight received\s+1,500\.00 ct/);
-  assert.doesNotMatch(await browser.text(), /1,000\.00|Less arrived/);
+  assert.doesNotMatch(await browser.text(), /1,000\.00|quantity received was less/);
   await open(first);
-  assert.match(await verdictText(), /An older printout may show other figures[^]*Weight received\s+1,500\.00 ct/);
+  assert.match(await verdictText(), /An older printout may show different figures[^]*Weight received\s+1,500\.00 ct/);
 });
 
 test('the QR code of a certificate is not accepted as a receipt', async () => {

@@ -120,7 +120,7 @@ test('a buyer signs a purchase note', async () => {
   assert.throws(resold, /has not signed the purchase note AE-B-1/);
   await signIn('AE', 'trader-AE-TRADER-01');
   await browser.press('My shipments');
-  await browser.see('Purchases to sign');
+  await browser.see('Purchases awaiting your signature');
   await browser.press('Confirm purchase');
   await sign('AE-B-1');
   await browser.until(
