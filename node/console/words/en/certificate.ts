@@ -2,9 +2,11 @@
 export const certificateTexts = {
   certificate_lead: '{weight} of rough diamonds: {exporter} → {importer}',
   certificate_not_found: 'The ledger has no certificate with this number.',
-  verified: 'Signatures verified in this browser',
-  verified_block: 'Ledger block (group of records) {block}, signed by {count} of the validators',
-  verified_details: 'Validators that signed: {who}. Signatures required: {needed}. Recorded on: {time}.',
+  verified: 'Your browser has verified the digital signatures',
+  verified_block: 'Confirmed by {count} of the network’s servers (ledger block no. {block})',
+  verified_details:
+      'Recorded on {time} and signed by the servers of these participants: {who}. The minimum number of ' +
+      'signatures is {needed}.',
 
   stages: 'Progress',
   stage_issued: 'Issued',
@@ -22,7 +24,7 @@ export const certificateTexts = {
   print_receipt: 'Print import receipt',
   copy_certificate: 'Copy to a new certificate',
   reexport_goods: 'Re-export these goods',
-  download_proof: 'Download digital proof',
+  download_proof: 'Download proof of this record',
 
   measurements_title: 'Weight and seals',
   compare_declared: 'Declared',
@@ -42,10 +44,10 @@ export const certificateTexts = {
   importer_seals_retracted: 'The importer first reported broken seals, and later changed the report to “intact”.',
   importer_not_declared: 'The importer reported a weight of {reported}, but the declared weight is {declared}.',
   importer_not_weighed: 'The importer reported a weight of {reported}, but the office measured {weighed}.',
-  importer_parcels: 'The number of parcels differs. Reported by the importer: {reported}. Declared: {declared}.',
-  earlier_reports: 'The importer’s earlier reports (since corrected)',
-  earlier_report_intact: '{time}: {weight}, parcels: {parcels}, seals intact',
-  earlier_report_broken: '{time}: {weight}, parcels: {parcels}, seals broken',
+  importer_parcels: 'The importer’s parcel count is {reported}, but the declared count is {declared}.',
+  earlier_reports: 'Earlier versions of the importer’s report',
+  earlier_report_intact: 'Reported on {time}: {weight} with seals intact (number of parcels: {parcels})',
+  earlier_report_broken: 'Reported on {time}: {weight} with seals broken (number of parcels: {parcels})',
 
   details_title: 'Certificate details',
   details_exporter: 'Exporter',

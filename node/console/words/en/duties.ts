@@ -4,38 +4,40 @@ export const dutyTexts = {
       'The importing country does not use this ledger. Ask its authority for the import confirmation, then ' +
       'record the confirmation here.',
   advice_contest_to_answer:
-      'The exporting country contests a certificate that you recorded. Investigate the certificate, then respond.',
-  advice_presented_twice: 'Ask the exporter which certificate is genuine.',
+      'The exporting country has objected to a certificate that you recorded. Check the certificate, then ' +
+      'respond.',
+  advice_presented_twice:
+      'Two or more certificates have the same number. Ask the exporting country which one is genuine.',
   advice_to_attest:
-      'Importing countries recorded these certificates as issued by you. Check each one against your own files. ' +
-      'Then confirm it as genuine or contest it.',
+      'Importing countries recorded these paper certificates, which name you as the issuer. Check each one ' +
+      'against your files, then confirm it as genuine or contest it.',
   advice_key_assigned:
-      'A motion has assigned you a new key. You can revoke the new key with your recovery key, but only before ' +
-      'the new key takes effect.',
+      'The participants adopted a motion that gives you a new key. If you did not want this, use your recovery ' +
+      'key (your emergency key) to cancel the new key before it takes effect.',
   advice_recovery_key_change:
-      'Your recovery key is about to change. If you did not sign this change, your root key may have been ' +
-      'stolen. In that case, replace your root key at once.',
+      'Your recovery key (your emergency key) is about to be replaced. If you did not request this, someone may ' +
+      'have stolen your root key (your main key). In that case, replace the root key at once.',
   advice_withdrawal:
-      'Your participant is about to leave the Kimberley Process. To cancel the withdrawal, use your recovery key ' +
-      'to set up a new root key.',
+      'Your country or organization is about to leave the Kimberley Process. To stop this, replace your root key ' +
+      '(your main key) using your recovery key (your emergency key).',
   advice_to_prove:
-      'These totals can now be published, with proof that they match the certificates. Open the trade report for ' +
-      'that quarter and sign it.',
+      'Your quarterly totals are ready to publish, with proof that they match the certificates. To publish them, ' +
+      'open the quarter’s trade report and sign it.',
   advice_value_does_not_open:
-      'The declared value cannot be read, because it was encrypted incorrectly. Either hold the goods and ask ' +
-      'for a correction, or confirm receipt using the value on the printed certificate.',
+      'The declared value cannot be read because of an encryption error. You can hold the goods and ask for a ' +
+      'correction, or confirm receipt using the value on the printed certificate.',
   advice_viewing_key_to_register:
-      'Register a price decryption key. Without one, your offices cannot issue certificates, confirm receipts or ' +
-      'read the value of shipments.',
+      'Register a price decryption key, which lets your offices read confidential shipment values. Until you do, ' +
+      'they cannot issue certificates or confirm receipts.',
   advice_viewing_key_to_renew:
-      'Replace your price decryption key once a year. Anyone who steals it can read all the shipment values that ' +
-      'it protects.',
+      'Replace your price decryption key once a year. This limits how many confidential shipment values could be ' +
+      'read if the key were stolen.',
   advice_write_quota:
-      'Your participant has used much of its quota for adding data to the ledger. If you did not expect this, ' +
-      'check which of your keys is signing so many records.',
-  root_key_uses: 'Records signed with the root key in the last 30 days: {count}',
-  yesterday_issued: 'Issued since yesterday: {count} ({carats} carats)',
-  yesterday_received: 'Received since yesterday: {count} ({carats} carats)',
+      'Each participant may add only a limited amount of data to the ledger, and you have used much of yours. If ' +
+      'this is unexpected, check which of your keys is signing so many records.',
+  root_key_uses: 'Records signed with the root key (the authority’s main key) in the last 30 days: {count}',
+  yesterday_issued: 'Certificates issued since yesterday: {count} ({carats} carats)',
+  yesterday_received: 'Shipments received since yesterday: {count} ({carats} carats)',
   overdue: 'overdue since {day}',
   next_to_ship: 'ship the goods',
   next_to_arrive: 'record the arrival',
@@ -47,7 +49,7 @@ export const dutyTexts = {
   next_to_correct: 'correct the certificate, if it was wrong',
   next_seized: 'release the goods or declare them forfeited',
   next_confirmation_to_request: 'request the import confirmation from the importing country, then record it',
-  next_contest_to_answer: 'respond to the exporting country, which contests this certificate',
+  next_contest_to_answer: 'respond to the exporting country’s objection to this certificate',
   next_rest_to_come: 'record the remaining goods when they arrive',
   duty_motion: 'motions',
   duty_recommendation: 'recommendations',
@@ -56,7 +58,7 @@ export const dutyTexts = {
   duty_to_correct: 'certificates to correct',
   duty_rest_to_come: 'partly received shipments',
   duty_to_expire: 'certificates to mark as expired',
-  duty_to_close: 'undelivered certificates awaiting your agreement to close',
+  duty_to_close: 'requests to close undelivered certificates',
   duty_indication_to_answer: 'indications of non-compliance to respond to',
   duty_motion_to_close: 'motions to close',
   duty_decision_to_carry_out: 'adopted decisions to carry out',
@@ -67,26 +69,26 @@ export const dutyTexts = {
   duty_offer_to_accept: 'offers of assistance',
   duty_merger_to_agree: 'mergers awaiting your agreement',
   duty_key_to_renew: 'keys to renew',
-  duty_meeting: 'meetings awaiting your attendance registration',
+  duty_meeting: 'meetings to register for',
   duty_handover: 'handover of the Chair',
   duty_to_replace: 'lost certificates to replace',
   duty_discrepancy: 'discrepancies reported by importers',
   duty_dispute: 'disputed receipts',
   duty_key_to_approve: 'trader keys to approve',
-  duty_review_to_confirm: 'past reviews to confirm',
+  duty_review_to_confirm: 'records of past reviews to confirm',
   duty_motion_about_you: 'open motions about you',
   duty_decision_about_you: 'adopted motions about you',
   duty_key_assigned: 'a key was assigned to you',
-  duty_withdrawal: 'pending withdrawal from the scheme',
+  duty_withdrawal: 'pending withdrawal from the Kimberley Process',
   duty_recovery_key_change: 'pending change of your recovery key',
-  duty_write_quota: 'quota for adding data is running low',
+  duty_write_quota: 'nearing your limit for adding data to the ledger',
   duty_confirmation_to_request: 'import confirmations to request',
-  duty_contest_to_answer: 'contested certificates to respond to',
+  duty_contest_to_answer: 'objections to certificates, awaiting your response',
   duty_to_attest: 'certificates to confirm as genuine',
-  duty_value_does_not_open: 'values that cannot be decrypted',
+  duty_value_does_not_open: 'shipments whose value cannot be read',
   duty_viewing_key_to_register: 'price decryption key to register',
   duty_viewing_key_to_renew: 'price decryption key to renew',
-  duty_exports_to_prove: 'export totals to publish with proof',
-  duty_imports_to_prove: 'import totals to publish with proof',
+  duty_exports_to_prove: 'quarterly export totals to publish',
+  duty_imports_to_prove: 'quarterly import totals to publish',
   duty_presented_twice: 'certificate numbers presented twice',
 };

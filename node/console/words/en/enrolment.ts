@@ -2,33 +2,36 @@
 export const enrolmentTexts = {
   // Sign-in
   sign_out: 'Sign out',
-  root_key_holder: '{code} (root key)',
+  root_key_holder: '{code} (authority’s main key)',
   sign_in_lead: 'For officers, traders and observers. You can verify a certificate without signing in.',
   sign_in_as: 'Sign in as',
   passphrase_label: 'Passphrase',
   passphrase_incorrect: 'The passphrase is incorrect. Enter it again.',
   key_file_title: 'Sign in with a key file',
-  key_file_hint: 'The file’s name ends in .key. The file stays on this device and is never uploaded.',
+  key_file_hint: 'Select your key file (its name ends in “.key”). The file stays on this device and is never uploaded.',
   select_key_file: 'Select a key file',
   key_file_passphrase: 'Passphrase for {name}',
   no_key_title: 'If you have no key',
   no_key_traders: 'Traders',
   no_key_traders_text:
-      'Ask your Kimberley Process office for an enrolment link. If you lost your key or passphrase, ask for a new link.',
+      'Ask your Kimberley Process office to send you a link for creating your key. If you have lost your key or ' +
+      'passphrase, ask for a new link.',
   no_key_officers: 'Officers and observers',
   no_key_officers_text: 'Ask your organisation’s administrator for a key file.',
   shared_computer: 'If other people use this computer, sign out before you leave.',
   session_ended:
-      'You were signed out automatically. This happens after {minutes} minutes without activity, or when you close the last tab.',
+      'You were signed out automatically. This happens after {minutes} minutes without activity, or when you ' +
+      'close all of this website’s tabs.',
   connection_insecure:
-      'You cannot sign in because this connection is not secure. Use an address that starts with https://, or ' +
-      'open this page on the server itself.',
+      'You cannot sign in, because the connection is not secure. Use a web address that starts with https://, or ' +
+      'use a browser on the computer that runs this website.',
   browser_unsupported:
-      'This browser cannot create digital signatures. Use Chrome 137, Edge 137, Firefox 129, Safari 17 or a ' +
-      'later version. If you cannot update your browser, ask your administrator about the “kimberlite console” ' +
-      'program.',
+      'You cannot sign with this browser. Use Chrome 137, Edge 137, Firefox 129, Safari 17 or a later version. ' +
+      'If you cannot update it, ask your administrator for the “kimberlite console” program, which signs on your ' +
+      'computer instead.',
   approval_pending: 'Your office has not approved your key yet. Try again later, or contact the office.',
-  enrolment_started: 'You started an enrolment in this browser. You can sign in after your office approves it.',
+  enrolment_started:
+      'You started to enrol your company in this browser. You can sign in once your office has approved your key.',
   view_enrolment: 'Check enrolment status',
   remove_key: 'Remove this key from this browser',
   remove_key_warning:
@@ -52,8 +55,8 @@ export const enrolmentTexts = {
   unprotected_key_title: 'Anyone who uses this browser can sign with your key.',
   unprotected_key_link: 'Protect your key',
   unprotected_key_text:
-      'An earlier version of Kimberlite saved your key in this browser without a passphrase. To delete that ' +
-      'unprotected copy, select your key file again. If you no longer have the file, ask for a new key.',
+      'Your key is saved in this browser without a passphrase. Select your key file again to remove this ' +
+      'unprotected copy. If you no longer have the file, ask for a new key.',
 
   // The local console
   local_console_code: 'Sign-in code',
@@ -65,8 +68,10 @@ export const enrolmentTexts = {
       'The “kimberlite console” program on this computer has stopped or restarted. Make sure it is running, then ' +
       'open the web address that it shows.',
   local_console_select_key: 'Select a key',
-  local_console_key_hint: 'These keys are stored on this computer, in the folder used by “kimberlite console”.',
-  local_console_root_keys: 'To use a root key, restart “kimberlite console” with the option --root-keys',
+  local_console_key_hint: 'This list shows the keys that the “kimberlite console” program found on this computer.',
+  local_console_root_keys:
+      'To use a root key (the authority’s main key), restart the “kimberlite console” program with the option ' +
+      '--root-keys',
 
   // The trader's enrolment
   enrol_title: 'Enrol your company',
@@ -79,18 +84,17 @@ export const enrolmentTexts = {
       'The key is saved only in this browser. Use your own device, and do not use a private browsing window. ' +
       'This link expires on {time}.',
   enrol_not_for_officers:
-      'Only the trader should use this link, and it works only once. Do not create the key on the trader’s ' +
-      'behalf.',
+      'This link is for the trader and works only once. If you are an officer, do not create the key for the ' +
+      'trader.',
   enrol_not_on_local_console:
-      'Traders cannot enrol through the “kimberlite console” program. Open the enrolment link on your office’s ' +
-      'public website instead.',
+      'You cannot enrol here, because this page was opened with the “kimberlite console” program. Open the ' +
+      'enrolment link on your office’s public website instead.',
   enrol_cannot_store:
       'This browser cannot save your key, perhaps because you are using private browsing. Your link is still ' +
       'valid. Open the link in a normal window or in another browser.',
   enrol_waiting_title: 'Waiting for approval',
-  enrol_waiting:
-      'Your key is saved in this browser. Your office must now approve the key. This page will then update ' +
-      'automatically.',
+  enrol_waiting: 'Your key is saved in this browser and is waiting for your office’s approval. This page will update ' +
+      'automatically once the key is approved.',
   enrol_waiting_second:
       'One officer has approved your key. A second officer must also approve it. This page will then update ' +
       'automatically.',
@@ -103,8 +107,8 @@ export const enrolmentTexts = {
   enrol_complete: 'Your office approved your key, and you are signed in.',
   back_up_key: 'Back up your key',
   backup_title: 'Key backup',
-  backup_text: 'The backup file and your passphrase let you sign in on another device, or if this browser’s data is ' +
-      'deleted. Keep the file in a safe place.',
+  backup_text: 'Keep the backup file in a safe place. You will need it, with your passphrase, to sign in on another ' +
+      'device or after this browser’s data is deleted.',
   download_backup: 'Download backup file',
   already_enrolled: 'Do you already have a key?',
   link_incomplete: 'This link is incomplete',
@@ -117,8 +121,8 @@ export const enrolmentTexts = {
   link_expired_advice: 'Ask your office for a new link.',
   link_cancelled: 'This enrolment was cancelled',
   link_cancelled_advice:
-      'Your office cancelled the link, rejected your key, or sent you a newer link. If you have a newer link, ' +
-      'use that one. Otherwise, contact your office.',
+      'This link no longer works. If your office has sent you a newer link, use that one. Otherwise, contact ' +
+      'your office.',
   link_used: 'This link has already been used',
   link_used_advice:
       'If you used this link yourself, continue in the browser where you created your key, or sign in with your ' +
@@ -130,8 +134,8 @@ export const enrolmentTexts = {
   trader_not_found: 'No trader has the ID {id}.',
   view_all_traders: 'View all traders',
   no_office_records:
-      'This website does not have your authority’s company records, so it shows only trader IDs and keys. To see ' +
-      'names and invite traders, use your own authority’s website, which must run up-to-date software.',
+      'Only trader IDs and keys are shown here. To see company names or invite traders, use your own authority’s ' +
+      'website. If you are already on it, ask its administrator to update the software.',
   no_traders: 'There are no traders yet. Invite a trader to add the first one.',
   no_traders_match: 'No traders match. Check the spelling or clear the filters.',
   traders_shown: 'Traders shown: {shown} of {total}',
@@ -185,19 +189,19 @@ export const enrolmentTexts = {
   // Invitations
   invite_trader: 'Invite a trader',
   invite_lead:
-      'Create a link and send it to the company. The company opens the link to create its signing key. You then ' +
-      'approve the key.',
+      'Create a link and send it to the company. The company uses the link to create its key for signing in and ' +
+      'confirming shipments. You then approve that key.',
   create_link: 'Create link',
   create_new_link: 'Create a new link',
-  add_trader_key: 'Create a link to set up another key',
+  add_trader_key: 'Create a link for an additional key',
   enrolment_link_title: 'Enrolment link',
   link_send_yourself: 'Send this link to the company. Copy it now, because it cannot be shown again later.',
   link_mailed:
-      'This link is being sent to the company by e-mail. If you need a copy, make one now. The link cannot be ' +
-      'shown again later.',
+      'This link is being e-mailed to the company. If you need it too, copy it now, because it cannot be shown ' +
+      'again.',
   link_not_shown_again:
-      'The company has not used its link yet. The link cannot be shown again. If the company has lost it, create ' +
-      'a new link. The old link will then stop working.',
+      'The company has not used its link yet, and the link cannot be shown again. If it is lost, create a new ' +
+      'link to replace it.',
   link_expiry: 'The link can be used only once. It expires on {time}.',
   copy_link: 'Copy link',
   clipboard_copied: 'Copied.',
@@ -206,8 +210,8 @@ export const enrolmentTexts = {
       'Traders may not be able to open these links, because this server has no public web address. Ask the ' +
       'server’s administrator to enter one in the setting “listen.public_address”.',
   public_address_is_local:
-      'Links to {address} work only on the server itself, not on a trader’s phone. Ask the server’s ' +
-      'administrator to enter a public HTTPS address in the setting “listen.public_address”.',
+      'Traders cannot open links to {address}, because that address works only on the server itself. Ask the ' +
+      'server’s administrator to enter a public HTTPS address in the setting “listen.public_address”.',
   public_address_insecure:
       'Traders cannot create a key at {address}, because it is not a secure (HTTPS) address. Ask the server’s ' +
       'administrator to enter an HTTPS address in the setting “listen.public_address”.',
@@ -221,18 +225,15 @@ export const enrolmentTexts = {
   second_approval_title: 'The company’s new key needs a second approval',
   second_approval_text: 'Another officer registered this key. The company can use it after you approve it.',
   second_approval_by_another:
-      'You registered this key, so you cannot give the second approval. Ask an officer with a different office ' +
-      'key, or the holder of your authority’s root key, to approve it on this page.',
+      'Someone else must give the second approval, because you gave the first. Ask an officer who uses a ' +
+      'different key, or the holder of your authority’s root key (its main key), to open this page.',
   confirmation_code_for_officer:
-      'Call the company on a telephone number that you already know. Ask for the confirmation code shown on the ' +
-      'company’s screen. If the company has no code or a different code, reject the key: someone else may have ' +
-      'used the link.',
+      'Call the company on a number that you already know, and ask for the confirmation code on its screen. If ' +
+      'the company cannot give you the code shown here, reject the key. Someone else may have used the link.',
   root_key_approves:
-      'Under this network’s current rules, only your authority’s root key (its main key) can approve a trader’s ' +
-      'key. Ask the person who holds the root key to sign in and open this page.',
-  root_key_revokes:
-      'Under this network’s current rules, only your authority’s root key (its main key) can revoke a trader’s ' +
-      'key.',
+      'A trader’s key can currently be approved only with your authority’s root key (its main key). Ask the ' +
+      'person who holds that key to sign in and open this page.',
+  root_key_revokes: 'A trader’s key can currently be revoked only with your authority’s root key (its main key).',
   approve_key: 'Approve key',
   reject_key: 'Reject key',
   reject_key_text:
@@ -243,11 +244,11 @@ export const enrolmentTexts = {
   revoked_key_title: 'Key to revoke',
   public_key_label: 'Public key',
   name_digest_differs:
-      'This key cannot be approved, because the details stored with it do not match the company’s name. Reject ' +
-      'the key, and tell the server’s administrator.',
+      'You cannot approve this key, because the company name saved with it could not be verified. Reject the key ' +
+      'and tell the server’s administrator.',
   company_renamed:
-      'The company’s name was changed to “{company}” after the invitation was created. If you approve this key, ' +
-      'receipts will carry the old name, shown below. To use the new name, reject the key and create a new link.',
+      'The company was renamed “{company}” after it was invited. If you approve this key, receipts will show the ' +
+      'old name (see below). To use the new name, reject the key and create a new link.',
   approval_meaning:
       'By signing, you confirm that this key belongs to this company. The ledger records the trader ID, but not ' +
       'the company’s name.',
@@ -266,9 +267,9 @@ export const enrolmentTexts = {
   no_trader_keys: 'This company has no approved key yet.',
   replace_lost_key: 'Replace a lost key',
   replace_lost_key_text:
-      'You send the company a new link, which it uses to create a new key. When you approve the new key, the ' +
-      'lost key is revoked. A second officer must also approve the new key, unless you sign with your ' +
-      'authority’s root key.',
+      'Send the company a new link so that it can create a new key. When you approve the new key, the lost key ' +
+      'stops working. A second officer must also approve the new key, unless you sign with your authority’s main ' +
+      'key (root key).',
   stolen_key_warning:
       'If the key may have been stolen, go back and revoke it now. Also check that the e-mail address and ' +
       'telephone number below are correct. Anyone who has the key could have changed them.',
@@ -279,16 +280,18 @@ export const enrolmentTexts = {
   own_details_missing:
       'Your office has not recorded your company’s name and contact details. Ask the office to add them.',
   own_details_elsewhere:
-      'This website does not have your company’s details. They are stored only on your own office’s website.',
+      'To see your company’s details, sign in on the website of the office that registered your company. They ' +
+      'are not stored on this website.',
   office_changes_name: 'To change the name or address, contact your office.',
   trader_id_for_exporters:
-      'Give this ID to your suppliers abroad. When the ID is entered on a certificate, that shipment appears in ' +
-      'your list.',
+      'Give this ID to your suppliers abroad. Shipments appear in your list when their certificates include this ' +
+      'ID.',
   copy_trader_id: 'Copy ID',
   contacts_title: 'Contact details',
   save_contacts: 'Save contact details',
   contacts_saved: 'Your contact details are saved.',
-  keep_key_file: 'Your key file is your backup. Keep a copy of it in a safe place.',
+  keep_key_file:
+      'The key file is the backup of the key that you sign in with. Keep a copy of the file in a safe place.',
   if_key_lost_title: 'If you lose your key',
   if_key_lost_text:
       'If you lose your device or forget your passphrase, contact your office immediately. The office revokes the old key and sends you a link to create a new one. You keep your trader ID and your shipments.',

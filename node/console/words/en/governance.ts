@@ -3,13 +3,13 @@ export const governanceTexts = {
   scheme_text: 'Motions, meetings and other matters that the participants decide together.',
   reports_lead: 'Statistics, annual reports, reviews and the records of internal controls.',
   reports_lead_office:
-      'Statistics, reviews and the records of internal controls. To submit a report, you need your authority’s ' +
-      'root key (its main key), not an office key.',
+      'Statistics, reviews and the records of internal controls. To submit a report, sign in with your ' +
+      'authority’s main key (root key) instead of an office key.',
   measures_lead: 'Embargoes, suspensions and other restrictions on trade in rough diamonds.',
   participants_lead: 'The governments and observer organisations in the Kimberley Process.',
   event_not_allowed:
-      'You cannot sign this with your key. Reports and motions must be signed with your authority’s root key ' +
-      '(its main key) or a delegate’s key.',
+      'You cannot sign this with your key. To sign reports and motions, use your authority’s main key (root key) ' +
+      'or a key issued to one of its delegates.',
   related_pages: 'Related pages',
   page_sections: 'Sections',
   own_settings: 'Your keys and settings',
@@ -17,9 +17,7 @@ export const governanceTexts = {
   open_by_id: 'Record ID',
   open_record: 'Open record',
   no_such_record: 'This record does not exist. Check the ID.',
-  unverified_record:
-      'Your key does not give access to the full record. Your browser therefore could not verify this summary ' +
-      'from the server.',
+  unverified_record: 'This summary has not been verified, because you do not have access to the full record.',
   import_statistics: 'Import statistics',
   submit_report: 'Submit report',
   report_of_trade: 'Trade statistics',
@@ -33,11 +31,11 @@ export const governanceTexts = {
   tab_compliance: 'Compliance',
   tab_enforcement: 'Enforcement',
   tab_mines: 'Mines and licences',
-  tab_footprints: 'Diamond footprints',
+  tab_footprints: 'Diamond footprints (origin profiles)',
   tab_assistance: 'Assistance',
   tab_requests: 'Applications and requests',
   tab_certificates: 'Certificate settings',
-  tab_node: 'Validator',
+  tab_node: 'Validator (voting server)',
 
   list_matters: 'Open matters',
   list_matters_empty: 'There are no open motions, meetings or reviews.',
@@ -78,18 +76,20 @@ export const governanceTexts = {
   list_licences: 'Licences',
   list_licences_empty: 'No licences have been granted to mines, diggers, buyers or exporters.',
   list_mine_records: 'Production and purchase records',
-  list_mine_records_empty: 'No production or purchases have been recorded. They can be recorded only under a licence.',
-  list_linked_exports: 'Exports linked to mine records',
-  list_linked_exports_empty: 'No exports are linked to mine records. To link an export, open its certificate’s page.',
+  list_mine_records_empty:
+      'No production or purchases have been recorded. A licence must be granted before they can be recorded.',
+  list_linked_exports: 'Exports linked to production or purchase records',
+  list_linked_exports_empty:
+      'No exports are linked to production or purchase records yet. To link an export, open its certificate.',
   list_closed_areas: 'Closed mining areas',
   list_closed_areas_empty: 'No mining areas have been closed.',
-  list_footprints: 'Diamond footprints of mining areas',
+  list_footprints: 'Typical mix of stones in each mining area (footprints)',
   list_footprints_empty:
       'No footprints have been published. A footprint is the typical mix of stones from a mining area.',
-  list_comparisons: 'Parcels compared with a mining area’s footprint',
+  list_comparisons: 'Parcels compared with a mining area’s typical stones',
   list_comparisons_empty:
-      'No parcels have been compared with a mining area’s footprint. An expert can start a comparison from a ' +
-      'certificate’s page.',
+      'No parcels have been compared with a mining area’s typical stones. To start a comparison, an expert opens ' +
+      'the parcel’s certificate.',
   list_incidents: 'Suspicious certificates',
   list_incidents_empty: 'No suspicious certificates have been reported.',
   list_convictions: 'Convictions',
@@ -110,10 +110,10 @@ export const governanceTexts = {
   list_mergers_empty: 'No mergers have been proposed.',
   list_keys: 'Offices and keys',
   list_keys_empty: 'No keys are registered.',
-  list_validator: 'Validator',
-  list_validator_empty: 'This participant does not run a validator.',
-  list_candidate: 'Server waiting to become a validator',
-  list_candidate_empty: 'No server is waiting to become a validator.',
+  list_validator: 'Validator (voting server)',
+  list_validator_empty: 'This participant does not run a validator (a server that approves new records).',
+  list_candidate: 'New server waiting to join the network',
+  list_candidate_empty: 'No new server is waiting to join the network.',
   list_prefixes: 'Certificate number prefixes',
   list_prefixes_empty: 'No certificate number prefixes have been assigned.',
   list_specimens: 'Specimen certificates',
@@ -121,24 +121,22 @@ export const governanceTexts = {
   list_receipt_policies: 'Who confirms imports',
   list_receipt_policies_empty: 'No rule has been set on who confirms imports.',
   list_recognitions: 'Recognition of other participants’ certificates',
-  list_recognitions_empty: 'No start dates have been declared for recognising other participants’ certificates.',
+  list_recognitions_empty: 'No date has been set for starting to recognise another participant’s certificates.',
   list_rule_changes: 'Changes to network settings',
   list_rule_changes_empty: 'No network settings have been changed.',
-  list_evidence: 'Reports of conflicting votes by validators',
-  list_evidence_empty:
-      'No validator (a server that votes on new records) has been reported for casting votes that contradict ' +
-      'each other.',
+  list_evidence: 'Servers reported for contradictory votes',
+  list_evidence_empty: 'No server has been reported for casting contradictory votes on new records.',
 
-  subjects_lead: 'Choose what the participants should decide.',
+  subjects_lead: 'Choose the subject of your motion.',
   subjects_membership: 'Membership and reviews',
   subjects_chair: 'Chair',
   subjects_other: 'Other subjects',
   subjects_in_words: 'Describe another subject in your own words',
-  subject_add_unconnected: 'Addition of participants that do not use this ledger',
+  subject_add_unconnected: 'Adding participants that do not use this ledger',
   subject_admit: 'Admission',
   subject_amend: 'Amendment of a measure',
   subject_chair: 'Handover of the Chair',
-  subject_key: 'New root key',
+  subject_key: 'New root key (an authority’s main key)',
   subject_lift: 'Lifting of a measure',
   subject_mission: 'Review mission',
   subject_renew: 'Renewal of a measure',
@@ -150,8 +148,8 @@ export const governanceTexts = {
   motion_lapses: 'This motion was adopted. The deadline for carrying out the decision is {time}.',
   motion_lapsed: 'This motion expired on {time}. It can no longer be carried out.',
   review_unconfirmed:
-      'This past review was recorded by the participant that was reviewed. The review counts only once the team ' +
-      'leader or the Chair has confirmed it.',
+      'The participant that was reviewed entered this past review itself. The team leader or the Chair must ' +
+      'confirm it before it counts.',
 
   effect_embargo_origin: 'No trade with this country, and no re-export of diamonds mined there.',
   effect_suspension: 'No trade with this participant.',
@@ -174,8 +172,7 @@ export const governanceTexts = {
   participant_leaving:
       'This participant is withdrawing from the Kimberley Process. It remains a participant until {day}.',
   participant_unconnected:
-      'This participant does not use this ledger. It issues paper certificates, which its trading partners ' +
-      'record here.',
+      'This participant does not use this ledger. Its trading partners enter its paper certificates here.',
   participant_book: 'Select a year to open a printable report.',
   yearly_figures: 'Production and trade by year',
   no_mines: 'No mines',
@@ -185,37 +182,37 @@ export const governanceTexts = {
   view_charts: 'View charts',
   policy_authority_only: 'The importing authority confirms each import.',
   policy_importer_then_authority:
-      'The importing trader confirms each import first. The importing authority then confirms it too.',
+      'The importing trader confirms each import first, followed by the importing authority.',
   policy_importer_suffices: 'Only the importing trader needs to confirm an import.',
-  key_kind_root: 'Root key',
+  key_kind_root: 'Root key (main key)',
   key_kind_body: 'Office key',
-  key_kind_node: 'Server key',
+  key_kind_node: 'Key that identifies a server',
   key_kind_trader: 'Trader key',
   key_kind_observer: 'Observer key',
-  key_kind_clock: 'Key for setting the practice date',
-  key_kind_sanctions: 'Sanctions key',
+  key_kind_clock: 'Key for changing the date in practice mode',
+  key_kind_sanctions: 'Key for recording UN sanctions',
   key_kind_sealed: 'Recovery key',
   key_kind_delegate: 'Delegate key',
 
   network_lead: 'Validators are the government servers that check and approve each new record in the ledger.',
-  network_healthy: 'Network healthy: {online} of {all} validators online',
-  network_degraded: 'Only {online} of {all} validators are online',
+  network_healthy: 'The network is working normally: {online} of {all} servers are online',
+  network_degraded: 'Only {online} of the network’s {all} servers are online',
   network_degraded_text:
-      'New records are still being added to the ledger. This may pause if another validator goes offline.',
-  network_stopped: 'This server is not receiving new records: {online} of {all} validators online',
-  validators: 'Validators',
+      'The ledger is still working, but it may stop accepting new records if one more server goes offline.',
+  network_stopped: 'This server is not receiving new records. Servers online: {online} of {all}',
+  validators: 'Validators (voting servers)',
   this_node: 'This server',
   node_online: 'Online',
   node_offline: 'Offline',
-  node_height: 'Latest block of records',
+  node_height: 'Number of the latest block (batch of records)',
   node_leaves: 'Entries in the ledger',
   node_pool: 'Entries waiting to be recorded',
-  node_signatures: 'Signatures confirming the ledger’s latest state',
-  node_rules: 'Version of the ledger’s rules in force',
+  node_signatures: 'Servers that signed the latest copy of the ledger',
+  node_rules: 'Current version of the ledger’s rules',
   node_rules_known: 'Newest version of the rules that this server supports',
   node_software: 'Software version',
-  node_votes: 'Validator',
-  node_follows: 'Non-voting server',
-  node_evidence: 'Conflicting votes by validators detected',
+  node_votes: 'Validator (voting server)',
+  node_follows: 'Server that only keeps a copy of the ledger',
+  node_evidence: 'Contradictory votes detected from servers',
   node_metrics: 'Technical monitoring data',
 };

@@ -10,11 +10,11 @@ export const issuingTexts = {
   certificate_draft_opened: 'A colleague prepared this draft. Check every field before you sign.',
   certificate_draft_gone: 'This draft no longer exists. A colleague may have signed or deleted it.',
   other_ways: 'Related tasks',
-  other_way_spreadsheet: 'Import spreadsheet',
+  other_way_spreadsheet: 'Upload a spreadsheet',
   other_way_spreadsheet_hint: 'Issue many certificates at once.',
   other_way_stock: 'View stock',
   other_way_stock_hint: 'Choose lots from your stock to re-export.',
-  other_way_record_hint: 'Use this for an import from a participant that does not use this ledger.',
+  other_way_record_hint: 'Use this when goods arrive from a country that is not connected to this ledger.',
   certificate_form_footnote: 'Nothing is recorded until you review and sign.',
   certificate_signed: 'Certificate {number} is signed and recorded.',
 
@@ -38,7 +38,7 @@ export const issuingTexts = {
       'Enter this ID so that the consignee can see the shipment and confirm delivery. The ID is recorded on the ' +
       'ledger.',
   consignee_is_private: 'Not recorded on the ledger',
-  consignee_not_stored: 'This server cannot store the consignee’s name and address for your office.',
+  consignee_not_stored: 'The consignee’s name and address cannot be saved on this website.',
   consignee_not_saved: 'The consignee’s name and address could not be saved: {why}',
 
   // The goods
@@ -70,20 +70,23 @@ export const issuingTexts = {
   origin_country_missing: 'Enter the country where the diamonds were mined.',
   origin_more: 'Add a mining zone or another country of origin',
   origin_zone: 'Mining zone',
-  origin_zone_hint: 'Required if exports are allowed only from certain mining zones, or if a mining area is closed.',
+  origin_zone_hint:
+      'Enter the zone if exports from this country are allowed only from certain mining zones, or if one of its ' +
+      'mining areas is closed.',
   origin_further: 'Other countries of origin',
   origin_further_hint:
-      'Use this only if your participant covers several countries or territories. Separate their names with ' +
-      'semicolons.',
+      'Only for participants made up of several countries or territories. Put a semicolon (;) between the names.',
   sources_title: 'Sources of the goods',
-  sources_hint: 'Add the lots that the goods are taken from. These lots determine the origin shown on the certificate.',
+  sources_hint:
+      'Add the lots from stock that are used in this shipment. The origin shown on the certificate comes from ' +
+      'these lots.',
   sources_missing: 'Add at least one lot or import certificate that the goods come from.',
   sources_differ:
-      'You have taken {drawn} from the source lots, but the goods weigh {weight}. These two weights must be ' +
-      'equal.',
-  sources_match: 'The source lots add up to the weight of the goods',
+      'The weights taken from the lots add up to {drawn}, but the goods weigh {weight}. Correct the weights so ' +
+      'that they match.',
+  sources_match: 'The weight taken from the lots matches the weight of the goods',
   sources_short: '{weight} still to be added',
-  sources_over: '{weight} too much',
+  sources_over: '{weight} more than the weight of the goods',
   source_add: 'Add',
   source_add_named: 'Add {number}',
   source_add_by_number: 'Add a certificate or lot by its number',
@@ -92,12 +95,12 @@ export const issuingTexts = {
   source_weight: 'Weight used (ct)',
   source_weight_missing: 'Enter the weight taken from this certificate or lot.',
   source_left: '{weight} in stock',
-  source_top_up: 'Use {weight} more',
+  source_top_up: 'Take {weight} more from this lot',
   source_overdrawn: '{number} has only {weight} left. Enter this weight or less.',
   source_repeated: '{number} is listed twice. Remove one of the two lines.',
   source_frozen:
-      'Goods from {number} cannot be used, because the exporting authority contests that certificate. Choose ' +
-      'another certificate or lot.',
+      'You cannot use goods from {number}, because the exporting authority has contested that certificate. ' +
+      'Choose another certificate or lot.',
   source_of_other_owner:
       '{number} was imported by another trader ({company}). Check that the exporter has bought these goods.',
 
@@ -110,14 +113,16 @@ export const issuingTexts = {
   late_entry: 'Enter a certificate that was issued earlier, outside this system',
   late_entry_reason: 'Reason for late entry',
   late_entry_hint:
-      'Give a reason if the date of issue is more than a few days ago. The reason is recorded on the ledger.',
+      'If the certificate was issued more than a few days ago, explain why you are entering it only now. The ' +
+      'reason is recorded on the ledger.',
 
   // Stock
-  stock_lead: 'Confirmed imports and opening stock that have not been re-exported yet.',
+  stock_lead:
+      'Diamonds that have not been re-exported yet. They come from confirmed imports or from the opening stock.',
   stock_lead_trader: 'Your confirmed imports that have not been re-exported yet.',
   stock_empty: 'There is no stock. An import appears here once its receipt is confirmed.',
   stock_available: 'Available for re-export',
-  stock_frozen: 'Frozen',
+  stock_frozen: 'Blocked from re-export',
   stock_lots: 'Lots',
   stock_oldest: 'Oldest lot',
   stock_filter: 'Filter by number or name',
@@ -152,9 +157,9 @@ export const issuingTexts = {
   // Applications
   apply_title: 'Apply for a certificate',
   apply_lead: 'The exporting office reviews your application and issues the certificate.',
-  applications_elsewhere: 'Applications are kept on your own authority’s server',
+  applications_elsewhere: 'Use your own authority’s website for applications',
   applications_this_node:
-      'This server belongs to another participant ({who}). None of your application details have been sent to it.',
+      'You are on another participant’s website ({who}). No details of your application have been sent to it.',
   applications_own_node:
       'Sign in on your own participant’s website ({who}). If you do not know the web address, ask the authority ' +
       'that registered your key.',
@@ -182,7 +187,7 @@ export const issuingTexts = {
   application_was_rejected: 'The office has rejected this application',
   application_was_approved: 'The office has approved this application',
   application_approved_note:
-      'The details below are from the application. See the certificate for the details as issued.',
+      'The details below are from the application. The issued certificate may show different details.',
   application_edit: 'Edit',
   application_edit_title: 'Edit application {id}',
   application_withdraw: 'Withdraw application',
@@ -190,8 +195,8 @@ export const issuingTexts = {
   application_withdraw_text: 'The office will not issue this certificate. You can apply again later.',
   application_withdrawn: 'Application {id} has been withdrawn.',
   application_approve: 'Approve',
-  application_check_passed: 'This certificate passes the ledger’s checks with no warnings.',
-  application_refused: 'This certificate does not pass the ledger’s checks',
+  application_check_passed: 'The automatic checks found no problems with this certificate.',
+  application_refused: 'This certificate did not pass the automatic checks',
   application_changes: 'Your changes to the application',
   application_answer: 'Field',
   application_as_applied: 'In the application',

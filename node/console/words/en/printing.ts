@@ -19,17 +19,19 @@ export const printingTexts = {
       'Scan the QR code or open {address} to verify this certificate and see its current status. Printed {time}.',
   paper_printed: 'Printed {time}.',
   paper_no_address:
-      'No QR code can be printed, because this server has no public web address. Verify the certificate number ' +
-      'on another participant’s website.',
+      'The QR code cannot be printed, because this website has no public address. To verify the certificate, ' +
+      'enter its number on another participant’s website.',
   paper_confidential: 'confidential',
   paper_code_reveals:
       'The QR code reveals the value to anyone who scans it. If you cover the printed value, cover the QR code too.',
-  paper_code_no_value: 'The QR code does not include this value, so a scan cannot confirm it.',
+  paper_code_no_value:
+      'Scanning the QR code will not confirm the value of the goods, because the code does not include it.',
   paper_code_number_only:
-      'The QR code contains only the certificate number, so the certificate cannot be verified offline.',
+      'An internet connection is needed to verify this certificate, because its QR code contains only the ' +
+      'certificate number.',
   paper_value_missing:
-      'This printout omits the value, because this server cannot decrypt it for you. To print the value, sign in ' +
-      'on the exporting or importing participant’s server with one of that participant’s keys.',
+      'The value is confidential and is not printed. To print it, sign in on the exporting or importing ' +
+      'participant’s website with a key from that participant.',
   paper_received: 'Received',
   paper_confirmed_by: 'Confirmed by',
   receipt_title: 'Receipt of rough diamonds',
@@ -37,13 +39,12 @@ export const printingTexts = {
   receipt_day: 'Date of receipt',
   receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
   receipt_recorded:
-      'The exporting country issued the certificate outside this ledger. The importing authority recorded the ' +
-      'certificate here as {id}.',
-  paper_recorded:
-      'This certificate cannot be printed, because the exporter issued it outside this ledger. Use the original. ' +
-      'You can print the import receipt after the import is confirmed.',
+      'The exporting country did not use this ledger to issue the certificate. The importing authority recorded ' +
+      'it under the number {id}.',
+  paper_recorded: 'This certificate cannot be printed, because it was not issued through this ledger. Use the paper ' +
+      'original. You can print the import receipt once the import is confirmed.',
   paper_recorded_receipt:
-      'This receipt cannot be printed, because the importer issued it outside this ledger. Use the original.',
+      'This receipt cannot be printed, because it was not issued through this ledger. Use the paper original.',
   paper_stamp: 'Stamp',
   paper_weight: 'Weight in carats',
   paper_value: 'Value',
@@ -53,9 +54,9 @@ export const printingTexts = {
   paper_not_found: 'No certificate with this number is available to you. Check the number.',
   paper_no_receipt: 'There is no receipt to print, because the import is not confirmed.',
   paper_name_unverifiable:
-      'With this receipt, a bank can verify the import but not the importer’s name. To make the name verifiable, ' +
-      'the importing authority must have enrolled the company. The company or that authority must then print the ' +
-      'receipt from that authority’s website.',
+      'A bank can use this receipt to verify the import, but not the importer’s name. If the bank needs both, ' +
+      'the company must be registered with the importing authority. The company or the authority must then print ' +
+      'the receipt from the authority’s website.',
   receipt_check: 'Scan the QR code or open {address} to verify this receipt. Printed {time}.',
   paper_no_exporter: 'The exporting company’s name is missing.',
   paper_no_importer: 'The consignee’s name is missing.',
@@ -70,11 +71,11 @@ export const printingTexts = {
   officer: 'Your name (printed below the signature line)',
   form_title: 'Set up a pre-printed form',
   form_paper: 'Print on a pre-printed form',
-  form_unset: 'No layout for this participant’s pre-printed form is saved in this browser, so the standard layout is ' +
-      'shown. Set up a layout below, or open a colleague’s layout file.',
-  form_text:
-      'Position each field to match your form: drag it, use the arrows on your keyboard, or enter millimetres. ' +
-      'This browser saves the layout for your participant. Download it to share it with colleagues.',
+  form_unset:
+      'The standard certificate is shown, because this browser is not set up for this participant’s pre-printed ' +
+      'form. Set up the form below, or open a layout file from a colleague.',
+  form_text: 'Move each field to its place on your form: drag it, use the arrow keys, or enter its position in ' +
+      'millimetres. The layout is saved in this browser. To share it with colleagues, download it.',
   form_scan: 'Use a scan of the form as background',
   form_scan_text: 'The scan stays in this browser and is not uploaded.',
   form_scan_wrong: '{name} is not an image that this browser can show. Save the scan as PNG or JPEG.',
@@ -85,8 +86,8 @@ export const printingTexts = {
   form_open: 'Open a layout file',
   form_file_other: 'This is not a layout file. Choose a file downloaded from this page, whose name ends in .form.json.',
   form_file_field:
-      'The file was saved by a newer version of this software and contains an unknown field: {field}. Ask for ' +
-      'this server to be updated, or set up the layout again here.',
+      'This layout file needs a newer version of the software (unknown field: {field}). Ask the server’s ' +
+      'operator for an update, or set up the layout again here.',
   form_number: '{what}: {value} is not allowed. Enter a number from {min} to {max}.',
   form_width: 'Page width (mm)',
   form_height: 'Page height (mm)',
@@ -94,8 +95,8 @@ export const printingTexts = {
   form_right: 'Shift printing to the right (mm)',
   form_down: 'Shift printing down (mm)',
   form_field: 'field',
-  form_left: 'from the left',
-  form_top: 'from the top',
+  form_left: 'distance from left',
+  form_top: 'distance from top',
   form_box: 'width',
   form_exporter_company: 'exporter’s name and address',
   form_importer_company: 'consignee’s name and address',

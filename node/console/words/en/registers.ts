@@ -1,9 +1,10 @@
 // The English texts of the spreadsheet import.
 export const registerTexts = {
   register_title: 'Import spreadsheet',
-  register_lead: 'Issue certificates or confirm receipts from your office’s own register.',
+  register_lead: 'Issue certificates or confirm receipts by importing your office’s own spreadsheet.',
   register_lead_statistics: 'Report statistics from your own spreadsheet.',
-  register_key_wanted: 'To import a spreadsheet, sign in with an office key or a root key.',
+  register_key_wanted:
+      'To import a spreadsheet, sign in with your office’s key or the root key (the authority’s main key).',
   register_asks: 'Questions about the file',
   register_answer: 'Answer question {number}',
   register_column: 'Column in the file',
@@ -22,7 +23,7 @@ export const registerTexts = {
   register_line: 'Line {line}',
   register_line_subject: '{subject}, line {line}',
   register_rows: 'Rows to sign',
-  register_records: 'The printed certificate will be recorded first, then its receipt.',
+  register_records: 'When you sign, both the paper certificate and the receipt of the goods will be recorded.',
   register_total_weight: 'Total weight',
   register_total_value: 'Total value',
   register_price: 'US$ per carat',
@@ -58,21 +59,23 @@ export const registerTexts = {
   register_agrees: '✓ This matches the total in the file.',
   register_known: 'Already recorded: {count}.',
   register_held:
-      'The certificate is recorded, but the goods are being held. Open the certificate to decide what happens to ' +
-      'them. Reason for holding them: {cause}',
-  register_voided: 'A record with the same details ({id}) was voided earlier. Correct or remove this row.',
+      'The certificate is recorded, but the goods are being held. Open the certificate to decide what to do with ' +
+      'them. Reason: {cause}',
+  register_voided:
+      'A certificate with the same details ({id}) was recorded earlier and then voided. Correct or remove this ' +
+      'row.',
   register_contradicts:
-      'The date of issue or the countries of origin in this row differ from those in record {id}. Correct either ' +
-      'the row or the record.',
+      'This row’s date of issue or countries of origin do not match the recorded certificate {id}. Correct ' +
+      'either the row or the record.',
   register_correct: 'Download rows with errors',
   register_actor: 'This row must be signed by another participant: {who}.',
   register_all: 'Show all ({count})',
   why_two_columns: 'More than one column could contain “{field}”. Is “{name}” the right column?',
   why_other_unit:
       'The column “{name}” uses a unit that certificates do not use ({unit}). What does this column contain?',
-  why_unread_days: 'The column “{name}” contains dates. Which dates are they?',
-  why_unread_amounts: 'The column “{name}” contains amounts. Which amounts are they?',
-  why_unread_countries: 'The column “{name}” contains countries. Which field do they belong in?',
+  why_unread_days: 'What do the dates in the column “{name}” mean?',
+  why_unread_amounts: 'What do the amounts in the column “{name}” mean?',
+  why_unread_countries: 'The column “{name}” lists countries. What is their role in the shipment?',
   why_unread_cancelled: 'The column “{name}” seems to mark some rows as cancelled. What does this column contain?',
   why_either_day: 'The column “{name}” has dates such as {text}. How would 31 December be written in this file?',
   why_either_amount: 'The column “{name}” has amounts such as {text}. Which number format does it use?',
@@ -81,11 +84,12 @@ export const registerTexts = {
       'been meant as {swapped}. Are the dates in this file correct?',
   why_empty_cells: 'The column “{name}” has empty cells. What do they mean?',
   why_unknown_country: 'Which country is “{name}”?',
-  why_unknown_code: 'Which code does “{name}” stand for ({field})?',
+  why_unknown_code: '“{name}” is not a recognized code ({field}). Which code is meant?',
   why_ambiguous_company: 'Several companies are named “{name}”. Which trader is meant?',
   why_unknown_company:
-      'Your office’s list has no company named “{name}”. What is this trader’s pseudonym on the ledger?',
-  why_foreign_company: 'What is the pseudonym of the foreign trader “{name}”?',
+      '“{name}” is not in your office’s list of companies. Which pseudonym (code name) does this trader have on ' +
+      'the ledger?',
+  why_foreign_company: 'Which pseudonym (code name) does the foreign trader “{name}” have on the ledger?',
   why_total_differs:
       'Line {line} shows a total of {total}, but the rows above it add up to {sum} ({field}). Is a row missing or ' +
       'wrong?',
@@ -97,9 +101,9 @@ export const registerTexts = {
   left_cancelled: 'cancelled',
   left_heading: 'column headings',
   left_note: 'notes',
-  left_number: 'nothing but a number on the line',
+  left_number: 'lines that contain only a number',
   left_total: 'totals',
-  register_joined: 'Merged lines:',
+  register_joined: 'Lines combined into one row:',
   register_ignored_columns: 'Columns that are not imported:',
   register_ignored_texts: 'Text that is not imported:',
   why_unread_column:
@@ -109,11 +113,11 @@ export const registerTexts = {
       'The column “{name}” was skipped in earlier imports, but its contents have changed. It has entries such as ' +
       '“{text}”. What does this column contain?',
   why_unread_unit:
-      'All amounts will be treated as carats and US dollars, although the column “{name}” mentions the unit ' +
-      '“{text}”. What does this column contain?',
+      'The column “{name}” mentions the unit “{text}”, but all amounts are imported as carats and US dollars. ' +
+      'What does this column contain?',
   why_received_weight:
-      'Several columns contain weights. Is “{name}” the weight measured on arrival? Choose “carats” only for the ' +
-      'column with that weight.',
+      'Several columns contain weights. If “{name}” is the weight measured on arrival, choose “carats”. If not, ' +
+      'ignore this column.',
   why_long_amount:
       'The column “{name}” has amounts with more than two decimals, such as {text} on line {line}. What should ' +
       'happen to them?',
@@ -136,8 +140,8 @@ export const registerTexts = {
       'The text “{name}” mentions a cancellation. If any rows have been cancelled, remove those rows from the ' +
       'file.',
   why_note_flow:
-      'All rows will be treated as {field}, although the file mentions “{name}”. If that is wrong, add a column ' +
-      'headed “Flow” to show the direction of trade in each row.',
+      'The file mentions “{name}”, but all rows will be treated as {field}. If that is wrong, add a column ' +
+      'headed “Flow” and enter “import” or “export” in each row.',
   why_second_table:
       'Line {line} seems to start a second table with different column headings. To import that table, move it ' +
       'to a separate sheet. Ignore this line only if both tables have the same columns and units.',
@@ -146,12 +150,12 @@ export const registerTexts = {
       'importing, correct the file first.',
   why_several_events: 'The table contains both production figures and trade figures. Which do you want to import now?',
   why_yearly_trade:
-      'The table contains production figures and yearly trade figures. Trade figures must be quarterly to be ' +
-      'imported. Do you want to import only the production figures?',
+      'The trade figures in this table cannot be imported, because they are yearly, not quarterly. Do you want ' +
+      'to import only the production figures?',
   why_reporter_or_partner: 'Does the column “{name}” show the reporting country or the trading partner?',
   why_note_country:
-      'All rows will be treated as your own report, although the text “{name}” mentions a country. If that is ' +
-      'wrong, add a column headed “Participant” or “Partner” to the file.',
+      'The text “{name}” mentions a country, but all rows will be imported as your own figures. If that is ' +
+      'wrong, add a column headed “Participant” (the reporting country) or “Partner” (the trading partner).',
   why_row_is_sum:
       'Line {line} equals the sum of the other rows for {period}. If this line is a total, remove it from the ' +
       'file.',
@@ -163,17 +167,17 @@ export const registerTexts = {
       'Production is reported by half-year. Do the numbers 1 and 2 in the column “{name}” mean half-years or ' +
       'quarters?',
   why_repeated_period:
-      'Line {line} has figures for {period}, but an earlier row already covers the same item and period. What ' +
-      'should happen to such rows?',
+      'Line {line} has a second set of figures for the same item and period ({period}). What should happen to ' +
+      'such rows?',
   why_empty_figures: 'The column “{name}” has empty cells. Should they be reported as zero?',
   why_no_imports:
       'The table has exports, but no imports. Add the imports to the file, or confirm that there were none.',
   why_no_exports:
       'The table has imports, but no exports. Add the exports to the file, or confirm that there were none.',
-  choice_unit: 'unit of measurement (rows in other units are rejected)',
+  choice_unit: 'unit of measurement (only rows in carats or US dollars are imported)',
   choice_ignore: 'Ignore it',
   choice_skip_below: 'Skip all rows below it',
-  choice_skip: 'Skip them as cancelled',
+  choice_skip: 'Treat them as cancelled and skip them',
   choice_import: 'Import them',
   choice_join: 'Add them to the earlier row',
   choice_reject: 'Reject these rows',
@@ -198,8 +202,8 @@ export const registerTexts = {
   choice_declared_usd: 'value on the certificate, in US dollars',
   choice_declared_parcels: 'parcels on the certificate',
   left_no_receipt: 'without a date of receipt',
-  left_section: 'excluded by a heading or note above them',
+  left_section: 'skipped because of a heading or note above them',
   left_no_figures: 'without figures',
-  left_other_event: 'statistics that you did not choose',
+  left_other_event: 'statistics that you chose not to import',
   left_other_party: 'belonging to other countries',
 };

@@ -14,17 +14,18 @@ export const shipmentTexts = {
   custody: 'Chain of custody',
   came_from: 'sourced from',
   went_to: 're-exported as',
-  custody_continues: 'Further steps are not shown.',
+  custody_continues: 'The chain of custody continues beyond the steps shown.',
   origin_unknown: 'unknown origin',
   origin_mixed: 'mixed: {list}',
   origin_derived: 'The certificate will state the origin as “{list}”.',
-  shares_title: 'Breakdown of the goods by share',
-  shares_method: 'The shares are calculated in proportion to weight. Individual stones are not tracked.',
+  shares_title: 'Composition of the goods',
+  shares_method: 'The percentages are calculated by weight. Individual stones are not tracked.',
   shares_share: 'share',
-  shares_either: 'any of: {list}',
+  shares_either: 'could be any of these: {list}',
   mining_title: 'Mine of origin and licence',
-  mining_text: 'Each weight shows how much of this certificate’s goods comes from that source. It is calculated in ' +
-      'proportion to weight.',
+  mining_text:
+      'The carats shown are each source’s share of the goods on this certificate, calculated in proportion to ' +
+      'weight.',
   mining_certificate: 'Certificate',
   mining_purchase: 'Purchase note',
   mining_production: 'Production note',
@@ -37,9 +38,10 @@ export const shipmentTexts = {
   dispute_raised: 'The importing trader disputed the receipt on {time}:',
   dispute_waiting:
       'The importing office has not yet decided on the dispute. The figures in the confirmed receipt still apply.',
-  dispute_decided: 'The office {office} decided on {time}:',
+  dispute_decided: 'On {time}, the office {office} made this decision:',
   history_on_behalf:
-      'Recorded on behalf of another participant ({who}). Only the office {office} has confirmed this step.',
+      'The office {office} recorded this step for another participant ({who}), which has not confirmed it on the ' +
+      'ledger.',
   twice_title: 'This certificate number was presented more than once',
   contest_title: 'The exporter contests this certificate',
   contest_raised: 'The exporter stated on {time}:',
@@ -49,16 +51,16 @@ export const shipmentTexts = {
   received: 'received',
   trust_checking: 'Verifying signatures…',
   trust_good:
-      '✓ Signatures verified in this browser. Signed by the participants’ servers ({who}; {needed} signatures ' +
-      'required), as of {time}.',
+      '✓ Your browser has verified the participants’ digital signatures ({who}). At least {needed} are required. ' +
+      'The details are as of {time}.',
   trust_recovery:
-      'The ledger was restored after a major failure on {time}. Participants that signed the restoration with ' +
-      'their main (root) keys: {who}',
-  trust_fingerprint: 'Digital fingerprint of the network: {digits}',
-  trust_network: 'This server now shows a different ledger network than on your previous visit.',
+      'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +
+      '{who}',
+  trust_fingerprint: 'Ledger ID, which must be the same on every participant’s website: {digits}',
+  trust_network: 'This website shows a different ledger from the one that it showed on your previous visit.',
   trust_none: 'Not verified: {why}',
   trust_bad: 'DO NOT TRUST THIS PAGE',
   trust_bad_text:
-      'This page shows details that the participants did not sign ({fields}). The signed status is: {state}. ' +
-      'Open this certificate on another participant’s server.',
+      'Some details on this page differ from what the participants signed ({fields}). The certificate’s verified ' +
+      'status is “{state}”. Check the certificate on another participant’s website.',
 };

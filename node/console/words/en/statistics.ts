@@ -5,13 +5,14 @@ export const statisticsTexts = {
   figures_text: 'Exports are counted when the goods leave. Imports are counted when receipt of the goods is confirmed.',
   figures_export: 'Exported: {carats} carats',
   figures_import: 'Imported: {carats} carats',
-  figures_export_unknown: 'Exported: not reported',
-  figures_import_unknown: 'Imported: not reported',
+  figures_export_unknown: 'No export figures reported',
+  figures_import_unknown: 'No import figures reported',
   partial_totals:
-      'If a participant does not use this ledger, its totals include only its trade with participants that do.',
+      'Totals are incomplete for participants that do not use this ledger. Only their trade with the ledger’s ' +
+      'users is counted.',
   partial_rows:
-      'Rows marked “partial” are for participants that were not using this ledger. These rows include only trade ' +
-      'with participants that were using it.',
+      'Rows marked “partial” are incomplete, because the participant was not using this ledger. Only its trade ' +
+      'with the ledger’s users is counted.',
   figures_others: 'All others ({count})',
   figures_table: 'View as table',
   figures_map: 'Trade routes',
@@ -19,8 +20,7 @@ export const statisticsTexts = {
   figures_map_part: 'The map shows the {count} largest routes. The table lists them all.',
   figures_other_tables: 'More statistics',
   figures_no_trade: 'No shipments match this selection.',
-  figures_published_lead:
-      'The figures that participants have reported. They are published six months after submission.',
+  figures_published_lead: 'These figures are reported by the participants and published six months after submission.',
   figures_route: 'Route',
   list_published: 'Published statistics',
   list_published_empty: 'No statistics have been published yet.',

@@ -4,7 +4,7 @@ export const traderTexts = {
   my_lead: '{count} shipments need your confirmation',
   my_lead_one: '1 shipment needs your confirmation',
   my_lead_none: 'No shipment needs your confirmation',
-  my_to_confirm: 'To confirm',
+  my_to_confirm: 'Awaiting your confirmation',
   my_incoming: 'Incoming',
   my_incoming_empty: 'No other shipments are expected. A shipment appears here when its certificate is issued.',
   my_applications: 'Applications',
@@ -23,8 +23,8 @@ export const traderTexts = {
   my_from_company: 'From {company} ({country})',
   my_to: 'To: {country}',
   my_to_company: 'To {company} ({country})',
-  my_declared: 'Declared',
-  my_weighed: 'Weighed',
+  my_declared: 'Declared weight',
+  my_weighed: 'Measured weight',
   my_weight: 'Weight',
   my_seals: 'Seals',
   my_parcels: '{count} parcels',
@@ -48,7 +48,7 @@ export const traderTexts = {
   my_download_receipt: 'Download receipt',
 
   my_not_yours: 'Your company is not the importer of a shipment with this number. Check the number.',
-  my_form_unavailable: 'This action is not available for the shipment now. The buttons below show what you can do.',
+  my_form_unavailable: 'You cannot do this for the shipment at the moment. Choose one of the actions below.',
   my_figures: 'Declared and measured figures',
   my_figures_of: 'Shipment {number}',
   my_messages: 'Your messages to the office',
@@ -70,7 +70,7 @@ export const traderTexts = {
   my_nothing_sent: 'Nothing is sent until you review and sign.',
   my_weight_label: 'Weight you measured',
   my_weight_hint: 'Weigh the stones without packaging. Do not copy the weight from the certificate.',
-  my_weight_earlier: 'You reported {weight}. Your earlier report stays visible on the ledger.',
+  my_weight_earlier: 'You previously reported {weight}. That report will remain visible on the ledger.',
   my_weight_missing: 'Enter the weight that you measured, in carats',
   my_weight_zero: 'Enter a weight above zero. If nothing arrived, report a discrepancy.',
   my_seals_question: 'Were the seals intact?',
@@ -93,34 +93,33 @@ export const traderTexts = {
   my_description_missing: 'Describe what is wrong with the shipment',
   my_send_report: 'Send report',
   my_discrepancy_sent: 'Your office has received your report on shipment {number}. Its response will appear here.',
-  my_dispute_label: 'Why do you dispute the receipt?',
+  my_dispute_label: 'Why do you disagree with the import receipt?',
   my_dispute_hint:
       'You can dispute a receipt only once. Your reason is recorded permanently on the ledger, so do not include ' +
       'names or prices.',
   my_dispute_missing: 'Enter the reason for your dispute',
   my_dispute_long:
-      'Shorten the reason to {count} characters or fewer (about half as many if you do not use the Latin ' +
-      'alphabet)',
-  my_dispute_signed: 'Your dispute about shipment {number} is signed. The office’s decision will appear here.',
+      'Shorten the reason to {count} characters or fewer. In non-Latin alphabets, the limit is about half of that',
+  my_dispute_signed: 'You have disputed the receipt for shipment {number}. The office’s decision will appear here.',
 
   receipt_verify_lead: 'Scan the QR code on the receipt to verify the import and the importer’s name.',
   receipt_number_label: 'Certificate number on the receipt',
   receipt_number_hint: 'For example, BW-0002601. To verify the importer’s name too, scan the QR code.',
   receipt_confirmed: 'Import confirmed',
-  receipt_with_reservations: 'Import confirmed, with reservations',
+  receipt_with_reservations: 'Import confirmed, with warnings',
   receipt_unnamed: 'Import confirmed, but the importer’s name cannot be verified',
   receipt_name_verified: 'The importer’s name matches the name registered on the ledger by the importing authority.',
   receipt_name_unregistered:
-      'The QR code does not contain a registered company name. Ask the importing authority whether the company ' +
-      'on the receipt is the importer.',
+      'The importer’s name cannot be verified from this QR code. Ask the importing authority whether the company ' +
+      'named on the receipt is the importer.',
   receipt_name_needs_code:
       'The certificate number alone does not show who the importer is. Scan the QR code on the receipt.',
   receipt_is_short: 'The quantity received was less than that declared on the certificate.',
   receipt_is_disputed: 'The importer disputes this receipt. The authority has not yet decided on the dispute.',
   receipt_is_unchecked: 'Only the importing company has confirmed the import. The authority has not checked it yet.',
   receipt_certificate_questioned:
-      'The certificate was contested or reported as a duplicate. Ask the importing authority before you accept the ' +
-      'receipt.',
+      'This shipment’s certificate was contested or reported as a duplicate. Contact the importing authority ' +
+      'before you accept the receipt.',
   receipt_dispute_closed: 'The importer disputed this receipt, and the authority has closed the dispute.',
   receipt_is_revised:
       'The receipt was revised after it was first confirmed. An older printout may show different figures.',
@@ -129,7 +128,8 @@ export const traderTexts = {
   receipt_certificate: 'Certificate',
   receipt_compare: 'Compare these details with the printed receipt. If they differ, ask for a new receipt.',
   receipt_value_unverified: 'This check does not confirm the value in US dollars.',
-  receipt_no_certificate: 'This is a receipt for a past import. It is not valid as a certificate for a shipment.',
+  receipt_no_certificate:
+      'This receipt only shows that goods were imported. It cannot be used as a Kimberley Process certificate.',
   receipt_do_not_accept: 'Do not accept this receipt. Ask the importing authority about it.',
   receipt_not_genuine: 'Receipt not genuine',
   receipt_code_foreign: 'The QR code does not match any receipt on the ledger with this certificate number.',
@@ -143,5 +143,6 @@ export const traderTexts = {
   receipt_name_wrong: 'Importer’s name does not match',
   receipt_name_wrong_text: 'The name in the QR code is not the registered name of this shipment’s importer.',
   receipt_cannot_tell: 'Cannot verify the receipt now',
-  receipt_try_later: 'This server’s records are not up to date. Try again later, or use another participant’s website.',
+  receipt_try_later: 'This website’s records are not up to date. Try again later, or verify the receipt on another ' +
+      'participant’s website.',
 };

@@ -1,10 +1,11 @@
 // The English texts of the warnings that a dry run returns.
 export const warningTexts = {
-  doubt_price: 'This price is {price} US dollars per carat. Usual price ({who}): {usual}. Check the decimal points.',
-  doubt_weight: 'This weight is {carats} carats. Usual weight ({who}): {usual}. Check the decimal point.',
+  doubt_price: 'The price is {price} US dollars per carat, but the usual price ({who}) is {usual}. Check the decimal ' +
+      'points in the weight and the value.',
+  doubt_weight: 'The weight is {carats} carats, but the usual weight ({who}) is {usual}. Check the decimal point.',
   doubt_less: 'The weight is {less} carats less than declared.',
   doubt_more: 'The weight is {more} carats more than declared.',
-  doubt_value: 'The value remains as declared: {usd} US dollars.',
+  doubt_value: 'The declared value of {usd} US dollars will be recorded unchanged.',
   doubt_seals: 'The importing trader reports that the seals were broken.',
   doubt_importer_differs: 'The importing trader reports {reported} carats, but you are confirming {carats}.',
   doubt_importer_declared: 'The importing trader reports {reported} carats, but {declared} were declared.',
@@ -14,8 +15,8 @@ export const warningTexts = {
       '{origin}. Legal basis: {instrument}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_unopened:
-      'The declared value cannot be decrypted, so this receipt will record a new value. Check the new value ' +
-      'against the printed certificate.',
+      'The declared value cannot be read, so the value on this receipt will be recorded instead. Check that it ' +
+      'matches the printed certificate.',
   doubt_unproven:
       'These values in US dollars will be permanently visible to all members and observers. If there are only a ' +
       'few certificates, the totals could reveal the price of a single shipment.',
