@@ -29,7 +29,7 @@ after(() => browser?.close());
 test('a batch prefills nothing, and lists all errors', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.go(`http://${nodes.AE}/several/receipt.confirm?numbers=${arrivals}`);
-  await browser.see('Enter weights for 10 arrivals');
+  await browser.see('Enter the weights of 10 arriving shipments');
   const filled = `return [...document.querySelectorAll('.several input')]
       .filter((input) => input.type === 'radio' ? input.checked : input.value).length`;
   assert.equal(await browser.run(filled), 0);
@@ -47,7 +47,7 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   await browser.command(
       'Emulation.setDeviceMetricsOverride', {width: 1280, height: 720, deviceScaleFactor: 1, mobile: false});
   await browser.reload();
-  await browser.see('Enter weights for 10 arrivals');
+  await browser.see('Enter the weights of 10 arriving shipments');
   browser.clicks = 0;
   const weights = ['1500', '1499.78', '1500', '1400', '1500', '1500', '1500', '150.00', '1600', '1500'];
   for (const [at, number] of arrivals.entries()) await weigh(number, weights[at]);
@@ -60,13 +60,13 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
       .map((one) => one.textContent)`);
   assert.deepEqual(visible, [
     'BW-0009108 weighs 90.00% less than declared', 'BW-0009109 weighs 100.00 ct more than declared',
-    'BW-0009104: The weight is 100.00 carats less than declared. The value remains as declared: 88,000.00 US dollars.'
+    'BW-0009104: The weight is 100.00 carats less than declared. The declared value of 88,000.00 US dollars will be recorded unchanged.'
   ]);
   assert.deepEqual(
       await texts('.omitted button'), ['Change weight', 'Record a shortfall', 'Change weight', 'Hold these goods']);
   assert.deepEqual(
       (await texts('.review tfoot td')).filter(Boolean),
-      ['Total to sign', '12,000.00', '11,899.78', '−100.22', '704,000.00']);
+      ['Total of the shipments to sign', '12,000.00', '11,899.78', '−100.22', '704,000.00']);
   assert.ok(browser.clicks + 1 <= 12, `${browser.clicks} clicks before the signature`);
 
   await browser.press('Change BW-0009104');
@@ -74,7 +74,7 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   await browser.press('Continue');
   await browser.see('698,000.00');
   await browser.press('Sign 8 receipts');
-  await browser.see('Signed 8 receipts.');
+  await browser.see('The import of 8 shipments is confirmed.');
   const received = weights.map((weight, at) => at === 7 || at === 8 ? 0 : Number(weight));
   assert.deepEqual(arrivals.map((number) => Number(record(number).received_carats ?? 0)), received);
   assert.equal(record(arrivals[3]).received_usd, '82000.00');
@@ -99,7 +99,7 @@ test('the officer holds goods with broken seals and records a shortfall from the
   await browser.type('form.event [name=cause]', 'The seal is cut.');
   await browser.press('Continue');
   await sign();
-  await browser.see('1 shipment is left out');
+  await browser.see('1 shipment will not be signed now');
   await browser.press('Record a shortfall');
   await browser.type('form.event [name=weight_centicarats]', '150');
   await browser.press('Continue');
@@ -115,7 +115,7 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await browser.type(`input[name="${others[1]}"]`, 'A-3');
   await browser.press('Continue');
   await browser.press('Sign 2 shipments');
-  await browser.see('Signed 2 shipments.');
+  await browser.see('The departure of 2 shipments is recorded.');
   assert.deepEqual(others.map((number) => record(number).seals ?? []), [['A-1', 'A-2'], ['A-3'], []]);
   const report = {
     action: 'receipt.acknowledge',
@@ -128,9 +128,9 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await rowsAt(nodes.EC, 'tables');
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/several/cert.arrive?numbers=${others}`);
-  await browser.see(`so they are not listed: ${others[2]}`);
+  await browser.see(`not listed below, because they do not need this step now: ${others[2]}`);
   await browser.press('Sign 2 arrivals');
-  await browser.see('Signed 2 arrivals.');
+  await browser.see('The arrival of 2 shipments is recorded.');
   kimberlite('send', JSON.stringify(report), '--as', 'EC', '--office', 'EC-TRADER-01');
   await rowsAt(nodes.EC, 'tables');
   await browser.go(`http://${nodes.EC}/several/receipt.confirm`);
@@ -142,11 +142,13 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await browser.type('[name=cause]', 'The importer was present.');
   await browser.press('Continue');
   await browser.find('.review');
-  assert.deepEqual(
-      await texts('.warnings li'),
-      [`${others[1]}: This receipt will be recorded as an exception. Your reason: “The importer was present.”`]);
+  assert.deepEqual(await texts('.warnings li'), [
+    `${
+        others
+            [1]}: The record will show that you confirmed this import as an exception, for this reason: “The importer was present.”`
+  ]);
   await browser.press('Sign 2 receipts');
-  await browser.see('Signed 2 receipts.');
+  await browser.see('The import of 2 shipments is confirmed.');
   assert.deepEqual(others.map((number) => record(number).state), ['confirmed', 'confirmed', 'issued']);
 });
 

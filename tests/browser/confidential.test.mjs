@@ -13,7 +13,7 @@ import {LocalConsole} from './support/local_console.mjs';
 import {startNetwork} from './support/own_network.mjs';
 
 const number = 'BW-0000001';
-const hidden = 'Confidential: known to Botswana and India';
+const hidden = 'Confidential: visible only to Botswana and India';
 let browser, network, office, proxy;
 /// The bodies of the requests that have passed through the proxy to Botswana's node.
 const requests = [];
@@ -95,8 +95,8 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
   const otherKey = (body) => body.toString().replace('"importer_serial":1', '"importer_serial":2');
   await browser.press('Back');
   for (const [change, refusal] of [
-           [() => JSON.stringify(lower), 'does not match the amounts that you typed'],
-           [otherKey, 'not encrypted for the current price decryption keys'],
+           [() => JSON.stringify(lower), 'encrypted a different value from the one that you entered'],
+           [otherKey, 'the value was encrypted with the wrong keys'],
   ]) {
     proxy.change = (path, body) => path === '/v1/complete' ? change(body) : undefined;
     await browser.press('Continue');
@@ -108,7 +108,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
 test('an office reviews the price in plaintext, and signs it encrypted', async () => {
   assert.match(await preview(), /20,524\.27[^]*The value is encrypted/);
   await sign();
-  assert.match(await see('Signatures verified in this browser'), /US\$20,524\.27/);
+  assert.match(await see('Your browser has verified the digital signatures'), /US\$20,524\.27/);
   const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/${number}`)).json();
   assert.equal(Number(record.usd ?? 0), 0);
   assert.equal(record.declared_value.number, number);
@@ -133,7 +133,7 @@ test('another government’s node gets no price before the user accepts the warn
   await signIn('BW', 'IN');
   await catchUp('IN');
   await open(`certificate/${number}`);
-  assert.doesNotMatch(await see('To see this value, open this page on your own government’s server'), /20,524/);
+  assert.doesNotMatch(await see('To see this value, sign in on your own government’s website'), /20,524/);
   await browser.act('receipt.confirm');
   assert.match(
       await see('This server can see the prices that you enter'), /another government’s server \(Botswana\)/);
@@ -161,10 +161,10 @@ test('an importer confirms in a batch, and records and confirms from a register'
   await browser.type(`input[name="${number}"]`, '330.77');
   await browser.press('All seals are intact');
   await browser.press('Continue');
-  assert.match(await see('Check receipts before you sign'), /Total to sign\s+330\.77[^]*20,524\.27/);
+  assert.match(await see('Check receipts before you sign'), /Total of the shipments to sign\s+330\.77[^]*20,524\.27/);
   await sign();
   await open(`certificate/${number}`);
-  assert.match(await see('Signatures verified in this browser'), /US\$20,524\.27[^]*US\$20,524\.27/);
+  assert.match(await see('Your browser has verified the digital signatures'), /US\$20,524\.27[^]*US\$20,524\.27/);
   await open('import');
   await browser.type('#register', join(network.home, 'imports.csv'));
   await see('27,123.45');
@@ -177,16 +177,18 @@ test('a third government and an observer see who knows the price, and never a ze
   await signIn('BW', 'WDC', 'observer');
   await catchUp('IN');
   await open(`certificate/${number}`);
-  assert.match(await see('Signatures verified in this browser'), new RegExp(hidden));
+  assert.match(await see('Your browser has verified the digital signatures'), new RegExp(hidden));
   await signIn('BW', 'AE');
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see(hidden), /20,524|\b0\.00/);
   await open('certificate/AO-0000123-IN');
-  await browser.see('Confidential: known to India');
+  await browser.see('Confidential: visible only to India');
   const invalid = (body) => body.toString().replace('"role":"declared"', '"role":"declared","invalid_for":"IN"');
   proxy.change = (path, body) => path.startsWith('/v1/certificates_values') ? invalid(body) : undefined;
   await open(`certificate/${number}`);
-  assert.match(await see('The value cannot be decrypted'), /Either hold the goods and ask for a correction/);
+  assert.match(
+      await see('The value cannot be read because of an encryption error'),
+      /You can hold the goods and ask for a correction/);
   proxy.change = () => undefined;
   await open('table/parcels');
   assert.doesNotMatch(await see('no total in US dollars'), /20,524|27,123|\b0\.00/);
@@ -236,7 +238,8 @@ test('findings and a dissent stay in the browser until the report is published',
 
   await openReview('IN');
   await browser.type('#findings', findings);
-  assert.match(await see('These findings match'), /Findings are confidential until publication/);
+  assert.match(
+      await see('This file matches the findings that were signed'), /Findings are confidential until publication/);
   await browser.act('review.sign');
   await fill({digest, dissent: 'The grade is too mild'});
   await preview();
@@ -266,7 +269,7 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   await browser.press('Publish withheld totals');
   await browser.click('.review .disclose input');
   await see('may be able to work out the price');
-  await browser.press('Include the totals');
+  await browser.press('Include withheld totals');
   await see('20,524.27');
   await sign();
 
@@ -275,11 +278,12 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   await browser.press('Enter the figures manually');
   await fill({'exports.certificates': '1', 'exports.weight_centicarats': '10', 'exports.value_cents': '900'});
   await fill({'imports.certificates': '2', 'imports.weight_centicarats': '630.77'});
-  await see('Figures entered manually are marked');
+  await see('Figures that you type are marked');
   await preview();
   await sign();
   await open('table/totals?quarter=2007Q1');
-  const totals = await see('Proven: every server has checked that this figure is the sum of the signed values');
+  const totals = await see(
+      'Proven: this figure has been checked automatically and equals the sum of the values recorded for the certificates');
   const rows = [
     /Botswana\s+export[\s\d.]*20,524\.27\s+Proven/, /India\s+export[\s\d.]*900\.00\s+Reported/,
     /India\s+import[\s\d.]*withheld\s+Withheld/

@@ -13,7 +13,7 @@ import {readQrCode} from './support/qr_code.mjs';
 
 const [reexport, longest, tooLong, corrected, lost, replacement] =
     [1, 2, 3, 4, 5, 6].map((serial) => `IN-000000${serial}`);
-const knownTo = 'Confidential: known to India and European Community';
+const knownTo = 'Confidential: visible only to India and European Community';
 const dollars = ['88,000.00', '8,000.00', '10,000.00', '70,000.00'];
 let browser, proxy, network, office, code, receiptCode;
 /// The paths and bodies of all requests that passed through the proxy.
@@ -95,9 +95,11 @@ test('the certificate page verifies the dollars, and catches a node that changes
   const oneCentMore = (path, content) => path.startsWith('/v1/certificates?') || path.startsWith('/v1/opening/') ?
       content.toString().replace('8800000', '8800001').replace('88000.00', '88000.01') :
       undefined;
-  await show(oneCentMore, 'did not sign (US dollars)');
-  await show((path) => path.startsWith('/v1/opening/') ? '{"values": []}' : undefined, 'did not sign (US dollars)');
-  await show(() => undefined, 'Signatures verified in this browser');
+  await show(oneCentMore, 'differ from what the participants signed (US dollars)');
+  await show(
+      (path) => path.startsWith('/v1/opening/') ? '{"values": []}' : undefined,
+      'differ from what the participants signed (US dollars)');
+  await show(() => undefined, 'Your browser has verified the digital signatures');
   await browser.see('88,000.00');
 });
 
@@ -110,7 +112,7 @@ test('the longest code can be scanned, and a longer one has only the number', as
       await browser.run('return document.querySelector(".code").viewBox.baseVal.width'), 17 + 4 * 30 + 8, 'version 30');
   await check(await scanPrint(), dollars);
   await openPaper(proxy.address, tooLong);
-  await browser.see('The QR code contains only the certificate number');
+  await browser.see('its QR code contains only the certificate number');
   await browser.see('US$ 88,000.00');
   assert.ok((await browser.run('return document.querySelector(".code").src')).endsWith(`%23${tooLong}`));
 });
@@ -129,7 +131,7 @@ test('the code of a corrected certificate does not reveal the earlier value', as
       'the correction', async () => (await office.rowsAt(network.nodes.IN, `check?number=${corrected}`))[0].corrected);
   await openPaper(proxy.address, corrected);
   await browser.see('US$ 91,000.00');
-  await browser.see('The QR code does not include this value');
+  await browser.see('Scanning the QR code will not confirm the value of the goods');
   assert.deepEqual(await scanPrint(), earlier.slice(0, 2));
   await check(earlier, ['corrected the certificate on', '1,490.00', knownTo, 'the value was US$ 88,000.00']);
 });
@@ -142,7 +144,7 @@ test('a replacement prints the value of the lost certificate', async () => {
   await waitFor(network.nodes.IN, lost, 'replaced');
   await openPaper(proxy.address, replacement);
   for (const figure of dollars) await browser.see(`US$ ${figure}`);
-  await browser.see('The QR code contains only the certificate number');
+  await browser.see('its QR code contains only the certificate number');
 });
 
 test('a receipt and its code show the value at import', async () => {
@@ -168,7 +170,7 @@ test('a third party prints neither the dollars nor the seed, and its page verifi
   assert.doesNotMatch(await browser.text(), /US\$|The QR code reveals/);
   assert.deepEqual(await scanPrint(), code.slice(0, 2));
   await browser.go(`${address}/certificate/${reexport}`);
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
 });
 
 test('offline, a code with three lines and four sources shows its value, and a wrong seed is detected', async () => {
@@ -185,8 +187,8 @@ test('offline, a code with three lines and four sources shows its value, and a w
   assert.doesNotMatch(await check(receiptCode, [...offline, '87,500.25'], '/receipt/'), /\bhold\b/i);
   const [number, envelope, seed] = code;
   for (const [other, message] of [
-           [(seed[0] === 'A' ? 'B' : 'A') + seed.slice(1), 'Do not rely on the printed value'],
-           [seed.slice(0, 20), 'Scan it again'], ['', 'has no value in it']])
+           [(seed[0] === 'A' ? 'B' : 'A') + seed.slice(1), 'Do not trust the printed value'],
+           [seed.slice(0, 20), 'Scan it again'], ['', 'this QR code does not include it']])
     assert.doesNotMatch(await check([number, envelope, other], [...offline, message, knownTo]), /US\$|88,000/);
 });
 

@@ -41,11 +41,11 @@ test('a trader reports a broken seal, and corrects the weight', async () => {
   await browser.act('receipt.acknowledge');
   await reportDelivery('140');
   await openCertificate();
-  await browser.press('Correct my report');
+  await browser.press('Correct my delivery report');
   await reportDelivery('1400');
   await openCertificate();
-  await browser.see('The importer’s earlier reports');
-  assert.match(await textOf('#earlier-reports li'), /140\.00 ct, parcels: 2, seals broken/);
+  await browser.see('Earlier versions of the importer’s report');
+  assert.match(await textOf('#earlier-reports li'), /140\.00 ct with seals broken \(number of parcels: 2\)/);
 });
 
 test('the office sees the report, and is warned before it confirms', async () => {

@@ -56,7 +56,7 @@ test('the invitation form lists all errors, and the link uses the public address
   await signInAs('AUTHORITY');
   await officer.press('Traders');
   await officer.press('Invite a trader');
-  await officer.see('work only on the server itself');
+  await officer.see('works only on the server itself');
   await officer.type('[name=email]', 'no address');
   await officer.type('[name=trader]', 'ae-trader-01');
   await officer.press('Create link');
@@ -102,7 +102,7 @@ test('the page refuses to sign for a name that the digest does not commit to', a
   await signInAs('AUTHORITY', proxied);
   await officer.go(`${proxy.address}/traders/${trader}`);
   await officer.press('Approve key');
-  await officer.see('do not match the company’s name');
+  await officer.see('the company name saved with it could not be verified');
   assert.ok(!await has(officer, '.review'));
 });
 
@@ -149,7 +149,7 @@ test('the name is in no envelope, and at no other node', async () => {
   }
   await signInAs('AUTHORITY', nodes.IN);
   await officer.go(`http://${nodes.IN}/traders`);
-  await officer.see('shows only trader IDs and keys');
+  await officer.see('Only trader IDs and keys are shown here');
   await officer.see(trader);
   assert.ok(!(await officer.text()).includes('Gems'));
 });
@@ -175,7 +175,7 @@ test('a trader edits its contacts, and its backup opens in a browser and on the 
   await officer.type('#key-file', backup);
   await officer.type('#file-passphrase', samplePassphrase);
   await officer.press('Sign in');
-  await officer.see('This website does not have your company’s details');
+  await officer.see('To see your company’s details, sign in on the website of the office that registered your company');
   await officer.seeHolder(trader);
 });
 
@@ -212,7 +212,7 @@ test('replacing a lost key revokes it, and needs two officers', async () => {
 
   assert.equal(await approve(officer, node, trader), newCode);
   await officer.see('A second officer must approve it before the company can sign in');
-  await officer.see('You registered this key, so you cannot give the second approval');
+  await officer.see('Someone else must give the second approval, because you gave the first');
   assert.ok(!(await officer.text()).includes('Approve key'));
   const fresh = (await keysOf(trader)).find((key) => !key.revoked);
   assert.ok(fresh.public_key !== lost.public_key && fresh.awaits_approval === 1);

@@ -31,10 +31,10 @@ const signIn = (key) => officer.signIn(node, office.keyFile('AE', key));
 test('under old rules, an office invites and the root key approves', async () => {
   await signIn('body-AE-AUTHORITY');
   const {link, trader} = await invite(officer, node, {name: 'Sample Gems FZE', email: 'office@gems.example.org'});
-  await officer.see('This link is being sent to the company by e-mail');
+  await officer.see('This link is being e-mailed to the company');
   await enrol(phone, link);
   await officer.reload();
-  await officer.see('only your authority’s root key (its main key) can approve');
+  await officer.see('approved only with your authority’s root key (its main key)');
   assert.ok(!(await officer.text()).includes('Approve key'));
   await signIn('root');
   await approve(officer, node, trader);

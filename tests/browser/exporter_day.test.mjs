@@ -211,7 +211,7 @@ test('a trader re-exports from its own stock, and the officer corrects what the 
   await assertFitsPhone();
   await phone.press('Re-export from 1 lot');
   await fillCertificate(phone, {...shipment, basis: 'reexport', importer_trader: 'EC-NOBODY'});
-  await phone.press('Use 120.00 ct more');
+  await phone.press('Take 120.00 ct more from this lot');
   await phone.see('the origin as “Botswana”');
   await assertFitsPhone();
   await submitApplication(4);
@@ -219,7 +219,7 @@ test('a trader re-exports from its own stock, and the officer corrects what the 
   await open(officer, 'application/4');
   assert.match(
       await textOf(officer, 'main .alert.blocked'),
-      /does not pass the ledger’s checks[^]*not registered the trader EC-NOBODY/);
+      /did not pass the automatic checks[^]*not registered the trader EC-NOBODY/);
   assert.deepEqual(await textsOf(officer, '.acts > *'), ['Edit', 'Ask for changes', 'Reject']);
   await officer.press('Edit');
   await officer.press('Continue');
@@ -281,8 +281,8 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
   await officer.type(`[name="${weights[0]}"]`, '39');
   await officer.press('Continue');
   assert.match(
-      await errorAt(officer, 'sources'), /taken 99\.50 ct from the source lots, but the goods weigh 100\.50 ct/);
-  await officer.press('Use 1.00 ct more');
+      await errorAt(officer, 'sources'), /taken from the lots add up to 99\.50 ct, but the goods weigh 100\.50 ct/);
+  await officer.press('Take 1.00 ct more from this lot');
   await officer.press('Continue');
   assert.match(
       await textOf(officer, '.review .warnings'),
@@ -306,7 +306,7 @@ test('a copy of a re-export has no amounts and no exhausted source, and keeps it
   assert.deepEqual(await valuesOf(officer, ...amounts, 'sources[0].weight_centicarats'), Array(6).fill(''));
   for (const [at, text] of ['10', '600', '5', '300', '1'].entries())
     await officer.type(`[name="${amounts[at]}"]`, text);
-  await officer.press('Use 15.00 ct more');
+  await officer.press('Take 15.00 ct more from this lot');
   await officer.type('[name=consignee_name]', 'Fictional Rough BV');
   await officer.press('Continue');
   await officer.press('Save draft for a colleague');
@@ -356,7 +356,8 @@ test('another trader cannot open the application, and another node takes none', 
   requests.length = 0;
   await open(phone, 'apply');
   assert.match(
-      await textOf(phone, 'main .alert'), /another participant \(India\)[^]*own participant’s website \(Botswana\)/);
+      await textOf(phone, 'main .alert'),
+      /another participant’s website \(India\)[^]*own participant’s website \(Botswana\)/);
   assert.equal(await phone.run('return document.querySelector("form.certificate")'), null);
   assert.deepEqual(requests.filter(({path, body}) => path.startsWith('/v1/office') || body !== ''), []);
 });

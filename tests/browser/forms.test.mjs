@@ -47,7 +47,8 @@ test('each parse error is shown beside its field', async () => {
   await refused('importer', 'Atlantis', 'Atlantis is not a known country');
   await browser.type('[name=importer]', 'Belgium');
   await browser.run('document.activeElement.blur()');
-  await browser.see('Another participant signs for this country (Belgium): European Community.');
+  await browser.see(
+      'This country (Belgium) is represented in the Kimberley Process by another participant (European Community).');
   await browser.choose('basis', 'production');
   await browser.type('[name=origin]', 'India');
   await refused('hs_lines[0].weight_centicarats', '100.005', '100.005 could mean 100005 or 100.005');
@@ -90,7 +91,7 @@ test('the Enter key never signs, and Back keeps what was typed', async () => {
   assert.equal(await browser.run('return document.activeElement.textContent'), 'Check before you sign');
   const button = await browser.find('.review button.primary');
   await browser.call('POST', `${browser.session}/element/${button}/value`, {text: '\uE007'});
-  await browser.see('Pressing Enter does not sign.');
+  await browser.see('The Enter key does not work for signing.');
   await browser.press('Back');
   assert.deepEqual(await values('[name=seals]'), ['IN 10234; IN 10235']);
   assert.equal(record('IN-0000501').state, 'issued');
@@ -150,7 +151,7 @@ test('a generated form lists all errors at once, also inside a list', async () =
     'Fill in “Certificate number”.', 'Fill in “Weight”.', 'Fill in “Value”.',
     'Number of parcels: two is not a whole number. Use only digits, such as 12.', 'Select an answer for “HS code”.',
     'Fill in “Date of issue”.',
-    'Digital fingerprint (SHA-256) of the scanned document: Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.'
+    'Digital fingerprint of the scanned file (SHA-256): Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.'
   ]);
   assert.equal(await browser.run('return document.activeElement.className'), 'error-summary');
   await browser.press('Fill in “Date of issue”.');

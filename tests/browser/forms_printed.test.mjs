@@ -77,15 +77,15 @@ async function openOnForm(which) {
 
 test('without a layout, the standard certificate is shown with a notice', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}?form`);
-  await browser.see('No layout for this participant’s pre-printed form is saved in this browser');
+  await browser.see('this browser is not set up for this participant’s pre-printed form');
   await browser.find('.sheet');
   assert.ok(!(await browser.text()).includes('Print on a pre-printed form'));
 });
 
 test('fields are printed where they were put by typing, by keys and by the pointer', async () => {
   await openSetting();
-  await put('number: from the left', '101,5');
-  await put('number: from the top', 33);
+  await put('number: distance from left', '101,5');
+  await put('number: distance from top', 33);
 
   const box = Object.values(await browser.call(
       'POST', `${browser.session}/element`, {using: 'css selector', value: '[data-field=authority]'}))[0];
@@ -171,7 +171,7 @@ test('a wrong file and a wrong number are refused with their cause, and change n
     [
       {...saved, places: {number: {...its, left: 900}}}, 'number.left: 900 is not allowed. Enter a number from 0 to 175'
     ],
-    [{...saved, places: {number: its, visa: its}}, 'an unknown field: visa'],
+    [{...saved, places: {number: its, visa: its}}, '(unknown field: visa)'],
   ];
   for (const [content, cause] of wrong) {
     const file = join(folder, 'wrong.json');
@@ -179,8 +179,8 @@ test('a wrong file and a wrong number are refused with their cause, and change n
     await browser.type('#form-file', file);
     await browser.see(cause);
   }
-  await put('number: from the left', 'far');
-  await browser.see('number: from the left: far is not allowed. Enter a number from 0 to 175');
+  await put('number: distance from left', 'far');
+  await browser.see('number: distance from left: far is not allowed. Enter a number from 0 to 175');
   await put('officer’s name: width', 1);
   await browser.see('officer’s name: width: 1 is not allowed. Enter a number from 5 to 180');
   const {top, bottom} = await browser.run('return document.querySelector(".error").getBoundingClientRect().toJSON()');
@@ -283,7 +283,7 @@ test('an officer enters the consignee, whom both kinds of form then name', async
 test('a small layout without the company fields opens unchanged, also after an edit', async () => {
   await useLayout(layoutOf({number: [10, 12, 40]}, {width: 100, height: 60}));
   await openSetting();
-  await put('number: from the top', 14);
+  await put('number: distance from top', 14);
   await openOnForm(number);
   await browser.see('Your layout does not print company names');
   const sheet = await printed();

@@ -116,7 +116,7 @@ test('a participant opens a motion, and another objects on its page', async () =
   await signIn('EC', 'root');
   await browser.press('Decisions');
   await browser.press('M-GOV');
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
   assert.equal(await textOf('main .primary'), 'Support the motion');
   await browser.press('Object to the motion');
   await fill({cause: 'its laws are not in force'});
@@ -212,10 +212,10 @@ test('the network is healthy only while every validator is online', async (conte
     return textOf('main');
   };
   await open('/node');
-  await browser.see('Network healthy: 4 of 4 validators online');
+  await browser.see('The network is working normally: 4 of 4 servers are online');
   const oneOffline = await statusWith({away: ['IN']});
-  assert.match(oneOffline, /Only 3 of 4 validators are online[^]*India\s+Offline/);
+  assert.match(oneOffline, /Only 3 of the network’s 4 servers are online[^]*India\s+Offline/);
   const stopped = await statusWith({away: ['IN', 'AE'], progressing: false, why: 'no quorum'});
-  assert.match(stopped, /not receiving new records: 2 of 4 validators online\s+no quorum/);
-  assert.doesNotMatch(oneOffline + stopped, /healthy/);
+  assert.match(stopped, /not receiving new records\. Servers online: 2 of 4\s+no quorum/);
+  assert.doesNotMatch(oneOffline + stopped, /working normally/);
 });

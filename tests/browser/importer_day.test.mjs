@@ -139,8 +139,8 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
 
 test('the importer corrects the report, with a comment for the office', async () => {
   await phone.press('View your report');
-  await phone.press('Correct my report');
-  await phone.see('You reported 1,499.90 ct');
+  await phone.press('Correct my delivery report');
+  await phone.see('You previously reported 1,499.90 ct');
   await phone.press('Continue');
   assert.match(await textOf(phone, '.error-summary'), /Enter the weight[^]*Select whether the seals were intact/);
   await phone.type('[name=carats]', '1500');
@@ -200,7 +200,7 @@ test('the importer reports a discrepancy, reads the response, and disputes the r
   await phone.see('Disputed');
   await phone.press('Download receipt');
   await assertVerdict(
-      await scanPrint(), 'amber', /with reservations[^]*quantity received was less[^]*disputes[^]*1,380\.00 ct/);
+      await scanPrint(), 'amber', /with warnings[^]*quantity received was less[^]*disputes[^]*1,380\.00 ct/);
 });
 
 test('a bank without a key verifies the receipt and the importer’s name', async () => {

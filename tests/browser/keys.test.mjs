@@ -274,8 +274,9 @@ test('an unprotected key from an earlier release still works, with a warning', a
   await browser.see('Anyone who uses this browser can sign with your key');
   await browser.find('[name=importer]');
   await browser.press('Protect your key');
-  await browser.see('An earlier version of Kimberlite saved your key in this browser without a passphrase');
+  await browser.see('Your key is saved in this browser without a passphrase');
   await browser.type('#key-file', file);
-  await browser.until('it is protected', async () => !(await browser.text()).includes('An earlier version'));
+  await browser.until(
+      'it is protected', async () => !(await browser.text()).includes('saved in this browser without a passphrase'));
   await browser.seeHolder('IN-AUTHORITY');
 });

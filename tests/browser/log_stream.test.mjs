@@ -30,7 +30,7 @@ test('a certificate page updates even if its number is split across chunks', asy
   await browser.go(`${proxy.address}/certificate/EC-0000801`);
   const before = proxy.logRequests.length;
   await waitForLogRequests(before + 1);
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
   proxy.splitWithin = 'EC-0000801';
   send('EC', {action: 'cert.ship', number: 'EC-0000801', seals: ['S-1']});
   await browser.see('In transit');
@@ -77,7 +77,7 @@ test('when the node ends the stream the page reconnects with a new token, unless
   issue('EC-0000806', 'IN');
   await browser.see('EC-0000806');
   end('NOT_A_PARTICIPANT');
-  await browser.see('This page has stopped updating');
+  await browser.see('This page no longer updates');
 });
 
 test('a hidden tab releases its connection', async () => {
@@ -99,7 +99,7 @@ test('all windows update, even if they outnumber the browser’s connections', a
   for (let count = 0; count < 8; count++) {
     if (count > 0) others.push(await browser.openWindow('window'));
     await browser.go(page);
-    await browser.see('Signatures verified in this browser');
+    await browser.see('Your browser has verified the digital signatures');
   }
   send('EC', {action: 'cert.ship', number: 'EC-0000808', seals: ['S-1']});
   await browser.see('In transit');

@@ -109,16 +109,16 @@ test('with the key of an office every link works, and lists are saved in carats 
     assert.ok(kind in seen, `a link leads to ${kind}`);
   assert.match(seen['table/yearbook'], /Exports by destination[^]*India\s+1\s+1,500\.00\s+88,000\.00/);
   await browser.go(`http://${nodes.BW}/today`);
-  await browser.press('Issued since yesterday: 1');
+  await browser.press('Certificates issued since yesterday: 1');
   await browser.see('88,000.00');
   assert.match(await saved(), /\r\nBW-0000001,shipped,BW,IN,BW-TRADER-01,IN-TRADER-01,1500\.00,88000\.00,2,/);
   await browser.press('BW-0000001');
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
 });
 
 test('an open page resumes after its node restarts', async () => {
   await browser.go(`http://${nodes.BW}/today`);
-  await browser.see('Issued since yesterday: 1');
+  await browser.see('Certificates issued since yesterday: 1');
   bash(`signal_node "$1" BW TERM; while node_pid "$1" BW >/dev/null; do sleep 0.1; done`);
   bash('start_node "$1" BW; wait_ready "$1" BW 60');
   office.issue('EC-0000001', 'BW');
@@ -143,9 +143,9 @@ test('an observer reads everything but the dollars of a certificate', async () =
   assert.deepEqual(saying(seen, 'Only members can view this'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
   assert.match(seen.paper, /Only the participants’ authorities can view this/);
-  assert.match(seen.certificate, /Observers cannot verify certificates on this network/);
+  assert.match(seen.certificate, /As an observer, you cannot verify certificates here/);
   await browser.go(`http://${nodes.BW}/scheme`);
-  await browser.see('It does not update automatically for observers');
+  await browser.see('Observers do not receive automatic updates');
   for (const kind of ['table/certificates', 'certificates', 'certificate'])
     assert.doesNotMatch(seen[kind], /88,000|US dollars|US\$/, kind);
 });
@@ -157,7 +157,7 @@ test('an observer offers assistance on a record whose proof it may not read', as
       'the tables', async () => (await fetch(`http://${nodes.BW}/v1/participants?wait_for=${height}`)).ok);
   await browser.go(`http://${nodes.BW}/record/need/N-1`);
   await browser.see('Valuation of rough diamonds');
-  await browser.see('could not verify this summary');
+  await browser.see('This summary has not been verified');
   await browser.act('assistance.offer');
   await browser.find('.step [name=text]');
   assert.equal(await browser.run('return document.querySelector(".step [name=id]").value'), 'N-1');
@@ -186,7 +186,7 @@ test('an applicant opens its duties and its review', async () => {
   const own = await Browser.open();
   try {
     await own.signIn(nodes.BW, key);
-    await own.see('No tasks are open.');
+    await own.see('You have no tasks.');
     assert.doesNotMatch(await own.text(), forPrograms);
     await own.go(`http://${nodes.BW}/record/review/RM-KE`);
     await own.see('Expert mission');

@@ -145,7 +145,7 @@ test(`ten arrivals take at most ${clicksMax} clicks from the queue to signed rec
   await seeListed(arrivals);
   await browser.click('#select-all');
   await browser.see('10 selected · 8,000.00 ct');
-  await browser.press('Enter weights for 10 arrivals');
+  await browser.press('Enter weights for 10 shipments');
   await browser.find(`input[name="${arrivals[0]}"]`);
   // Each weight takes a click into its field, although Enter would move there too.
   for (const number of await browser.run('return new URLSearchParams(location.search).get("numbers").split(",")'))
@@ -153,7 +153,7 @@ test(`ten arrivals take at most ${clicksMax} clicks from the queue to signed rec
   await browser.click('#all-seals');
   await browser.press('Continue');
   await browser.click('.review button.primary');
-  await browser.see('Signed 10 receipts.');
+  await browser.see('The import of 10 shipments is confirmed.');
   assert.ok(browser.clicks <= clicksMax, `${browser.clicks} clicks`);
   const rows = await rowsAt(nodes.AE, `certificates?number.from=${arrivals[0]}&number.to=${arrivals.at(-1)}`);
   assert.deepEqual(rows.map((row) => [row.state, row.received_centicarats]), arrivals.map(() => ['confirmed', 80_000]));
@@ -163,7 +163,7 @@ test('a disputed receipt reaches only the office that signed it', async () => {
   const [disputed] = arrivals;
   sendAs(trader, {action: 'receipt.dispute', number: disputed, cause: 'one stone is <b>missing</b>'});
   await browser.go(`${home}/today?list=discrepancies`);
-  await browser.see('The importer disputes the receipt: “one stone is <b>missing</b>”');
+  await browser.see('The importer disputes the recorded import details: “one stone is <b>missing</b>”');
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-PORT'));
   await browser.go(`${home}/today?list=discrepancies`);
   await seeListed([short]);

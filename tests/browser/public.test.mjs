@@ -126,15 +126,15 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.see('has been invalid since');
 
   await scan(signedBy(generateKeyPairSync('ed25519').privateKey, sealed));
-  await browser.see('may be new or forged: it was not on this browser’s list');
+  await browser.see('may be forged, or its key may be newer than this browser’s list');
 
   // Another participant's office cannot sign for India.
   await scan(signedBy(privateKey(keyFile('BW', 'body-BW-AUTHORITY')), sealed));
-  await browser.see('may be new or forged: it was not on this browser’s list');
+  await browser.see('may be forged, or its key may be newer than this browser’s list');
 
   const elsewhere = (payload) => payload.fill(7, 2, 34);
   await scan(signedBy(privateKey(keyFile('IN', 'body-IN-AUTHORITY')), sealed, elsewhere));
-  await browser.see('belongs to another network');
+  await browser.see('It is from another ledger');
 
   const middle = Math.floor(sealed.length / 2);
   await scan(sealed.slice(0, middle) + (sealed[middle] === 'A' ? 'B' : 'A') + sealed.slice(middle + 1));

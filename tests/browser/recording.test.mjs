@@ -90,9 +90,9 @@ test('an importing officer goes from the check to the record, and on to the rece
   assert.match(await preview(), /Confirm receipt\s+New status\s+Received and confirmed/);
   await sign();
   await browser.see('The importing country has confirmed receipt.');
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
   assert.match(await textOf('#vouching'), /Only the importing country has confirmed this certificate/);
-  assert.match(await textOf('.log li:last-child'), /on behalf of another participant \(Angola\)/);
+  assert.match(await textOf('.log li:last-child'), /recorded this step for another participant \(Angola\)/);
   assert.match(await browser.text(), /mixed: Angola, Namibia/);
 });
 
@@ -148,7 +148,7 @@ test('a register records and confirms, but never confirms goods on hold', async 
   await signIn('IN');
   await browser.press('Import spreadsheet');
   await browser.type('#register', file);
-  await browser.see('The printed certificate will be recorded first, then its receipt.');
+  await browser.see('When you sign, both the paper certificate and the receipt of the goods will be recorded.');
   await browser.press('Sign 2 certificates');
   await browser.see('The certificate is recorded, but the goods are being held.');
   assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
@@ -172,9 +172,9 @@ test('a register neither repeats a voided record nor confirms a record that it c
   ].join('\n'));
   await open('import');
   await browser.type('#register', file);
-  await browser.see('A record with the same details (NA-0000003-IN) was voided earlier.');
+  await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
   await browser.see(
-      'The date of issue or the countries of origin in this row differ from those in record NA-0000004-IN.');
+      'This row’s date of issue or countries of origin do not match the recorded certificate NA-0000004-IN.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
   const corrected = join(network.home, 'true-import.csv');
@@ -207,9 +207,9 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
   await sign();
   const shares = await textOf('#shares');
-  assert.match(shares, /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*in proportion to weight/i);
+  assert.match(shares, /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*calculated by weight/i);
   assert.match(shares, /importer only\s+75\.00[^]*opening stock\s+25\.00/i);
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
 });
 
 test('the exporter records what an unconnected importer did', async () => {
@@ -221,14 +221,14 @@ test('the exporter records what an unconnected importer did', async () => {
   await fill({cause: 'a broken seal'});
   assert.match(await preview(), /Record that the importer held the goods\s+New status\s+Held/);
   await sign();
-  await browser.see('on behalf of another participant (Namibia)');
+  await browser.see('recorded this step for another participant (Namibia)');
   await browser.press('Record the import confirmation');
   await browser.find('[name=receipt_day]');
   await browser.choose('receipt_day', '2007-03-05');
   await fill({weight_centicarats: '100'});
   await preview();
   await sign();
-  await browser.see('Only the exporting country has confirmed that the goods arrived');
+  await browser.see('Only the exporting country has recorded the arrival');
   await open('paper/IN-0000001?receipt');
   await browser.see('This receipt cannot be printed');
 });
@@ -288,7 +288,7 @@ test('production is traced back to the licence', async () => {
 test('totals of an unconnected participant are partial, and roles need a connected one', async () => {
   await open('figures?participant=AO');
   await browser.see('Exported: 300 carats (partial)');
-  await browser.see('Imported: not reported');
+  await browser.see('No import figures reported');
   await signIn('EC', 'root');
   await open('events/indication.raise');
   assert.deepEqual((await suggestions('about')).map((one) => one.slice(0, 2)), ['AE', 'BW', 'EC', 'GH', 'IN']);
@@ -331,17 +331,17 @@ test('an exporter that has connected contests a record, and later attests it', a
   await open(`#${number}`);
   assert.match(await textOf('.verdict.red'), /CONTESTED/);
   await open(`certificate/${ours}`);
-  await browser.press('Respond to the exporter');
+  await browser.press('Respond to the exporter’s objection');
   await fill({text: 'The original states 300'});
   await preview();
   await sign();
   await browser.see('The importer responded on');
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
   await open('new');
   await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');
   await fill({stock_filter: ours});
-  assert.match(await textOf('#stock-picker tbody'), /AO-0000123-IN[^]*Frozen/);
+  assert.match(await textOf('#stock-picker tbody'), /AO-0000123-IN[^]*Blocked from re-export/);
 
   await signIn('AO');
   await open('today?list=other');

@@ -42,7 +42,7 @@ after(async () => {
 for (const path of ['certificate/BW-0000001', 'record/participant/BW']) {
   test(`/${path} names the root keys that signed the recovery`, async () => {
     await browser.go(`http://${network.nodes.BW}/${path}`);
-    await browser.see('The ledger was restored after a major failure on');
-    await browser.see('Participants that signed the restoration with their main (root) keys: AE, BW, IN');
+    await browser.see('After a major failure, the ledger was restored on');
+    await browser.see('These participants approved the restoration: AE, BW, IN');
   });
 }

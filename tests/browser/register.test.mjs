@@ -60,7 +60,7 @@ test('a misplaced decimal point is detected in an office’s first register', as
   const rows =
       ['1', '2', '3', '4', '5'].map((digit) => row(`IN-000029${digit}`, digit === '3' ? '12452.00' : '124.52'));
   await drop('first.csv', [names, ...rows].join('\n'));
-  await browser.see('This price is 0.84 US dollars per carat');
+  await browser.see('The price is 0.84 US dollars per carat');
 });
 
 test('a register in French is read, shown with its sums, and signed', async () => {
@@ -111,10 +111,10 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   await drop('faults.csv', [names, ...rows].join('\n'));
   await browser.see('Which country is “Atlantis”?');
   await answer();
-  await browser.see('Check the decimal points.');
+  await browser.see('Check the decimal points in the weight and the value.');
   await browser.see('1 row has an error and will not be signed');
   await browser.see('Atlantis');
-  assert.match(await browser.text(), /will not be signed[^]*Atlantis[^]*IN-0000322, line 3: This price[^]*Sign 3/);
+  assert.match(await browser.text(), /will not be signed[^]*Atlantis[^]*IN-0000322, line 3: The price[^]*Sign 3/);
   // A colleague issues one of the certificates first.
   await browser.find('.review table');
   issue('IN-0000321', 'EC');
@@ -143,7 +143,7 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
       throw new TypeError('the line is lost');
     };`);
   await browser.press('Sign 2 certificates');
-  await browser.see('It is not known whether this was recorded');
+  await browser.see('This may not have been recorded');
   await browser.press('Sign 2 certificates');
   await browser.see('Signed 2 certificates.');
 });
@@ -211,7 +211,7 @@ test('statistics are signed with the root key', async () => {
     await ministry.see('The table has imports, but no exports.');
     await ministry.run(`document.querySelector('form.questions select').selectedIndex = 1`);
     await ministry.click('form.questions button[type=submit]');
-    await ministry.see('Merged lines: 3+4');
+    await ministry.see('Lines combined into one row: 3+4');
     await ministry.see('150,000.25');
     await ministry.press('Sign 2 reports');
     await ministry.see('Signed 2 reports.');

@@ -160,7 +160,7 @@ test('the QR code of a receipt neither clears goods nor orders them held', async
     assert.match(
         await verdictText(), /^Import confirmed, but the importer’s name cannot be verified[^]*1,500\.00 ct/);
     assert.equal(await verdictShown(), 'verdict amber');
-    assert.match(await verdictText(), /not valid as a certificate/);
+    assert.match(await verdictText(), /cannot be used as a Kimberley Process certificate/);
     await browser.see('88,000.00');
     assert.doesNotMatch(await browser.text(), /\bhold\b|GENUINE AND VALID/i);
   }
@@ -176,7 +176,7 @@ test('the border verdict leads the holder of a receipt to its own check', async 
   const number = certificateIn('confirmed');
   await receiptCode(number, 150_000);
   await type(number);
-  assert.match(await verdictText(), /^ALREADY USED[^]*for border officers, not for holders of an import receipt/);
+  assert.match(await verdictText(), /^ALREADY USED[^]*for border officers only\. Do you have an import receipt\?/);
   await browser.press('Verify an import receipt');
   await browser.see('Import confirmed');
   const proof = join(process.env.HOME_FOLDER, `${number}.proof`);

@@ -69,7 +69,7 @@ test('a misplaced decimal point causes a warning before signing', async () => {
   await openNewCertificate();
   await fillCertificate(browser, {importer: 'IN', carats: '12.50', usd: '88000', parcels: '1', ...traders});
   await browser.press('Continue');
-  await browser.see('Check the decimal points.');
+  await browser.see('Check the decimal points in the weight and the value.');
   await browser.press('Back');
   await browser.click('[name=importer]');
 });
@@ -84,7 +84,7 @@ test('a register shows its errors, and its valid rows are signed', async () => {
     `BW-0000103;${day};India;production;BW;10;900;1;710231`,
   ];
   writeFileSync(`${home}/register.csv`, rows.join('\n'));
-  await browser.press('Import spreadsheet');
+  await browser.press('Upload a spreadsheet');
   await browser.type('#register', `${home}/register.csv`);
   await browser.press('Review rows');
   await browser.see(`the number ${number} has already been used`);
@@ -141,9 +141,9 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
   await browser.press('Confirm receipt');
   await fill({weight_centicarats: '1,000.35', parcels: '1'});
   await sign('250.15 carats less than declared');
-  await browser.see('Received, less than declared');
+  await browser.see('Received, weight less than declared');
   await browser.press('Work queue');
-  await browser.see('Received since yesterday: 1 (1,000.35 carats)');
+  await browser.see('Shipments received since yesterday: 1 (1,000.35 carats)');
   await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);
   await browser.see('Import receipt');
   await browser.find('svg.code');
@@ -202,7 +202,7 @@ test('a page warns when the node’s data differs from the proof', async (contex
       undefined;
   context.after(() => proxy.stop());
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
-  await browser.see('Signatures verified in this browser');
+  await browser.see('Your browser has verified the digital signatures');
   await browser.go(`${proxy.address}/certificate/${number}`);
   await browser.see('DO NOT TRUST THIS PAGE');
 });
