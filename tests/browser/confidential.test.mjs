@@ -13,7 +13,7 @@ import {LocalConsole} from './support/local_console.mjs';
 import {startNetwork} from './support/own_network.mjs';
 
 const number = 'BW-0000001';
-const hidden = 'Confidential: visible only to Botswana and India';
+const hidden = 'Confidential: known to Botswana and India';
 let browser, network, office, proxy;
 /// The bodies of the requests that have passed through the proxy to Botswana's node.
 const requests = [];
@@ -182,7 +182,7 @@ test('a third government and an observer see who knows the price, and never a ze
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see(hidden), /20,524|\b0\.00/);
   await open('certificate/AO-0000123-IN');
-  await browser.see('Confidential: visible only to India');
+  await browser.see('Confidential: known to India');
   const invalid = (body) => body.toString().replace('"role":"declared"', '"role":"declared","invalid_for":"IN"');
   proxy.change = (path, body) => path.startsWith('/v1/certificates_values') ? invalid(body) : undefined;
   await open(`certificate/${number}`);

@@ -13,7 +13,7 @@ import {readQrCode} from './support/qr_code.mjs';
 
 const [reexport, longest, tooLong, corrected, lost, replacement] =
     [1, 2, 3, 4, 5, 6].map((serial) => `IN-000000${serial}`);
-const knownTo = 'Confidential: visible only to India and European Community';
+const knownTo = 'Confidential: known to India and European Community';
 const dollars = ['88,000.00', '8,000.00', '10,000.00', '70,000.00'];
 let browser, proxy, network, office, code, receiptCode;
 /// The paths and bodies of all requests that passed through the proxy.

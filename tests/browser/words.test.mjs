@@ -165,6 +165,13 @@ test('English texts keep country names outside sentences, and no button reads li
   checkButtons('en', english);
 });
 
+test('no two files define the same text', () => {
+  const sources =
+      readdirSync(new URL('en/', folder)).map((file) => readFileSync(new URL(`en/${file}`, folder), 'utf8'));
+  const keys = sources.flatMap((source) => source.match(/^  '?[\w,]+'?:/gm));
+  assert.equal(keys.length, Object.keys(english).length);
+});
+
 test('every reason code has an advice text', () => {
   const known = JSON.parse(execFileSync(process.env.KIMBERLITE, ['help', 'reasons', '--json'], {encoding: 'utf8'}));
   assert.deepEqual(Object.keys(reasons).sort(), known.map(({reason}) => reason).sort());

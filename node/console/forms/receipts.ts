@@ -6,7 +6,7 @@ import {Fields, hundredths, Json} from '../proof/wire';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
-/// The events that state a weight that somebody has measured.
+/// The events that state a measured weight.
 const measuringEvents = ['receipt.acknowledge', 'receipt.confirm', 'receipt.record', 'receipt.supplement'];
 /// The events whose weight is the office's figure for the whole shipment.
 const confirmingEvents = ['receipt.confirm', 'receipt.record'];

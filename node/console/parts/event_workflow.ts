@@ -1,5 +1,4 @@
-// The workflow from a form to a signed event: the user fills in the form, reviews a review with any warnings, and
-// signs.
+// The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
 import {Ledger} from '../api/ledger';
 import {reviewEvent, reviewExactEvents} from '../forms/event_review';
 import {loadFigures, withoutMeasurements} from '../forms/receipts';

@@ -72,7 +72,7 @@ export const publicEnglish = {
   usd: 'US dollars',
   carats_amount: '{amount} ct',
   dollars_amount: 'US${amount}',
-  confidential_known: 'Confidential: visible only to {parties}',
+  confidential_known: 'Confidential: known to {parties}',
   history: 'History',
   receipt_holder: 'The advice above is for border officers only. Do you have an import receipt?',
   receipt_verify: 'Verify an import receipt',

@@ -50,9 +50,6 @@ export const shipmentTexts = {
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',
-  trust_good:
-      '✓ Your browser has verified the participants’ digital signatures ({who}). At least {needed} are required. ' +
-      'The details are as of {time}.',
   trust_recovery:
       'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +
       '{who}',
