@@ -33,7 +33,7 @@ export const certificateTexts = {
   compare_weight: 'Weight (ct)',
   compare_seals: 'Seals',
   compare_parcels: 'Parcels',
-  compare_applied: 'Sealed',
+  compare_applied: 'Applied',
   compare_intact: 'Intact',
   compare_broken: 'Broken',
   compare_less: '{amount} less',

@@ -176,7 +176,7 @@ export const fieldTexts = {
   hint_step: 'The first step of the plan is 1.',
   field_steps: 'Steps',
   field_stock: 'Opening stock',
-  field_stock_origins: 'Countries of origin of any mixed-origin lots held on joining',
+  field_stock_origins: 'Countries of origin of any mixed-origin lots in stock on joining',
   field_subject: 'Matter to decide',
   field_target: 'Country concerned',
   field_tech: 'Number of the technical certificate',

@@ -30,7 +30,7 @@ export const formsTexts = {
   sign_for: 'Sign on behalf of your participant ({who})',
   signature_is_permanent: 'What you sign stays on the ledger permanently.',
   reason_required: 'Enter a reason, because this action cannot be undone.',
-  sign_with_space: 'To sign, click the button or press the space bar. The Enter key does not work for signing.',
+  sign_with_space: 'Pressing Enter does not sign. To sign, click the button or press the space bar.',
   sending: 'Signing and sending…',
   sending_progress: 'Sent {done} of {total}',
   nothing_recorded: 'Nothing was recorded',

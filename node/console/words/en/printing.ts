@@ -74,8 +74,8 @@ export const printingTexts = {
   form_unset:
       'The standard certificate is shown, because this browser is not set up for this participant’s pre-printed ' +
       'form. Set up the form below, or open a layout file from a colleague.',
-  form_text: 'Move each field to its place on your form: drag it, use the arrow keys, or enter its position in ' +
-      'millimetres. The layout is saved in this browser. To share it with colleagues, download it.',
+  form_text: 'Move each field to its place on your form: drag it, use the arrows on your keyboard, or enter its ' +
+      'position in millimetres. The layout is saved in this browser. To share it with colleagues, download it.',
   form_scan: 'Use a scan of the form as background',
   form_scan_text: 'The scan stays in this browser and is not uploaded.',
   form_scan_wrong: '{name} is not an image that this browser can show. Save the scan as PNG or JPEG.',

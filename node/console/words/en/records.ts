@@ -106,7 +106,7 @@ export const recordTexts = {
   record_governments: 'Governments on the team',
   record_grade: 'Assessment',
   record_group_agrees: 'Agreed by the working group',
-  record_history: 'Review held before the participant joined this ledger',
+  record_history: 'Review carried out before the participant joined this ledger',
   record_holder: 'Holder',
   record_id: 'ID',
   record_imported_carats: 'Imports',

@@ -98,8 +98,7 @@ export const traderTexts = {
       'You can dispute a receipt only once. Your reason is recorded permanently on the ledger, so do not include ' +
       'names or prices.',
   my_dispute_missing: 'Enter the reason for your dispute',
-  my_dispute_long:
-      'Shorten the reason to {count} characters or fewer. In non-Latin alphabets, the limit is about half of that',
+  my_dispute_long: 'Shorten the reason to {count} Latin characters, or fewer in other scripts',
   my_dispute_signed: 'You have disputed the receipt for shipment {number}. The office’s decision will appear here.',
 
   receipt_verify_lead: 'Scan the QR code on the receipt to verify the import and the importer’s name.',
