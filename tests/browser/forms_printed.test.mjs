@@ -296,7 +296,7 @@ test('the largest figures stay whole and inside their boxes, in every language',
   const [weight, value] = ['999,999,999,999.99', '99,999,999,999,999.99'];
   issue(largest, 'EC', {...figures, parcels: 65_535, hs: [{hs: '710231', ...figures}]});
   send('IN', {action: 'cert.ship', number: largest});
-  send('EC', {action: 'receipt.confirm', number: largest});
+  send('EC', {action: 'receipt.confirm', number: largest, cause: 'AT THE COUNTER'});
   await browser.until(
       'the receipt', async () => (await rowsAt(nodes.IN, `certificates?number=${largest}`))[0]?.received);
   await useLayout(layoutOf({carats: [20, 40, 25], usd: [180, 40, 60], parcels: [20, 60, 8]}));
