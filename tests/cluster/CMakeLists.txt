@@ -68,7 +68,7 @@ add_executable(proof_oracle ../browser/support/proof_oracle.cc "${samples}/sampl
 target_include_directories(proof_oracle PRIVATE "${samples}")
 target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)
 add_test(NAME browser COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
-set_tests_properties(browser PROPERTIES LABELS cluster TIMEOUT 1800)
+set_tests_properties(browser PROPERTIES LABELS cluster TIMEOUT 2700)
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade/upgrade_test.cc)

@@ -60,7 +60,7 @@ function validatorsCard(context: Context): HTMLElement {
   const state = ({isOnline}: Validator) =>
       isOnline ? tag('done', translate('node_online')) : tag('blocked', translate('node_offline'));
   return card(
-      translate('validators'),
+      translate('network_validators_title'),
       dataTable(
           [
             {label: labelOf('operator'), cell: operator, isUnlabelled: true},

@@ -41,7 +41,7 @@ async function canvasOf(file: File): Promise<HTMLCanvasElement> {
 
 export class LayoutEditor {
   readonly element = h('div', {class: 'stack'});
-  private readonly workspace = h('div', {class: 'form-desk'});
+  private readonly workspace = h('div', {class: 'layout-workspace'});
   private readonly problem = h('p', {class: 'error noprint', role: 'alert'});
   private form: FormLayout;
   private scan: HTMLCanvasElement|undefined;

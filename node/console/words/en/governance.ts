@@ -200,7 +200,7 @@ export const governanceTexts = {
   network_degraded_text:
       'The ledger is still working, but it may stop accepting new records if one more server goes offline.',
   network_stopped: 'This server is not receiving new records. Servers online: {online} of {all}',
-  validators: 'Validators (voting servers)',
+  network_validators_title: 'Validators (voting servers)',
   this_node: 'This server',
   node_online: 'Online',
   node_offline: 'Offline',
