@@ -67,8 +67,14 @@ add_executable(proof_oracle ../browser/support/proof_oracle.cc "${samples}/sampl
                "${samples}/samples.cc")
 target_include_directories(proof_oracle PRIVATE "${samples}")
 target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)
-add_test(NAME browser COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
-set_tests_properties(browser PROPERTIES LABELS cluster TIMEOUT 2700)
+
+# The browser tests take longest, so they run in shards, and the high COST makes ctest start them first.
+set(browser_shards 3)
+foreach(shard RANGE 1 ${browser_shards})
+  add_test(NAME browser.${shard} COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
+  set_tests_properties(browser.${shard} PROPERTIES LABELS cluster TIMEOUT 1800 COST 900
+                       ENVIRONMENT "BROWSER_SHARD=${shard}/${browser_shards}")
+endforeach()
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade/upgrade_test.cc)
