@@ -36,7 +36,7 @@ CompanyCells::CompanyCells(const CompanyNames& companies, SheetReading& reading)
 
 Result<std::string> CompanyCells::resolve(std::string_view event, const std::string& key, const std::string& cell) {
   if (companies_.empty() || !is_trader_key(key) || !is_utf8(cell)) return cell;
-  const std::string code = to_upper_ascii(normalize_characters(cell));
+  std::string code = to_upper_ascii(normalize_characters(cell));
   if (companies_.contains(code)) return code;
   const auto named = pseudonyms_.find(search_key(cell));
   const bool is_name = named != pseudonyms_.end();
