@@ -97,7 +97,7 @@ test('an importing trader acknowledges a shipment', async () => {
   await signIn('IN', 'trader-IN-TRADER-01');
   await browser.press('My shipments');
   await browser.press(number);
-  await browser.press('Confirm');
+  await browser.act('receipt.acknowledge');
   await browser.press('Continue');
   await browser.see('Select whether the seals were intact');
   await fill({carats: '1250.50', parcels: '2'});

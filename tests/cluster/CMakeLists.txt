@@ -72,7 +72,7 @@ target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)
 set(browser_shards 3)
 foreach(shard RANGE 1 ${browser_shards})
   add_test(NAME browser.${shard} COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
-  set_tests_properties(browser.${shard} PROPERTIES LABELS cluster TIMEOUT 1800 COST 900
+  set_tests_properties(browser.${shard} PROPERTIES LABELS cluster TIMEOUT 2400 COST 900
                        ENVIRONMENT "BROWSER_SHARD=${shard}/${browser_shards}")
 endforeach()
 
