@@ -82,12 +82,6 @@ export interface QrPayload {
 export type QrEventName = 'cert.issue'|'receipt.confirm';
 const qrEventNames: string[] = ['cert.issue', 'receipt.confirm'];
 
-export function issueKind(schema: Schema): EventKind {
-  const kind = schema.events.find(({name}) => name === 'cert.issue');
-  if (!kind) throw new Error('this node knows no certificates');
-  return kind;
-}
-
 export function qrEventKinds(schema: Schema): EventKind[] {
   return schema.events.filter(({name}) => qrEventNames.includes(name));
 }
