@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -19,6 +18,7 @@
 #include <semaphore>
 
 #include "node/registers/process/reader_request.h"
+#include "proto/base/child_process.h"
 #include "proto/key_file.h"
 
 namespace kimberlite::registers {
@@ -44,37 +44,15 @@ bool write_all(int descriptor, std::string_view bytes) {
 
 // ------------------------------------------------------------------ parent process
 
-/// Starts the child process with `input` and `output` as its standard input and output. Returns nullopt on failure.
-std::optional<pid_t> start_reader(const ReaderLimits& limits, int input, int output) {
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  const absl::Cleanup free_files = [&] { posix_spawn_file_actions_destroy(&files); };
-  posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
-  // Discard standard error: a library's messages may quote the names of an office's customers, which must not be
+/// Starts the child process with `input` and `output` as its standard input and output.
+std::expected<pid_t, std::error_code> start_reader(const ReaderLimits& limits, int input, int output) {
+  // Standard error is discarded: a library's messages may quote the names of an office's customers, which must not be
   // logged.
-  posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-  posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-
-  // The daemon's threads block termination signals, and the child must not inherit that mask.
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  const absl::Cleanup free_attributes = [&] { posix_spawnattr_destroy(&attributes); };
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  sigfillset(&signals);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-
-  std::array<std::string, kReaderArguments> words{"kimberlite", std::string(kReaderArgument),
-                                                  std::to_string(limits.memory_mb),
-                                                  std::to_string(limits.time.count())};
-  std::array<char*, kReaderArguments + 1> arguments{};
-  std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
-  pid_t reader = 0;
-  const int error = ::posix_spawn(&reader, limits.program.c_str(), &files, &attributes, arguments.data(), environ);
-  return error == 0 ? std::optional(reader) : std::nullopt;
+  return start_child_process({.program = limits.program,
+                              .arguments = {"kimberlite", std::string(kReaderArgument),
+                                            std::to_string(limits.memory_mb), std::to_string(limits.time.count())},
+                              .input = input,
+                              .output = output});
 }
 
 enum class ReadOutcome { kComplete, kTooLong, kTimedOut };

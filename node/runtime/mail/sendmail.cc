@@ -5,7 +5,6 @@
 #include <absl/strings/str_cat.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <sysexits.h>
@@ -18,6 +17,7 @@
 #include <thread>
 #include <vector>
 
+#include "proto/base/child_process.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::runtime::mail {
@@ -31,13 +31,6 @@ constexpr off_t kOutputBytesMax = 64 * 1024;
 constexpr std::size_t kLoggedOutputBytes = 300;
 constexpr std::chrono::milliseconds kExitPollInterval{10};
 
-/// Returns the null-terminated list of pointers that posix_spawn() takes.
-std::vector<char*> pointers_to(std::vector<std::string>& words) {
-  std::vector<char*> pointers(words.size() + 1);
-  std::ranges::transform(words, pointers.begin(), [](std::string& word) { return word.data(); });
-  return pointers;
-}
-
 /// Returns only the variables that a mail program needs, because others may hold secrets of the node.
 std::vector<std::string> sendmail_environment() {
   std::vector<std::string> kept;
@@ -45,32 +38,6 @@ std::vector<std::string> sendmail_environment() {
     if (const std::string_view variable = *entry; variable.starts_with("PATH=") || variable.starts_with("HOME="))
       kept.emplace_back(variable);
   return kept;
-}
-
-/// Starts the program in its own process group. Returns 0, or an error number.
-int start_sendmail(std::vector<std::string> arguments, int input, int output, pid_t& child) {
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  const absl::Cleanup free_files = [&] { posix_spawn_file_actions_destroy(&files); };
-  posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
-  posix_spawn_file_actions_adddup2(&files, output, STDERR_FILENO);
-  posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-
-  // The daemon's threads block termination signals, and the child must not inherit that mask.
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  const absl::Cleanup free_attributes = [&] { posix_spawnattr_destroy(&attributes); };
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  sigfillset(&signals);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
-
-  std::vector<std::string> environment = sendmail_environment();
-  return ::posix_spawn(&child, arguments.front().c_str(), &files, &attributes, pointers_to(arguments).data(),
-                       pointers_to(environment).data());
 }
 
 /// Returns the child's wait status, or nullopt if it had to be killed.
@@ -108,11 +75,16 @@ Delivery run_sendmail(const Settings& settings, const std::string& to, std::stri
       ::ftruncate(output, kOutputBytesMax) != 0 || ::fcntl(output, F_ADD_SEALS, F_SEAL_GROW) != 0)
     return {Outcome::kFailed, "cannot prepare the message for sendmail"};
   const std::string program = settings.sendmail.string();
-  pid_t child = 0;
-  if (const int error = start_sendmail({program, "-i", "-f", settings.from, "--", to}, input, output, child))
-    return {Outcome::kFailed, absl::StrCat("cannot run ", program, ": ", std::generic_category().message(error))};
+  const auto child = start_child_process({.program = program,
+                                          .arguments = {program, "-i", "-f", settings.from, "--", to},
+                                          .environment = sendmail_environment(),
+                                          .input = input,
+                                          .output = output,
+                                          .error = output,
+                                          .has_own_process_group = true});
+  if (!child) return {Outcome::kFailed, absl::StrCat("cannot run ", program, ": ", child.error().message())};
 
-  const std::optional<int> status = wait_or_kill(child, timeout);
+  const std::optional<int> status = wait_or_kill(*child, timeout);
   if (!status) return {Outcome::kFailed, absl::StrCat(program, " did not finish in time", start_of_output(output))};
   if (!WIFEXITED(*status)) return {Outcome::kFailed, absl::StrCat(program, " ended with signal ", WTERMSIG(*status))};
   const int code = WEXITSTATUS(*status);
