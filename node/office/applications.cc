@@ -103,6 +103,22 @@ Result<void> check_room_for_application(Session& session) {
                   " open applications. Try again after it has decided some.");
 }
 
+/// Returns the application that an earlier attempt of this request created or changed, if there is one.
+Result<std::optional<Application>> find_earlier_attempt(Session& session, const ApplicationContent& content,
+                                                        const std::string& request_id) {
+  TRY_ASSIGN(
+      const auto found,
+      session.store.first_row(+[](const tables::Statement& row) { return std::pair(row.number(0), row.text(1)); },
+                              "SELECT id, salt FROM applications WHERE trader = ?1 AND request_id = ?2 AND ?2 != ''",
+                              {session.user.code, request_id}));
+  if (!found) return std::nullopt;
+  TRY_ASSIGN(auto application, load_application(session, found->first));
+  if (application.private_digest == content_digest(found->second, content)) return application;
+  return fail(Reason::WRONG_STATE, "request_id",
+              "you have already submitted this form, with different answers, as application " +
+                  std::to_string(application.id) + ". Open that application to change it, or start a new form.");
+}
+
 Result<void> check_reservation(Session& session, const Application& application, const std::string& number) {
   if (application.state != state::kSubmitted)
     return fail(Reason::WRONG_STATE, "id",
@@ -159,8 +175,10 @@ Result<std::vector<Application>> list_applications(Session& session, const Appli
 }
 
 Result<Application> submit_application(Session& session, const ApplicationContent& content,
-                                       const std::optional<Revision>& earlier) {
+                                       const std::optional<Revision>& earlier, const std::string& request_id) {
   TRY(require_trader(session, "apply for a certificate"));
+  TRY_ASSIGN(auto repeated, find_earlier_attempt(session, content, request_id));
+  if (repeated) return std::move(*repeated);
   if (earlier)
     TRY(load_changeable_application(session, *earlier));
   else
@@ -171,10 +189,10 @@ Result<Application> submit_application(Session& session, const ApplicationConten
   TRY_ASSIGN(
       const auto id,
       session.store.number(
-          "REPLACE INTO applications VALUES (nullif(?, 0), ?, 'submitted', ?, ?, '', '', ?, ?, ?, ?, ?, ?) "
+          "REPLACE INTO applications VALUES (nullif(?, 0), ?, 'submitted', ?, ?, '', '', ?, ?, ?, ?, ?, ?, ?) "
           "RETURNING id",
           {replaced.id, replaced.revision + 1, session.user.code, session.now.value, content_digest(salt, content),
-           salt, content.event, content.consignee.name, content.consignee.address, content.remark}));
+           salt, content.event, content.consignee.name, content.consignee.address, content.remark, request_id}));
   TRY(add_notice(session, Notice::Kind::kApplicationSubmitted, session.user.code, id));
   return load_application(session, id);
 }

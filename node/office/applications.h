@@ -6,6 +6,7 @@
 // state forbids the change or its revision is not the given one.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -28,6 +29,9 @@ inline constexpr std::int64_t kNumberHoldMs = kDayMs;
 /// The number of reservations of one application that may still become certificates.
 inline constexpr std::int64_t kReservationsMax = 10;
 
+/// The size of the random ID with which a client marks the retries of one submission.
+inline constexpr std::size_t kRequestIdBytes = 16;
+
 /// Names an application as its user last saw it.
 struct Revision {
   std::int64_t id{};
@@ -43,8 +47,10 @@ struct ApplicationFilter {
 Result<std::vector<Application>> list_applications(Session& session, const ApplicationFilter& filter);
 
 /// Submits a new application, or a new revision of an open one. Only for traders. Fails with RECORD_FULL at a limit.
+/// If the latest submission of one of the trader's applications had the same `request_id`, nothing changes: the call
+/// returns that application, or fails with WRONG_STATE if the content differs. An empty `request_id` matches none.
 Result<Application> submit_application(Session& session, const ApplicationContent& content,
-                                       const std::optional<Revision>& earlier);
+                                       const std::optional<Revision>& earlier, const std::string& request_id);
 /// Only for traders.
 Result<Application> withdraw_application(Session& session, Revision seen);
 /// Sets the state to kRejected or kChangesNeeded. Only for officers.

@@ -40,6 +40,9 @@ Result<void> add_remark(Session& session, const std::string& number, const std::
   if (!is_own_certificate(session, number))
     return fail(Reason::UNKNOWN_CERTIFICATE, "number", "none of your shipments has this number. Check the number.");
   TRY_ASSIGN(const auto earlier, list_remarks(session, number));
+  const bool is_retry =
+      !earlier.empty() && earlier.back().kind == kind && earlier.back().text == text && earlier.back().response.empty();
+  if (is_retry) return {};
   if (std::ssize(earlier) >= kRemarksPerCertificateMax)
     return fail(Reason::RECORD_FULL, "remarks",
                 "you can send at most " + std::to_string(kRemarksPerCertificateMax) +

@@ -19,6 +19,8 @@ inline constexpr std::int64_t kOpenDiscrepanciesMax = 2'000;
 /// only its own.
 Result<std::vector<Remark>> list_remarks(Session& session, const std::string& number);
 /// Only for traders. Fails with UNKNOWN_CERTIFICATE unless the certificate names the trader, or with RECORD_FULL.
+/// A remark that repeats the trader's latest one on that certificate is a retry and adds nothing, unless the office has
+/// responded to that one.
 Result<void> add_remark(Session& session, const std::string& number, const std::string& kind, const std::string& text);
 /// Closes a discrepancy. Only for officers. Fails with NOT_FOUND, or with WRONG_STATE if it is not an open discrepancy.
 /// REQUIRES: `response` is not empty.

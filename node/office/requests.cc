@@ -191,9 +191,11 @@ Result<Application> change_application(Session& session, const RequestFields& fi
              fields.code("action", is_application_action, "submit, withdraw, reject, request_changes or reserve"));
   if (action == "submit") {
     TRY_ASSIGN(const auto content, fields.application(session.user.code));
-    if (!fields.has("id")) return submit_application(session, content, std::nullopt);
+    TRY_ASSIGN(const auto request_id,
+               fields.has("request_id") ? fields.hex("request_id", kRequestIdBytes) : Result<std::string>());
+    if (!fields.has("id")) return submit_application(session, content, std::nullopt, request_id);
     TRY_ASSIGN(const auto earlier, read_revision(fields));
-    return submit_application(session, content, earlier);
+    return submit_application(session, content, earlier, request_id);
   }
   TRY_ASSIGN(const auto seen, read_revision(fields));
   if (action == "withdraw") return withdraw_application(session, seen);

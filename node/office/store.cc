@@ -25,7 +25,7 @@ CREATE TABLE applications (
   id INTEGER PRIMARY KEY AUTOINCREMENT, revision INTEGER NOT NULL, state TEXT NOT NULL, trader TEXT NOT NULL,
   submitted_ms INTEGER NOT NULL, reason TEXT NOT NULL, number TEXT NOT NULL, private_digest TEXT NOT NULL,
   salt TEXT NOT NULL, event TEXT NOT NULL, consignee_name TEXT NOT NULL, consignee_address TEXT NOT NULL,
-  remark TEXT NOT NULL);
+  remark TEXT NOT NULL, request_id TEXT NOT NULL);
 CREATE INDEX applications_by_state ON applications (state);
 CREATE INDEX applications_by_trader ON applications (trader);
 -- The numbers that officers may have signed, each with the revision of the application that the officer saw.

@@ -346,6 +346,24 @@ test('company names and addresses go only to the office’s private records', ()
   assert.equal(envelopes.filter(({body}) => body.includes('IN-TRADER-01')).length, 4);
 });
 
+test('an application whose response is lost is not duplicated by a retry after a reload', async (context) => {
+  const {intercept} = proxy;
+  context.after(() => proxy.intercept = intercept);
+  await open(phone, 'apply');
+  await fillCertificate(phone, {...shipment, origin: 'IN'});
+  await phone.press('Continue');
+  await phone.find('.check-answers');
+  proxy.intercept = (path, body, content, response) => body.includes('"submit"') && response.destroy();
+  await phone.press('Submit application');
+  await phone.find('.check-answers .error-summary');
+  proxy.intercept = intercept;
+  await phone.reload();
+  await phone.press('Resume');
+  await submitApplication(5);
+  await open(phone, 'application/6');
+  await phone.see('This application does not exist');
+});
+
 test('another trader cannot open the application, and another node takes none', async () => {
   await phone.signIn(node, office.keyFile('IN', 'trader-IN-TRADER-02'));
   await open(phone, 'application/1');

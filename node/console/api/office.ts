@@ -162,10 +162,12 @@ async function changeApplication(ledger: Ledger, body: object): Promise<Applicat
   return (await post<{application: Application}>(ledger, 'applications', body)).application;
 }
 
-/// Submits a new application, or a new revision of `earlier`. Only for traders.
+/// Submits a new application, or a new revision of `earlier`. Only for traders. A retry with the same `requestId`,
+/// which is 32 random hex digits, changes nothing.
 export function submitApplication(
-    ledger: Ledger, content: ApplicationContent, earlier?: Application): Promise<Application> {
-  return changeApplication(ledger, {action: 'submit', id: earlier?.id, revision: earlier?.revision, ...content});
+    ledger: Ledger, content: ApplicationContent, requestId: string, earlier?: Application): Promise<Application> {
+  return changeApplication(
+      ledger, {action: 'submit', id: earlier?.id, revision: earlier?.revision, request_id: requestId, ...content});
 }
 
 /// Only for the trader that applied.

@@ -4,7 +4,7 @@ import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplic
 import {localizedNames} from '../parts/check';
 import {withSavedInput} from '../parts/event_workflow';
 import {SavedInput} from '../parts/saved_input';
-import {Fields} from '../proof/wire';
+import {Fields, toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
 import {pageHead} from '../ui/layout';
@@ -20,6 +20,7 @@ import {FormContext, hasOfficeRecords} from './form_context';
 
 /// The node's limit for a remark or a reason.
 export const messageLettersMax = 2_000;
+const requestIdBytes = 16;
 
 /// Returns an explanation if this node keeps no applications for the signed-in key, and otherwise null.
 export async function whyNoApplications(ledger: Ledger): Promise<HTMLElement|null> {
@@ -36,21 +37,24 @@ export async function whyNoApplications(ledger: Ledger): Promise<HTMLElement|nul
       h('p', {}, translate('applications_own_node', named(key.party))));
 }
 
-function remarkSection(values: Fields): Section {
+/// The request ID is saved with the input, so that a retry after a reload does not create a second application.
+function remarkSection(values: Fields, requestId: string): Section {
   const remark = h('textarea', {name: 'remark', rows: 3, maxlength: messageLettersMax, dir: 'auto'});
   remark.value = textOf(values['remark']);
   return {
     element: h('section', {}, field(translate('application_remark'), remark, {isOptional: true})),
     read: () => ({}),
-    typed: () => ({remark: remark.value})
+    typed: () => ({remark: remark.value, request_id: requestId})
   };
 }
 
 /// Opens the step in which the trader checks the answers and submits them.
-function checkAnswers(context: FormContext, content: ApplicationContent, saved: SavedInput, earlier?: Application) {
+function checkAnswers(
+    context: FormContext, content: ApplicationContent,
+    {saved, requestId, earlier}: {saved: SavedInput, requestId: string, earlier: Application|undefined}): void {
   const {ledger} = context;
   const submit = async () => {
-    const {id} = await submitApplication(ledger, content, earlier);
+    const {id} = await submitApplication(ledger, content, requestId, earlier);
     saved.forget();
     showNotice(translate('application_sent', {id}));
     navigate(`/application/${id}`);
@@ -73,16 +77,18 @@ export async function showApplicationForm(
     {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): Promise<void> {
   const saved =
       await SavedInput.open(context.ledger, 'application', earlier ? `${earlier.id}.${earlier.revision}` : '');
-  const open = (restored: Fields) =>
-      replace(place, note, certificateForm(context, {
-                values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark} : {}),
-                restored,
-                saved,
-                asksExporter: false,
-                lastSection: remarkSection,
-                footnote: translate('application_form_footnote'),
-                submit: async (content) => checkAnswers(context, content, saved, earlier)
-              }));
+  const open = (restored: Fields) => {
+    const requestId = textOf(restored['request_id']) || toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
+    replace(place, note, certificateForm(context, {
+              values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark} : {}),
+              restored,
+              saved,
+              asksExporter: false,
+              lastSection: (initial) => remarkSection(initial, requestId),
+              footnote: translate('application_form_footnote'),
+              submit: async (content) => checkAnswers(context, content, {saved, requestId, earlier})
+            }));
+  };
   if (values)
     open({});
   else

@@ -41,7 +41,8 @@ class Applications : public OfficeFixture {
                  test::with(test::production(world_, number, "IN"), {{"private_digest", private_digest}}));
   }
   void insert_applications(std::int64_t count, const std::string& state) {
-    insert_rows(count, "applications SELECT NULL, 1, '" + state + "', 'T' || i, 0, '', '', '', '', '{}', '', '', ''");
+    insert_rows(count,
+                "applications SELECT NULL, 1, '" + state + "', 'T' || i, 0, '', '', '', '', '{}', '', '', '', ''");
   }
 };
 
@@ -90,6 +91,24 @@ TEST_F(Applications, CanBeReturnedChangedRejectedAndWithdrawn) {
   EXPECT_EQ(notices_.back().kind, Notice::Kind::kApplicationRejected);
   EXPECT_EQ(act(kTrader, current(first), "submit"), "WRONG_STATE id");
   EXPECT_EQ(applied(kTrader, action_on(applied(), "withdraw")).at("state"), "withdrawn");
+}
+
+TEST_F(Applications, AreSubmittedOnceIfTheRequestIsRepeated) {
+  const json::object request = submission({{"request_id", std::string(32, 'a')}});
+  const json::object first = applied(kTrader, request);
+  const std::size_t notices = notices_.size();
+  EXPECT_EQ(applied(kTrader, request), first);
+  EXPECT_EQ(outcome(post(kTrader, "applications", changed(request, {{"remark", "Other"}}))), "WRONG_STATE request_id");
+  EXPECT_EQ(list(kOfficer, "applications"), json::array{current(first)});
+  EXPECT_EQ(notices_.size(), notices);
+  EXPECT_EQ(outcome(post(kTrader, "applications", submission({{"request_id", "1"}}))), "BAD_REQUEST request_id");
+  EXPECT_EQ(applied(kOtherTrader, request).at("id"), 2) << "each trader has its own request IDs";
+  EXPECT_EQ(applied(kTrader, submission({{"request_id", std::string(32, 'b')}})).at("id"), 3);
+
+  const json::object edit = action_on(first, "submit", {{"remark", "Other"}, {"request_id", std::string(32, 'c')}});
+  const json::object second = applied(kTrader, edit);
+  EXPECT_EQ(second.at("revision"), 2);
+  EXPECT_EQ(applied(kTrader, edit), second);
 }
 
 TEST_F(Applications, OfAnotherTraderLookLikeNone) {

@@ -13,9 +13,10 @@ class Remarks : public OfficeFixture {
       test::accept(world_, test::office_key("ZA"),
                    test::production(world_, test::certificate_number("ZA", number), "BW"));
   }
-  Result<json::object> send(const User& user, const char* kind, std::int64_t shipment = 1) {
+  Result<json::object> send(const User& user, const char* kind, std::int64_t shipment = 1,
+                            const std::string& text = "One stone\nis missing") {
     const std::string number = test::certificate_number("ZA", static_cast<std::uint64_t>(shipment));
-    return post(user, "remarks", {{"number", number}, {"kind", kind}, {"text", "One stone\nis missing"}});
+    return post(user, "remarks", {{"number", number}, {"kind", kind}, {"text", text}});
   }
   std::string close(const User& user, int id, const char* response = "Weighed again") {
     return outcome(post(user, "remarks", {{"close", id}, {"response", response}}));
@@ -23,7 +24,7 @@ class Remarks : public OfficeFixture {
   /// Sends `count` remarks, as many for each shipment as it can take.
   void send_many(const char* kind, std::int64_t count) {
     for (std::int64_t sent = 0; sent < count; ++sent)
-      accepted(send(kTrader, kind, 1 + sent / kRemarksPerCertificateMax));
+      accepted(send(kTrader, kind, 1 + sent / kRemarksPerCertificateMax, "Remark " + std::to_string(sent)));
   }
 
   static constexpr std::uint64_t kShipments = 6;
@@ -52,6 +53,18 @@ TEST_F(Remarks, ADiscrepancyStaysOpenUntilTheOfficeResponds) {
   EXPECT_EQ(notices_[0].kind, Notice::Kind::kDiscrepancyReported);
   EXPECT_EQ(notices_[1].kind, Notice::Kind::kDiscrepancyClosed);
   EXPECT_EQ(notices_[1].number, "ZA-0000001");
+}
+
+TEST_F(Remarks, ARetryAddsNothingUntilTheOfficeHasResponded) {
+  accepted(send(kTrader, "discrepancy"));
+  accepted(send(kTrader, "discrepancy"));
+  EXPECT_EQ(list(kOfficer, "remarks").size(), 1U);
+  EXPECT_EQ(notices_.size(), 1U);
+  EXPECT_EQ(close(kOfficer, 1), "ok");
+  accepted(send(kTrader, "discrepancy"));
+  accepted(send(kTrader, "discrepancy", 1, "Two stones are missing"));
+  accepted(send(kTrader, "discrepancy", 2, "Two stones are missing"));
+  EXPECT_EQ(list(kOfficer, "remarks").size(), 3U);
 }
 
 TEST_F(Remarks, AreOnlyForTheTraderThatTheCertificateNames) {
