@@ -176,6 +176,11 @@ test('the importer reports a discrepancy, reads the response, and disputes the r
   await phone.type('[name=carats]', '1300');
   await phone.click('[name=seals][value=no]');
   await phone.type('[name=description]', 'One parcel was open');
+  // The trader leaves the form and resumes it. The review below shows that nothing was lost.
+  await phone.press('My shipments');
+  await phone.find('#to-confirm');
+  await phone.back();
+  await phone.press('Resume');
   await phone.press('Continue');
   assert.match(await textOf(phone, '.review'), /1,300\.00[^]*One parcel was open/);
   await sign();

@@ -6,6 +6,7 @@ import {plainAmount, plainCount} from '../formats/values';
 import {acknowledgementIn, comparison, confirmedIn} from '../parts/comparison';
 import {isConfidential} from '../parts/confidentiality';
 import {fieldErrorOf, reviewEvent} from '../parts/event_workflow';
+import {SavedInput} from '../parts/saved_input';
 import {Fields, hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
@@ -104,26 +105,16 @@ class Findings {
   }
 }
 
-function finish(address: string, notice: TextKey, {number}: Row): void {
+function finish(address: string, notice: TextKey, {number}: Row, saved: SavedInput): void {
+  saved.forget();
   navigate(address);
   showNotice(translate(notice, {number: String(number)}));
-}
-
-/// Returns a function that sends a remark to the office. It skips a remark that it has just sent, because the user may
-/// have to press "Sign" again.
-function remarkSender({ledger, certificate}: Shipment, kind: Remark['kind']): (text: string) => Promise<void> {
-  let sent = '';
-  return async (text) => {
-    if (!text || text === sent) return;
-    await addRemark(ledger, {number: String(certificate['number']), kind, text});
-    sent = text;
-  };
 }
 
 /// Opens the review of the trader's findings, or returns the node's refusal. `remark` is sent just before signing.
 async function reviewFindings(
     {ledger, certificate, declaredValue}: Shipment, findings: Findings, event: Fields,
-    remark: {text: string, send: (text: string) => Promise<void>}): Promise<FieldError[]|void> {
+    remark: Pick<Remark, 'kind'|'text'>, saved: SavedInput): Promise<FieldError[]|void> {
   const measured = {
     centicarats: Number(hundredths(String(event['carats']))),
     parcels: Number(event['parcels']),
@@ -138,21 +129,40 @@ async function reviewFindings(
   return reviewEvent(ledger, event, {
            content,
            hidesFields: event['usd'] === undefined,
-           beforeSigning: () => remark.send(remark.text),
-           done: () => finish('/my', 'my_report_signed', certificate)
+           beforeSigning: async () => {
+             if (remark.text) await addRemark(ledger, {number: String(certificate['number']), ...remark});
+           },
+           done: () => finish('/my', 'my_report_signed', certificate, saved)
          })
       .catch((error: unknown) => [fieldErrorOf(error, findings.controls())]);
 }
 
+/// Fills the form's controls from `restored`, and saves their values whenever the trader types.
+export function restoreAndSaveInput(form: HTMLElement, restored: Fields, saved: SavedInput): void {
+  const controls = [...form.querySelectorAll<HTMLInputElement>('input[name], textarea[name]')];
+  for (const control of controls.filter(({name}) => name in restored)) {
+    if (control.type !== 'radio')
+      control.value = String(restored[control.name]);
+    else if (control.value === restored[control.name])
+      control.click();
+    if (control.value) control.closest('details')?.setAttribute('open', '');
+  }
+  form.addEventListener('input', () => {
+    const filled = controls.filter(({type, checked}) => type !== 'radio' || checked);
+    saved.save(Object.fromEntries(filled.map(({name, value}) => [name, value])));
+  });
+}
+
 /// Renders the form for the first report on a delivery, or for its correction.
-export function confirmationForm(shipment: Shipment): HTMLElement {
+export function confirmationForm(shipment: Shipment, saved: SavedInput): HTMLElement {
   const findings = new Findings(shipment);
   const comment = h('textarea', {name: 'comment', rows: 2});
-  const send = remarkSender(shipment, 'comment');
   const submit = async () => {
     const errors: FieldError[] = [];
     const event = findings.read(errors);
-    return errors.length > 0 ? errors : reviewFindings(shipment, findings, event, {text: comment.value.trim(), send});
+    return errors.length > 0 ?
+        errors :
+        reviewFindings(shipment, findings, event, {kind: 'comment', text: comment.value.trim()}, saved);
   };
   const commentField = field(translate('my_comment'), comment, {hint: translate('my_remark_hint'), isOptional: true});
   return formCard(
@@ -162,12 +172,11 @@ export function confirmationForm(shipment: Shipment): HTMLElement {
 
 /// Renders the form for a discrepancy. If the goods came and the trader has not reported them yet, it also asks for the
 /// findings, which the trader then signs.
-export function discrepancyForm(shipment: Shipment): HTMLElement {
+export function discrepancyForm(shipment: Shipment, saved: SavedInput): HTMLElement {
   const {certificate} = shipment;
   const arrived = awaitsConfirmation(certificate) ? yesOrNo('my_arrived_question', 'arrived') : undefined;
   const findings = new Findings(shipment);
   const description = h('textarea', {name: 'description', rows: 4});
-  const send = remarkSender(shipment, 'discrepancy');
   const hasFindings = () => arrived?.value() === 'yes';
   const submit = async () => {
     const errors: FieldError[] = [];
@@ -175,9 +184,9 @@ export function discrepancyForm(shipment: Shipment): HTMLElement {
     const event = hasFindings() ? findings.read(errors) : undefined;
     const text = readValue(description, 'my_description_missing', errors);
     if (errors.length > 0) return errors;
-    if (event) return reviewFindings(shipment, findings, event, {text, send});
-    await send(text);
-    return finish(`/my/${certificate['number']}`, 'my_discrepancy_sent', certificate);
+    if (event) return reviewFindings(shipment, findings, event, {kind: 'discrepancy', text}, saved);
+    await addRemark(shipment.ledger, {number: String(certificate['number']), kind: 'discrepancy', text});
+    return finish(`/my/${certificate['number']}`, 'my_discrepancy_sent', certificate, saved);
   };
   const form = formCard(
       [
@@ -194,7 +203,7 @@ export function discrepancyForm(shipment: Shipment): HTMLElement {
   return form;
 }
 
-export function disputeForm({ledger, certificate}: Shipment): HTMLElement {
+export function disputeForm({ledger, certificate}: Shipment, saved: SavedInput): HTMLElement {
   const cause = h('textarea', {name: 'cause', rows: 3});
   const number = String(certificate['number']);
   const submit = async () => {
@@ -205,7 +214,7 @@ export function disputeForm({ledger, certificate}: Shipment): HTMLElement {
     if (errors.length > 0) return errors;
     return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
       content: card(translate('my_figures'), comparison(certificate)),
-      done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate)
+      done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate, saved)
     });
   };
   return formCard(

@@ -6,6 +6,8 @@ import {isOwnTrader, Remark, remarks} from '../api/office';
 import {actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
 import {comparison} from '../parts/comparison';
+import {withSavedInput} from '../parts/event_workflow';
+import {SavedInput} from '../parts/saved_input';
 import {confidentialText} from '../parts/vouching';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
@@ -13,13 +15,13 @@ import {alertBox, tag} from '../ui/status';
 import {dollars, moment, TextKey, translate} from '../words/words';
 
 import {partnerText, receiptLink, statusTags} from './lists';
-import {confirmationForm, discrepancyForm, disputeForm, Shipment} from './report_forms';
+import {confirmationForm, discrepancyForm, disputeForm, restoreAndSaveInput, Shipment} from './report_forms';
 import {awaitsConfirmation, unlessRefused} from './shipments';
 
 interface ShipmentForm {
   name: string;  ///< the value of the parameter `form`
   title: TextKey;
-  draw: (shipment: Shipment) => HTMLElement;
+  draw: (shipment: Shipment, saved: SavedInput) => HTMLElement;
 }
 
 /// Returns the forms that the trader can use now. `events` are those that the ledger would accept.
@@ -33,6 +35,18 @@ function availableForms({certificate, takesRemarks}: Shipment, events: string[])
     [events.includes('receipt.dispute'), {name: 'dispute', title: 'do_receipt_dispute', draw: disputeForm}],
   ];
   return all.filter(([isAvailable]) => isAvailable).map(([, form]) => form);
+}
+
+/// Renders the form, or first the offer to restore its saved input.
+async function formWithSavedInput(shipment: Shipment, form: ShipmentForm): Promise<HTMLElement> {
+  const place = h('div');
+  const saved = await SavedInput.open(shipment.ledger, `my.${form.name}`, String(shipment.certificate['number']));
+  await withSavedInput(saved, place, (restored) => {
+    const element = form.draw(shipment, saved);
+    replace(place, element);
+    restoreAndSaveInput(element, restored, saved);
+  });
+  return place;
 }
 
 const formAddress = ({number}: Row, form: string) => `/my/${number}?form=${form}`;
@@ -106,7 +120,8 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const form = forms.find(({name}) => name === (wanted ?? (startsWithForm ? 'confirm' : '')));
   if (form)
     return draw(
-        pageHead(translate(form.title), {lead: [h('b', {}, number), h('br'), sender]}), form.draw(shipment),
+        pageHead(translate(form.title), {lead: [h('b', {}, number), h('br'), sender]}),
+        await formWithSavedInput(shipment, form),
         form.draw === confirmationForm && shipment.takesRemarks ? discrepancyOffer(certificate) : null);
   draw(
       pageHead(number, {lead: sender, status: statusTags({ledger, discrepancies}, certificate)}),
