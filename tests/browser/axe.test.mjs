@@ -59,24 +59,45 @@ async function findingsHere(where, language) {
   return all;
 }
 
-async function findings(address, language) {
-  await browser.go(address);
-  await browser.until(
+function untilDrawn(language) {
+  return browser.until(
       'the page is drawn',
       () => browser.run(
           `return document.documentElement.lang === arguments[0] &&
-           document.querySelector('header nav') !== null && document.querySelector('main h1') !== null;`,
+           document.querySelector('header:not([data-outdated]) nav') !== null && document.querySelector('main h1') !== null;`,
           language));
+}
+
+async function findings(address, language) {
+  await browser.go(address);
+  await untilDrawn(language);
   return findingsHere(address, language);
 }
 
 const selectLanguage = (language) => browser.run('localStorage.setItem("kimberlite-language", arguments[0])', language);
 
+/// Changes the language with the header's selector, which is faster than loading the page and axe-core again.
+async function switchLanguage(language) {
+  await browser.run(
+      `const header = document.querySelector('header.frame');
+       header.dataset.outdated = '';
+       header.querySelector('select').value = arguments[0];
+       header.querySelector('select').dispatchEvent(new Event('change'));`,
+      language);
+  await untilDrawn(language);
+}
+
 async function check(node, pages) {
   const all = [];
-  for (const language of languages) {
-    await selectLanguage(language);
-    for (const page of pages) all.push(...await findings(`http://${node}/${page}`, language));
+  const [first, ...others] = languages;
+  for (const page of pages) {
+    const address = `http://${node}/${page}`;
+    await selectLanguage(first);
+    all.push(...await findings(address, first));
+    for (const language of others) {
+      await switchLanguage(language);
+      all.push(...await findingsHere(address, language));
+    }
   }
   await browser.run('localStorage.removeItem("kimberlite-language")');
   assert.deepEqual(all, []);
