@@ -38,7 +38,7 @@ test('a batch prefills nothing, and lists all errors', async () => {
   await browser.press('Continue');
   assert.deepEqual(await texts('.error-summary li'), [
     'BW-0009105: much is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
-    'Select whether the seals of BW-0009105 are intact.'
+    'Are the seals of BW-0009105 intact? Select an answer.'
   ]);
   assert.deepEqual(await texts('.review'), [], 'a row with an error must prevent signing');
 });
@@ -60,13 +60,14 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
       .map((one) => one.textContent)`);
   assert.deepEqual(visible, [
     'BW-0009108 weighs 90.00% less than declared', 'BW-0009109 weighs 100.00 ct more than declared',
-    'BW-0009104: The weight is 100.00 carats less than declared. The declared value of 88,000.00 US dollars will be recorded unchanged.'
+    'BW-0009104: The weight is 100.00 carats less than declared. ' +
+        'The weight differs, but the value received is still the same as the declared value (88,000.00 US dollars).'
   ]);
   assert.deepEqual(
       await texts('.omitted button'), ['Change weight', 'Record a shortfall', 'Change weight', 'Hold these goods']);
   assert.deepEqual(
       (await texts('.review tfoot td')).filter(Boolean),
-      ['Total of the shipments to sign', '12,000.00', '11,899.78', '−100.22', '704,000.00']);
+      ['Total of included shipments', '12,000.00', '11,899.78', '−100.22', '704,000.00']);
   assert.ok(browser.clicks + 1 <= 12, `${browser.clicks} clicks before the signature`);
 
   await browser.press('Change BW-0009104');
@@ -128,7 +129,7 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await rowsAt(nodes.EC, 'tables');
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
   await browser.go(`http://${nodes.EC}/several/cert.arrive?numbers=${others}`);
-  await browser.see(`not listed below, because they do not need this step now: ${others[2]}`);
+  await browser.see(`not waiting for this step, so they are not listed below: ${others[2]}`);
   await browser.press('Sign 2 arrivals');
   await browser.see('The arrival of 2 shipments is recorded.');
   kimberlite('send', JSON.stringify(report), '--as', 'EC', '--office', 'EC-TRADER-01');
@@ -142,11 +143,9 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await browser.type('[name=cause]', 'The importer was present.');
   await browser.press('Continue');
   await browser.find('.review');
-  assert.deepEqual(await texts('.warnings li'), [
-    `${
-        others
-            [1]}: The record will show that you confirmed this import as an exception, for this reason: “The importer was present.”`
-  ]);
+  assert.deepEqual(
+      await texts('.warnings li'),
+      [`${others[1]}: This import will be recorded as an exception, with your reason: “The importer was present.”`]);
   await browser.press('Sign 2 receipts');
   await browser.see('The import of 2 shipments is confirmed.');
   assert.deepEqual(others.map((number) => record(number).state), ['confirmed', 'confirmed', 'issued']);

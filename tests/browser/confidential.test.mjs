@@ -95,7 +95,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
   const otherKey = (body) => body.toString().replace('"importer_serial":1', '"importer_serial":2');
   await browser.press('Back');
   for (const [change, refusal] of [
-           [() => JSON.stringify(lower), 'encrypted a different value from the one that you entered'],
+           [() => JSON.stringify(lower), 'the value that the server encrypted is not the value you entered'],
            [otherKey, 'the value was encrypted with the wrong keys'],
   ]) {
     proxy.change = (path, body) => path === '/v1/complete' ? change(body) : undefined;
@@ -161,7 +161,7 @@ test('an importer confirms in a batch, and records and confirms from a register'
   await browser.type(`input[name="${number}"]`, '330.77');
   await browser.press('All seals are intact');
   await browser.press('Continue');
-  assert.match(await see('Check receipts before you sign'), /Total of the shipments to sign\s+330\.77[^]*20,524\.27/);
+  assert.match(await see('Check receipts before you sign'), /Total of included shipments\s+330\.77[^]*20,524\.27/);
   await sign();
   await open(`certificate/${number}`);
   assert.match(await see('Your browser has verified the digital signatures'), /US\$20,524\.27[^]*US\$20,524\.27/);

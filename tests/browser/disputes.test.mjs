@@ -63,7 +63,7 @@ test('the office sees the report, and is warned before it confirms', async () =>
   await openCertificate();
   await browser.see('The importer reported a weight of 1,400.00 ct, but the declared weight is 1,500.00 ct.');
   assert.match(
-      await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Applied\s+Broken/);
+      await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Sealed\s+Broken/);
   await browser.act('receipt.confirm');
   await browser.find('[name=late_cause]');
   assert.equal(await browser.run('return document.querySelector("[name=weight_centicarats]").value'), '');

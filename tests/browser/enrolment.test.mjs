@@ -102,7 +102,7 @@ test('the page refuses to sign for a name that the digest does not commit to', a
   await signInAs('AUTHORITY', proxied);
   await officer.go(`${proxy.address}/traders/${trader}`);
   await officer.press('Approve key');
-  await officer.see('the company name saved with it could not be verified');
+  await officer.see('your browser could not verify the company’s name');
   assert.ok(!await has(officer, '.review'));
 });
 
@@ -149,7 +149,7 @@ test('the name is in no envelope, and at no other node', async () => {
   }
   await signInAs('AUTHORITY', nodes.IN);
   await officer.go(`http://${nodes.IN}/traders`);
-  await officer.see('Only trader IDs and keys are shown here');
+  await officer.see('This website shows only trader IDs and keys');
   await officer.see(trader);
   assert.ok(!(await officer.text()).includes('Gems'));
 });
@@ -212,14 +212,14 @@ test('replacing a lost key revokes it, and needs two officers', async () => {
 
   assert.equal(await approve(officer, node, trader), newCode);
   await officer.see('A second officer must approve it before the company can sign in');
-  await officer.see('Someone else must give the second approval, because you gave the first');
+  await officer.see('You gave the first approval, so someone else must give the second');
   assert.ok(!(await officer.text()).includes('Approve key'));
   const fresh = (await keysOf(trader)).find((key) => !key.revoked);
   assert.ok(fresh.public_key !== lost.public_key && fresh.awaits_approval === 1);
   assert.throws(
       () => kimberlite('key', 'approve', fresh.public_key, '--as', 'AE', '--office', 'AE-AUTHORITY', '--yes'),
       /cannot also approve/);
-  await seeSoon(phone, 'A second officer must also approve it');
+  await seeSoon(phone, 'when a second officer has also approved it');
 
   await signInAs('PORT');
   await officer.press('Traders');

@@ -270,7 +270,7 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
   await officer.type('[name=stock_filter]', 'botswana');
   assert.deepEqual(await textsOf(officer, '#stock-picker tbody b'), [ownLot, smallLot, othersLot]);
   await officer.click(`[data-source="${smallLot}"]`);
-  assert.equal(await textOf(officer, '#source-balance'), '60.50 ct still to be added');
+  assert.equal(await textOf(officer, '#source-balance'), 'Take another 60.50 ct from stock');
   await officer.click(`[data-source="${othersLot}"]`);
   const weights = ['sources[0].weight_centicarats', 'sources[1].weight_centicarats'];
   assert.deepEqual(await valuesOf(officer, ...weights), ['40.00', '60.50']);
@@ -375,7 +375,7 @@ test('another trader cannot open the application, and another node takes none', 
   await open(phone, 'apply');
   assert.match(
       await textOf(phone, 'main .alert'),
-      /another participant’s website \(India\)[^]*own participant’s website \(Botswana\)/);
+      /website belongs to another participant \(India\)[^]*website of your own authority \(Botswana\)/);
   assert.equal(await phone.run('return document.querySelector("form.certificate")'), null);
   assert.deepEqual(requests.filter(({path, body}) => path.startsWith('/v1/office') || body !== ''), []);
 });

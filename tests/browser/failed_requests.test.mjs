@@ -28,7 +28,7 @@ after(async () => {
   network?.bash('stop_network "$1"');
 });
 
-const unknown = 'This may already be recorded';
+const unknown = 'This action may already be recorded';
 const noResponse = 'The server is not responding';
 const gatewayTimeout = (response) => response.writeHead(504, {'Content-Type': 'text/html'}).end('<h1>Timeout</h1>');
 const cutShort = (response, content) => response.writeHead(200).end(content.subarray(0, content.length / 2));

@@ -91,7 +91,7 @@ test('the Enter key never signs, and Back keeps what was typed', async () => {
   assert.equal(await browser.run('return document.activeElement.textContent'), 'Check before you sign');
   const button = await browser.find('.review button.primary');
   await browser.call('POST', `${browser.session}/element/${button}/value`, {text: '\uE007'});
-  await browser.see('Pressing Enter does not sign.');
+  await browser.see('You cannot sign by pressing Enter.');
   await browser.press('Back');
   assert.deepEqual(await values('[name=seals]'), ['IN 10234; IN 10235']);
   assert.equal(record('IN-0000501').state, 'issued');

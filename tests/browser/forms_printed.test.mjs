@@ -77,7 +77,7 @@ async function openOnForm(which) {
 
 test('without a layout, the standard certificate is shown with a notice', async () => {
   await browser.go(`http://${nodes.IN}/paper/${number}?form`);
-  await browser.see('this browser is not set up for this participant’s pre-printed form');
+  await browser.see('The pre-printed form has not been set up in this browser');
   await browser.find('.sheet');
   assert.ok(!(await browser.text()).includes('Print on a pre-printed form'));
 });
@@ -321,7 +321,7 @@ test('the largest figures stay whole and inside their boxes, in every language',
 test('a form on which a figure cannot fit is not printed', async () => {
   await useLayout(layoutOf({number: [20, 20, 50], usd: [20, 40, 10]}));
   await openOnForm(largest);
-  await browser.see('do not fit their boxes, even at font size 5: Total: US dollars.');
+  await browser.see('The text in these fields is too long, even at font size 5: Total: US dollars.');
   assert.ok(await browser.run('return document.querySelector("main button.primary").disabled'));
   assert.ok(!(await printed()).words.some(({word}) => word.startsWith('99,')));
 });

@@ -158,7 +158,7 @@ test('the released addresses under /events open the form above its list', async 
   assert.equal(await browser.run('return location.pathname'), '/scheme');
   await signIn('EC', 'body-EC-AUTHORITY');
   await open('/events/stats.trade/2007Q1');
-  await browser.see('You cannot sign this with your key.');
+  await browser.see('Your key is not allowed to sign this.');
 });
 
 test('a long list has pages, and opens a record by its ID', async () => {

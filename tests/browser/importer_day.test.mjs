@@ -255,7 +255,7 @@ test('the importer’s name does not verify the receipt of another trader', asyn
   office.send('EC', {action: 'receipt.confirm', number: other});
   await phone.signIn(node, office.keyFile('EC', 'trader-EC-TRADER-01'));
   await phone.click(`#received a[href="/paper/${other}?receipt"]`);
-  await phone.see('but not the importer’s name');
+  await phone.see('but not the importing company’s name');
   const unnamed = await scanPrint();
   await assertVerdict(unnamed, 'amber', /the importer’s name cannot be verified[^]*1,500\.00 ct/);
   await assertVerdict(

@@ -248,7 +248,7 @@ test('keys saved by an earlier release still work, and its sessions are deleted'
   assert.deepEqual(places, [`kept ${chainId} ${publicKey}`]);
   await browser.signOut();
   await browser.press('Remove this key from this browser');
-  await browser.see('you need its key file or backup file');
+  await browser.see('you will need a copy of the key (your key file or backup file)');
   await browser.press('Remove key');
   await browser.until('it is forgotten', () => browser.run('return !document.querySelector("#passphrase")'));
 });

@@ -143,9 +143,9 @@ test('an observer reads everything but the dollars of a certificate', async () =
   assert.deepEqual(saying(seen, 'Only members can view this'), []);
   assert.match(seen['table/certificates'], /1,500\.00/);
   assert.match(seen.paper, /Only the participants’ authorities can view this/);
-  assert.match(seen.certificate, /As an observer, you cannot verify certificates here/);
+  assert.match(seen.certificate, /Observers cannot verify certificates on this page/);
   await browser.go(`http://${nodes.BW}/scheme`);
-  await browser.see('Observers do not receive automatic updates');
+  await browser.see('Automatic updates contain confidential prices, so observers do not receive them');
   for (const kind of ['table/certificates', 'certificates', 'certificate'])
     assert.doesNotMatch(seen[kind], /88,000|US dollars|US\$/, kind);
 });
@@ -157,7 +157,7 @@ test('an observer offers assistance on a record whose proof it may not read', as
       'the tables', async () => (await fetch(`http://${nodes.BW}/v1/participants?wait_for=${height}`)).ok);
   await browser.go(`http://${nodes.BW}/record/need/N-1`);
   await browser.see('Valuation of rough diamonds');
-  await browser.see('This summary has not been verified');
+  await browser.see('could not check that the summary matches the ledger');
   await browser.act('assistance.offer');
   await browser.find('.step [name=text]');
   assert.equal(await browser.run('return document.querySelector(".step [name=id]").value'), 'N-1');

@@ -71,7 +71,7 @@ test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
   await browser.go(`http://${node}/record/motion/MO-2006-01`);
-  await browser.see('The deadline for carrying out the decision is 4 Feb 2007 08:30 UTC');
+  await browser.see('It must be carried out by 4 Feb 2007 08:30 UTC');
   await browser.press('Impose a measure');
   await sign();
   const measure = JSON.parse(office.kimberlite('--json', 'show', 'measure/M-AE'));

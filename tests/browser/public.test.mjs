@@ -97,14 +97,14 @@ test('offline, the page verifies who signed a QR code', async () => {
   await scan(sealed);
   await browser.see('the ledger cannot be reached');
   await browser.see('SIGNED');
-  await browser.see('The authority (India) signed');
+  await browser.see('The issuing authority (India) signed');
   await browser.see('1,500.00');
   await browser.see('only the ledger shows what has happened since');
   assert.ok(!(await browser.text()).includes('GENUINE'));
 
   // This key was registered after genesis, and the browser has verified its proof.
   await scan(signedBy(newcomer.key, sealed));
-  await browser.see('The authority (India) signed');
+  await browser.see('The issuing authority (India) signed');
 
   // Find the expiry date in the payload. It is 60 days after the issue date, which is yesterday if midnight has just
   // passed.
@@ -123,18 +123,18 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.see('Goods shipped before expiry may still arrive');
 
   await scan(signedBy(revoked.key, sealed));
-  await browser.see('has been invalid since');
+  await browser.see('has not been valid since');
 
   await scan(signedBy(generateKeyPairSync('ed25519').privateKey, sealed));
-  await browser.see('may be forged, or its key may be newer than this browser’s list');
+  await browser.see('may be forged. Its digital signature does not match any authority in the list saved');
 
   // Another participant's office cannot sign for India.
   await scan(signedBy(privateKey(keyFile('BW', 'body-BW-AUTHORITY')), sealed));
-  await browser.see('may be forged, or its key may be newer than this browser’s list');
+  await browser.see('may be forged. Its digital signature does not match any authority in the list saved');
 
   const elsewhere = (payload) => payload.fill(7, 2, 34);
   await scan(signedBy(privateKey(keyFile('IN', 'body-IN-AUTHORITY')), sealed, elsewhere));
-  await browser.see('It is from another ledger');
+  await browser.see('comes from a different certificate system');
 
   const middle = Math.floor(sealed.length / 2);
   await scan(sealed.slice(0, middle) + (sealed[middle] === 'A' ? 'B' : 'A') + sealed.slice(middle + 1));

@@ -92,7 +92,7 @@ test('an importing officer goes from the check to the record, and on to the rece
   await browser.see('The importing country has confirmed receipt.');
   await browser.see('Your browser has verified the digital signatures');
   assert.match(await textOf('#vouching'), /Only the importing country has confirmed this certificate/);
-  assert.match(await textOf('.log li:last-child'), /recorded this step for another participant \(Angola\)/);
+  assert.match(await textOf('.log li:last-child'), /recorded this step on behalf of another participant \(Angola\)/);
   assert.match(await browser.text(), /mixed: Angola, Namibia/);
 });
 
@@ -174,7 +174,8 @@ test('a register neither repeats a voided record nor confirms a record that it c
   await browser.type('#register', file);
   await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
   await browser.see(
-      'This row’s date of issue or countries of origin do not match the recorded certificate NA-0000004-IN.');
+      'The date of issue or the countries of origin in this row differ from those recorded for ' +
+      'certificate NA-0000004-IN.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
   const corrected = join(network.home, 'true-import.csv');
@@ -191,7 +192,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await open('events/ban.impose/AO');
   await fill({instrument: 'Regulation 7', hs_codes: '7102.31'});
   await browser.click('[name=covers_exports]');
-  assert.match(await preview(), /7102\.31 non-industrial\s+Also ban goods exported from this country.*\s+yes/);
+  assert.match(await preview(), /7102\.31 non-industrial\s+Also ban all diamonds exported from this country.*\s+yes/);
   await sign();
   await browser.see('Signed and recorded');
   await signIn('IN');
@@ -208,7 +209,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await sign();
   const shares = await textOf('#shares');
   assert.match(shares, /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*calculated by weight/i);
-  assert.match(shares, /importer only\s+75\.00[^]*opening stock\s+25\.00/i);
+  assert.match(shares, /importing country only\s+75\.00[^]*opening stock\s+25\.00/i);
   await browser.see('Your browser has verified the digital signatures');
 });
 
@@ -217,18 +218,20 @@ test('the exporter records what an unconnected importer did', async () => {
   await open('today?list=other');
   await browser.see('Import confirmations to request');
   await browser.press('IN-0000001');
-  await browser.press('Record that the importer held the goods');
+  await browser.press('Record that the importing country held the goods');
   await fill({cause: 'a broken seal'});
-  assert.match(await preview(), /Record that the importer held the goods\s+New status\s+Held/);
+  assert.match(await preview(), /Record that the importing country held the goods\s+New status\s+Held/);
   await sign();
-  await browser.see('recorded this step for another participant (Namibia)');
+  await browser.see('recorded this step on behalf of another participant (Namibia)');
   await browser.press('Record the import confirmation');
   await browser.find('[name=receipt_day]');
   await browser.choose('receipt_day', '2007-03-05');
   await fill({weight_centicarats: '100'});
   await preview();
   await sign();
-  await browser.see('Only the exporting country has recorded the arrival');
+  await browser.see(
+      'The exporting country recorded the arrival, based on an import confirmation received on paper. ' +
+      'The importing country has not confirmed the arrival on this ledger.');
   await open('paper/IN-0000001?receipt');
   await browser.see('This receipt cannot be printed');
 });
@@ -309,7 +312,8 @@ test('a participant proposes to list one that is not connected', async () => {
   await browser.choose(entry('role'), 'both');
   await browser.press('Continue');
   await fill({id: 'MO-2'});
-  assert.match(await preview(), /ZA · South Africa · Number of states represented: 1 · Producer and trader · EU/);
+  assert.match(
+      await preview(), /ZA · South Africa · Number of states represented: 1 · Producer and trading centre · EU/);
 });
 
 test('an exporter that has connected contests a record, and later attests it', async () => {
@@ -331,11 +335,11 @@ test('an exporter that has connected contests a record, and later attests it', a
   await open(`#${number}`);
   assert.match(await textOf('.verdict.red'), /CONTESTED/);
   await open(`certificate/${ours}`);
-  await browser.press('Respond to the exporter’s objection');
+  await browser.press('Respond to the exporting country’s objection');
   await fill({text: 'The original states 300'});
   await preview();
   await sign();
-  await browser.see('The importer responded on');
+  await browser.see(', the importing authority responded:');
   await browser.see('Your browser has verified the digital signatures');
   await open('new');
   await browser.find('[name=basis]');

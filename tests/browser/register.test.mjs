@@ -74,7 +74,7 @@ test('a register in French is read, shown with its sums, and signed', async () =
   ].join('\r\n');
   await drop('registre.csv', Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(french, 'utf16le')]));
   await browser.see('registre.csv');
-  await browser.see('The column “Visa” was not recognized and is set to be skipped. It has entries such as “A. D.”.');
+  await browser.see('The column “Visa” was not recognized. It has entries such as “A. D.”.');
   await answer('not imported');
   await browser.see('Columns that are not imported: Visa');
   await browser.see('Text that is not imported: Registre des exportations');
@@ -143,7 +143,7 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
       throw new TypeError('the line is lost');
     };`);
   await browser.press('Sign 2 certificates');
-  await browser.see('This may not have been recorded');
+  await browser.see('It is not known whether your action was recorded');
   await browser.press('Sign 2 certificates');
   await browser.see('Signed 2 certificates.');
 });

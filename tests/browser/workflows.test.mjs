@@ -104,7 +104,7 @@ test('an importing trader acknowledges a shipment', async () => {
   await browser.choose('seals', 'yes');
   await sign();
   await browser.go(`http://${nodes.IN}/certificate/${number}`);
-  await browser.see('eceived by the importer');
+  await browser.see('eceived by the importing trader');
 });
 
 test('a buyer signs a purchase note', async () => {

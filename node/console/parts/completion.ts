@@ -40,12 +40,12 @@ interface CompletedJson {
 /// The warnings whose values are text, and not amounts.
 const textWarnings = ['ambiguous', 'banned', 'held', 'presented'];
 
-function localizeWarning({doubt: code, values, text}: Warning, who: string): string {
+function localizeWarning({doubt: code, values, text}: Warning): string {
   if (textWarnings.includes(code)) return translateMessage('doubt', code, text, values);
   const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
   const placeholders = Object.fromEntries(amounts);
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
-  return translateMessage('doubt', code, text, {...placeholders, reported: placeholders['importer'], who});
+  return translateMessage('doubt', code, text, {...placeholders, reported: placeholders['importer']});
 }
 
 /// Returns today's date in the user's time zone, as YYYY-MM-DD.
@@ -54,10 +54,10 @@ function today(): string {
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-function completedFrom(ledger: Ledger, typed: Fields, response: CompletedJson): Completed {
+function completedFrom(typed: Fields, response: CompletedJson): Completed {
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
-  const warnings = doubts.map((warning) => localizeWarning(warning, ledger.key?.party ?? ''));
+  const warnings = doubts.map(localizeWarning);
   return {
     typed,
     event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},
@@ -80,5 +80,5 @@ export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): P
   const headers = isConfidential(ledger) ? localConsoleHeaders() : {};
   const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)), {headers});
   const {events} = response as unknown as {events: CompletedJson[]};
-  return events.map((one, at) => completedFrom(ledger, typed[at] ?? {}, one));
+  return events.map((one, at) => completedFrom(typed[at] ?? {}, one));
 }

@@ -3,7 +3,7 @@ export const batchTexts = {
   batch_back_to_queue: 'Back to the work queue',
   batch_empty_title: 'Nothing to record',
   batch_empty: 'No certificates are waiting for this step.',
-  batch_gone: 'These certificates are not listed below, because they do not need this step now: {numbers}',
+  batch_gone: 'These certificates are not waiting for this step, so they are not listed below: {numbers}',
   batch_title_receipts: 'Enter the weights of {count} arriving shipments',
   batch_title_receipts_one: 'Enter the weight of 1 arriving shipment',
   batch_title_shipments: 'Enter seal numbers for {count} shipments',
@@ -26,7 +26,7 @@ export const batchTexts = {
   batch_as_declared: 'As declared',
   batch_seals_of: 'Seals of {number}',
   batch_seals_broken: 'Seals broken',
-  batch_seals_missing: 'Select whether the seals of {number} are intact.',
+  batch_seals_missing: 'Are the seals of {number} intact? Select an answer.',
   batch_all_intact: 'All seals are intact',
   batch_more_details: 'Add a date or a reason',
 
@@ -41,11 +41,10 @@ export const batchTexts = {
   batch_omitted_note: 'Unsigned shipments stay in your work queue',
   batch_warned: '{count} shipments have warnings but will still be signed',
   batch_warned_one: '1 shipment has a warning but will still be signed',
-  batch_reason_given:
-      'The record will show that you confirmed this import as an exception, for this reason: “{reason}”',
+  batch_reason_given: 'This import will be recorded as an exception, with your reason: “{reason}”',
   batch_all: 'All {count} shipments',
   batch_all_one: '1 shipment',
-  batch_total: 'Total of the shipments to sign',
+  batch_total: 'Total of included shipments',
   batch_left_out: 'Not included',
   batch_ready: 'Ready',
   batch_ready_warned: 'Ready, with warning',
@@ -61,7 +60,7 @@ export const batchTexts = {
       'place.',
   omitted_over: '{number} weighs {weight} more than declared',
   omitted_over_text:
-      'The goods weigh {share} more than declared, but only {limit} more is allowed. Weigh them again or put ' +
+      'The goods weigh {share} more than declared, which is above the limit of {limit}. Weigh them again or put ' +
       'them on hold.',
   omitted_seals: '{number} has broken seals',
   omitted_seals_text: 'Hold the goods until you know what happened.',
@@ -70,12 +69,12 @@ export const batchTexts = {
   omitted_recorded: '{number} is already recorded',
   omitted_refused: '{number} cannot be signed',
   omitted_unconfirmed_text:
-      'The importer has not confirmed delivery yet. To confirm the import anyway, enter a reason.',
+      'The importing trader has not confirmed delivery yet. To confirm the import anyway, enter a reason.',
 
   batch_meaning_receipts:
       'By signing, you confirm that the goods were imported with the weights shown. Each exporting authority will see your confirmation.',
   batch_meaning_shipments: 'By signing, you confirm that the goods have left with the seals shown.',
-  batch_meaning_arrivals: 'By signing, you confirm that the goods have arrived. You enter their weights later.',
+  batch_meaning_arrivals: 'By signing, you confirm that the goods have arrived. You will enter their weights later.',
   batch_not_included: 'Not included: {numbers}.',
   batch_sign_receipts: 'Sign {count} receipts',
   batch_sign_receipts_one: 'Sign 1 receipt',

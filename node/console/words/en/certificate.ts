@@ -5,8 +5,8 @@ export const certificateTexts = {
   verified: 'Your browser has verified the digital signatures',
   verified_block: 'Confirmed by {count} of the network’s servers (ledger block no. {block})',
   verified_details:
-      'Recorded on {time} and signed by the servers of these participants: {who}. The minimum number of ' +
-      'signatures is {needed}.',
+      'Recorded on {time}. Confirmed by the servers of these participants: {who}. Number of servers that must ' +
+      'confirm each record: {needed}.',
 
   stages: 'Progress',
   stage_issued: 'Issued',
@@ -22,7 +22,7 @@ export const certificateTexts = {
 
   print_certificate: 'Print certificate',
   print_receipt: 'Print import receipt',
-  copy_certificate: 'Copy to a new certificate',
+  copy_certificate: 'Copy details to a new certificate',
   reexport_goods: 'Re-export these goods',
   download_proof: 'Download proof of this record',
 
@@ -33,7 +33,7 @@ export const certificateTexts = {
   compare_weight: 'Weight (ct)',
   compare_seals: 'Seals',
   compare_parcels: 'Parcels',
-  compare_applied: 'Applied',
+  compare_applied: 'Sealed',
   compare_intact: 'Intact',
   compare_broken: 'Broken',
   compare_less: '{amount} less',
@@ -44,7 +44,8 @@ export const certificateTexts = {
   importer_seals_retracted: 'The importer first reported broken seals, and later changed the report to “intact”.',
   importer_not_declared: 'The importer reported a weight of {reported}, but the declared weight is {declared}.',
   importer_not_weighed: 'The importer reported a weight of {reported}, but the office measured {weighed}.',
-  importer_parcels: 'The importer’s parcel count is {reported}, but the declared count is {declared}.',
+  importer_parcels:
+      'The number of parcels differs: the importer reported {reported}, but the certificate lists {declared}.',
   earlier_reports: 'Earlier versions of the importer’s report',
   earlier_report_intact: 'Reported on {time}: {weight} with seals intact (number of parcels: {parcels})',
   earlier_report_broken: 'Reported on {time}: {weight} with seals broken (number of parcels: {parcels})',
@@ -59,7 +60,7 @@ export const certificateTexts = {
   details_value_received: 'Value at import',
   details_valid_until: 'Valid until',
   details_issued_by: 'Issuing office',
-  details_recorded_by: 'Office that entered the paper certificate in the ledger',
+  details_recorded_by: 'Office that recorded the printed certificate',
   details_printed_number: 'Number on the printed certificate',
   details_replaces: 'Replaces',
   details_replaced_by: 'Replaced by',

@@ -5,27 +5,27 @@ export const confidentialityTexts = {
       'You are using another government’s server ({who}). It will be able to read any prices that you enter. No ' +
       'price has been sent to it yet.',
   foreign_node_advice:
-      'To keep prices confidential, use your own government’s website. If that website is unavailable, run this ' +
-      'command to work from your own computer instead:',
+      'To keep prices confidential, use your own government’s website. If that website is unavailable, you can work ' +
+      'from your own computer instead. Ask your IT support to help you run this command:',
   foreign_node_accept: 'Use this server and let it see the prices',
   encryption_checked:
-      'The value is encrypted to keep it confidential. Your browser has checked that it matches the amounts ' +
-      'shown here.',
+      'The value is encrypted to keep it confidential. Your browser has checked that the encrypted value matches ' +
+      'the amounts shown here.',
   encryption_differs:
-      'Nothing was signed, because the server encrypted a different value from the one that you entered. Tell ' +
-      'the server’s operator. Until this is fixed, run this application on your own computer (the “local ' +
-      'console”).',
+      'Nothing was signed, because the value that the server encrypted is not the value you entered. Tell the ' +
+      'server’s operator. Until the problem is fixed, use the local console, a version of this website that runs on ' +
+      'your own computer.',
   encryption_other_keys:
       'Nothing was signed, because the value was encrypted with the wrong keys. Try again in a minute. If this ' +
       'happens again, tell the server’s operator.',
   encryption_missing:
       'Nothing was signed, because this entry contains a price that is not encrypted. Fill in the form again.',
   price_dropped:
-      'The values in US dollars for individual shipments or trading partners will be left out when you sign. ' +
-      'They are confidential, and this type of record cannot hold confidential values.',
+      'The US dollar values for individual shipments or trading partners will be left out when you sign, because ' +
+      'this entry cannot keep them confidential.',
   viewing_key_help:
-      'The price decryption key lets your server read confidential prices. You cannot create a new one on this ' +
-      'page. Ask your server’s operator to run this command once a year:',
+      'Your server uses the price decryption key to read confidential prices. The key should be replaced once a ' +
+      'year, but you cannot do that on this page. To replace it, ask your server’s operator to run this command:',
   confidential_short: 'Confidential',
   confidential_cells:
       'Confidential: only the exporting and importing governments and their traders can read a certificate’s ' +
@@ -34,24 +34,24 @@ export const confidentialityTexts = {
   value_invalid_short: 'unreadable (encryption error)',
   value_invalid: 'The value cannot be read because of an encryption error',
   value_invalid_received:
-      'The value on the receipt cannot be read because of an encryption error. The importer should withdraw the ' +
-      'receipt and confirm the import again.',
+      'The value on the receipt cannot be read because of an encryption error. The importing authority should ' +
+      'withdraw its confirmation and then confirm receipt again.',
   value_elsewhere: 'To see this value, sign in on your own government’s website.',
   value_key_missing:
       'This confidential value cannot be shown, because the key needed to read it is missing. Ask the server’s ' +
       'operator to restore the price decryption key.',
   observer_no_proof:
-      'As an observer, you cannot verify certificates here, because that would reveal confidential prices. ' +
-      'Instead, compare these details with those on another participant’s website.',
+      'Observers cannot verify certificates on this page, because verification would reveal confidential prices. To ' +
+      'check this certificate, look it up on another participant’s website and compare the details.',
   observer_no_log:
-      'Reload this page to see changes. Observers do not receive automatic updates, because these contain ' +
-      'confidential prices.',
+      'Reload this page to see changes. Automatic updates contain confidential prices, so observers do not receive ' +
+      'them.',
   total_partial: 'partial',
   total_in_span: 'included in a total for several quarters',
   total_not_reported: 'not reported',
   total_partial_text:
-      'Partial: this total has been checked, but it leaves out encrypted values that this participant cannot ' +
-      'read.',
+      'Partial: this total has been checked, but it is incomplete. It leaves out confidential values that the ' +
+      'reporting participant has no key to read.',
   total_proven: 'proven',
   total_reported: 'reported',
   total_held_back: 'withheld',
@@ -85,8 +85,8 @@ export const confidentialityTexts = {
       'The findings are not stored on the ledger yet. If the team leader sent you the findings file, open it ' +
       'here to read it and check that it is genuine. The file stays on your computer.',
   review_stays_here:
-      'Your text stays in this browser until the report is published. The ledger records only its digital ' +
-      'fingerprint, a code that shows whether the text has been changed.',
+      'Your text stays in this browser until the report is published. The ledger records only the text’s digital ' +
+      'fingerprint, a code that is used to detect later changes.',
   review_file_saved:
       'When you sign, your text is downloaded as the file {name}. Keep this file: the ledger does not store the ' +
       'text, and you need the file to publish the findings. Send a copy privately to the review team.',
@@ -99,8 +99,8 @@ export const confidentialityTexts = {
   review_file_differs:
       'This file does not match the findings that were signed. Ask the team leader for the latest file.',
   review_text_or_digest:
-      'Until the report is published, you cannot enter both a text and the digital fingerprint of a file. Clear ' +
-      'one of the two fields.',
+      'Type your comment or enter the document’s digital fingerprint, and leave the other field empty. You cannot ' +
+      'submit both until the report is published.',
   review_too_long:
       '“{field}” is too long. The limit is {most} characters, or fewer if you use accents or non-Latin letters.',
   review_too_many: 'A report can have at most {most} findings. Combine some of them.',

@@ -12,29 +12,30 @@ export const dutyTexts = {
       'Importing countries recorded these paper certificates, which name you as the issuer. Check each one ' +
       'against your files, then confirm it as genuine or contest it.',
   advice_key_assigned:
-      'The participants adopted a motion that gives you a new key. If you did not want this, use your recovery ' +
-      'key (your emergency key) to cancel the new key before it takes effect.',
+      'The participants adopted a motion that gives you a new signing key. If you do not want this key, cancel it ' +
+      'before it takes effect. To do so, use the recovery key that you keep for emergencies.',
   advice_recovery_key_change:
-      'Your recovery key (your emergency key) is about to be replaced. If you did not request this, someone may ' +
-      'have stolen your root key (your main key). In that case, replace the root key at once.',
+      'The recovery key that you keep for emergencies is about to be replaced. If you did not request this change, ' +
+      'someone may have stolen your root key (your main key). In that case, replace the root key at once.',
   advice_withdrawal:
-      'Your country or organization is about to leave the Kimberley Process. To stop this, replace your root key ' +
-      '(your main key) using your recovery key (your emergency key).',
+      'Your country or organization is about to leave the Kimberley Process. If you did not request this, someone ' +
+      'may have stolen your root key (your main key). To stop the withdrawal, replace the root key. To do so, use ' +
+      'the recovery key that you keep for emergencies.',
   advice_to_prove:
-      'Your quarterly totals are ready to publish, with proof that they match the certificates. To publish them, ' +
-      'open the quarter’s trade report and sign it.',
+      'Your quarterly totals are ready to publish, with proof that they match your certificates. To publish the ' +
+      'totals, open the quarter’s trade report and sign it.',
   advice_value_does_not_open:
       'The declared value cannot be read because of an encryption error. You can hold the goods and ask for a ' +
       'correction, or confirm receipt using the value on the printed certificate.',
   advice_viewing_key_to_register:
-      'Register a price decryption key, which lets your offices read confidential shipment values. Until you do, ' +
-      'they cannot issue certificates or confirm receipts.',
+      'Your offices need a price decryption key to read confidential shipment values. Until you register one, your ' +
+      'offices cannot issue certificates or confirm receipts.',
   advice_viewing_key_to_renew:
       'Replace your price decryption key once a year. This limits how many confidential shipment values could be ' +
       'read if the key were stolen.',
   advice_write_quota:
-      'Each participant may add only a limited amount of data to the ledger, and you have used much of yours. If ' +
-      'this is unexpected, check which of your keys is signing so many records.',
+      'Each participant may add only a limited amount of data to the ledger. You have used much of your allowance. ' +
+      'If you did not expect this, check which of your keys is signing so many records.',
   root_key_uses: 'Records signed with the root key (the authority’s main key) in the last 30 days: {count}',
   yesterday_issued: 'Certificates issued since yesterday: {count} ({carats} carats)',
   yesterday_received: 'Shipments received since yesterday: {count} ({carats} carats)',
@@ -46,7 +47,7 @@ export const dutyTexts = {
   next_to_send_back: 'return the goods',
   next_to_take_back: 'record the return of the goods',
   next_to_approve: 'approve or deny the export',
-  next_to_correct: 'correct the certificate, if it was wrong',
+  next_to_correct: 'correct any errors in the certificate',
   next_seized: 'release the goods or declare them forfeited',
   next_confirmation_to_request: 'request the import confirmation from the importing country, then record it',
   next_contest_to_answer: 'respond to the exporting country’s objection to this certificate',
@@ -68,22 +69,22 @@ export const dutyTexts = {
   duty_application_to_assess: 'applications to assess',
   duty_offer_to_accept: 'offers of assistance',
   duty_merger_to_agree: 'mergers awaiting your agreement',
-  duty_key_to_renew: 'keys to renew',
+  duty_key_to_renew: 'signing keys to renew',
   duty_meeting: 'meetings to register for',
   duty_handover: 'handover of the Chair',
   duty_to_replace: 'lost certificates to replace',
-  duty_discrepancy: 'discrepancies reported by importers',
+  duty_discrepancy: 'discrepancies reported by importing traders',
   duty_dispute: 'disputed receipts',
-  duty_key_to_approve: 'trader keys to approve',
+  duty_key_to_approve: 'traders’ signing keys to approve',
   duty_review_to_confirm: 'records of past reviews to confirm',
   duty_motion_about_you: 'open motions about you',
   duty_decision_about_you: 'adopted motions about you',
-  duty_key_assigned: 'a key was assigned to you',
+  duty_key_assigned: 'new signing key assigned to you',
   duty_withdrawal: 'pending withdrawal from the Kimberley Process',
   duty_recovery_key_change: 'pending change of your recovery key',
-  duty_write_quota: 'nearing your limit for adding data to the ledger',
+  duty_write_quota: 'your ledger data allowance is running low',
   duty_confirmation_to_request: 'import confirmations to request',
-  duty_contest_to_answer: 'objections to certificates, awaiting your response',
+  duty_contest_to_answer: 'contested certificates awaiting your response',
   duty_to_attest: 'certificates to confirm as genuine',
   duty_value_does_not_open: 'shipments whose value cannot be read',
   duty_viewing_key_to_register: 'price decryption key to register',

@@ -24,18 +24,19 @@ export const enrolmentTexts = {
       'close all of this website’s tabs.',
   connection_insecure:
       'You cannot sign in, because the connection is not secure. Use a web address that starts with https://, or ' +
-      'use a browser on the computer that runs this website.',
+      'use a browser on the computer that hosts this website.',
   browser_unsupported:
-      'You cannot sign with this browser. Use Chrome 137, Edge 137, Firefox 129, Safari 17 or a later version. ' +
-      'If you cannot update it, ask your administrator for the “kimberlite console” program, which signs on your ' +
-      'computer instead.',
+      'This browser cannot create digital signatures. Use Chrome 137, Edge 137, Firefox 129, Safari 17 or a newer ' +
+      'version. If you cannot update your browser, ask your administrator for the “kimberlite console” program, ' +
+      'which can create the signatures instead.',
   approval_pending: 'Your office has not approved your key yet. Try again later, or contact the office.',
   enrolment_started:
       'You started to enrol your company in this browser. You can sign in once your office has approved your key.',
   view_enrolment: 'Check enrolment status',
   remove_key: 'Remove this key from this browser',
   remove_key_warning:
-      'After you remove the key, you need its key file or backup file to sign in. If you have neither, you must ask for a new key.',
+      'This browser will no longer store your key. To sign in again, you will need a copy of the key (your key file ' +
+      'or backup file). If you have no copy, you will have to ask for a new key.',
   remove_key_button: 'Remove key',
 
   // The signed-in key
@@ -55,8 +56,8 @@ export const enrolmentTexts = {
   unprotected_key_title: 'Anyone who uses this browser can sign with your key.',
   unprotected_key_link: 'Protect your key',
   unprotected_key_text:
-      'Your key is saved in this browser without a passphrase. Select your key file again to remove this ' +
-      'unprotected copy. If you no longer have the file, ask for a new key.',
+      'Your key is saved in this browser without a passphrase. To remove this unprotected copy, sign in again with ' +
+      'your key file below. If you no longer have the file, ask for a new key.',
 
   // The local console
   local_console_code: 'Sign-in code',
@@ -87,8 +88,8 @@ export const enrolmentTexts = {
       'This link is for the trader and works only once. If you are an officer, do not create the key for the ' +
       'trader.',
   enrol_not_on_local_console:
-      'You cannot enrol here, because this page was opened with the “kimberlite console” program. Open the ' +
-      'enrolment link on your office’s public website instead.',
+      'You cannot enrol through the “kimberlite console” program. Open the enrolment link on your office’s public ' +
+      'website instead.',
   enrol_cannot_store:
       'This browser cannot save your key, perhaps because you are using private browsing. Your link is still ' +
       'valid. Open the link in a normal window or in another browser.',
@@ -96,8 +97,8 @@ export const enrolmentTexts = {
   enrol_waiting: 'Your key is saved in this browser and is waiting for your office’s approval. This page will update ' +
       'automatically once the key is approved.',
   enrol_waiting_second:
-      'One officer has approved your key. A second officer must also approve it. This page will then update ' +
-      'automatically.',
+      'One officer has approved your key. This page will update automatically when a second officer has also ' +
+      'approved it.',
   enrol_come_back:
       'You can close this page. To continue later, open your link again in this browser, or sign in with your passphrase.',
   confirmation_code: 'Confirmation code',
@@ -107,8 +108,9 @@ export const enrolmentTexts = {
   enrol_complete: 'Your office approved your key, and you are signed in.',
   back_up_key: 'Back up your key',
   backup_title: 'Key backup',
-  backup_text: 'Keep the backup file in a safe place. You will need it, with your passphrase, to sign in on another ' +
-      'device or after this browser’s data is deleted.',
+  backup_text:
+      'Keep the backup file in a safe place. You will need the file and your passphrase to sign in on another ' +
+      'device, or if this browser’s data is deleted.',
   download_backup: 'Download backup file',
   already_enrolled: 'Do you already have a key?',
   link_incomplete: 'This link is incomplete',
@@ -134,8 +136,9 @@ export const enrolmentTexts = {
   trader_not_found: 'No trader has the ID {id}.',
   view_all_traders: 'View all traders',
   no_office_records:
-      'Only trader IDs and keys are shown here. To see company names or invite traders, use your own authority’s ' +
-      'website. If you are already on it, ask its administrator to update the software.',
+      'This website shows only trader IDs and keys. To see company names or invite traders, use your own ' +
+      'authority’s website. If you are already on that website, its software is out of date. Ask the administrator ' +
+      'to update it.',
   no_traders: 'There are no traders yet. Invite a trader to add the first one.',
   no_traders_match: 'No traders match. Check the spelling or clear the filters.',
   traders_shown: 'Traders shown: {shown} of {total}',
@@ -189,32 +192,31 @@ export const enrolmentTexts = {
   // Invitations
   invite_trader: 'Invite a trader',
   invite_lead:
-      'Create a link and send it to the company. The company uses the link to create its key for signing in and ' +
-      'confirming shipments. You then approve that key.',
+      'Create a link and send it to the company. The company opens the link and creates a digital key. After you ' +
+      'approve the key, the company can sign in and confirm shipments.',
   create_link: 'Create link',
   create_new_link: 'Create a new link',
   add_trader_key: 'Create a link for an additional key',
   enrolment_link_title: 'Enrolment link',
   link_send_yourself: 'Send this link to the company. Copy it now, because it cannot be shown again later.',
   link_mailed:
-      'This link is being e-mailed to the company. If you need it too, copy it now, because it cannot be shown ' +
-      'again.',
+      'This link is being e-mailed to the company. The link will not be shown again, so copy it now if you need it.',
   link_not_shown_again:
-      'The company has not used its link yet, and the link cannot be shown again. If it is lost, create a new ' +
-      'link to replace it.',
+      'The company has not used its link yet. The link cannot be shown again. If the company has lost the link, ' +
+      'create a new one.',
   link_expiry: 'The link can be used only once. It expires on {time}.',
   copy_link: 'Copy link',
   clipboard_copied: 'Copied.',
   clipboard_forbidden: 'The text could not be copied automatically. It is now selected, so you can copy it yourself.',
   no_public_address:
-      'Traders may not be able to open these links, because this server has no public web address. Ask the ' +
-      'server’s administrator to enter one in the setting “listen.public_address”.',
+      'Traders may not be able to open these links, because this server has no public web address. Ask the server’s ' +
+      'administrator to add one (setting: “listen.public_address”).',
   public_address_is_local:
       'Traders cannot open links to {address}, because that address works only on the server itself. Ask the ' +
-      'server’s administrator to enter a public HTTPS address in the setting “listen.public_address”.',
+      'server’s administrator to change it to a public HTTPS address (setting: “listen.public_address”).',
   public_address_insecure:
       'Traders cannot create a key at {address}, because it is not a secure (HTTPS) address. Ask the server’s ' +
-      'administrator to enter an HTTPS address in the setting “listen.public_address”.',
+      'administrator to change it to an HTTPS address (setting: “listen.public_address”).',
   cancel_invitation: 'Cancel invitation',
   cancel_invitation_text: 'The link will stop working. You can create a new link later.',
   invitation_cancelled: 'The invitation is cancelled.',
@@ -225,11 +227,11 @@ export const enrolmentTexts = {
   second_approval_title: 'The company’s new key needs a second approval',
   second_approval_text: 'Another officer registered this key. The company can use it after you approve it.',
   second_approval_by_another:
-      'Someone else must give the second approval, because you gave the first. Ask an officer who uses a ' +
-      'different key, or the holder of your authority’s root key (its main key), to open this page.',
+      'You gave the first approval, so someone else must give the second. Ask another officer to open this page and ' +
+      'approve with their own key. The holder of your authority’s main key (root key) can also approve.',
   confirmation_code_for_officer:
-      'Call the company on a number that you already know, and ask for the confirmation code on its screen. If ' +
-      'the company cannot give you the code shown here, reject the key. Someone else may have used the link.',
+      'Call the company on a number that you already know, and ask for the confirmation code on its screen. If the ' +
+      'company cannot give you the code shown here, reject the key, because someone else may have used the link.',
   root_key_approves:
       'A trader’s key can currently be approved only with your authority’s root key (its main key). Ask the ' +
       'person who holds that key to sign in and open this page.',
@@ -240,15 +242,15 @@ export const enrolmentTexts = {
       'The key will not be registered, and the link will stop working. To enrol, the company will need a new link.',
   key_rejected: 'The key is rejected.',
   new_key_title: 'Key to approve',
-  lost_key_title: 'Lost key to revoke',
+  lost_key_title: 'Lost key that will be revoked',
   revoked_key_title: 'Key to revoke',
   public_key_label: 'Public key',
   name_digest_differs:
-      'You cannot approve this key, because the company name saved with it could not be verified. Reject the key ' +
-      'and tell the server’s administrator.',
+      'You cannot approve this key, because your browser could not verify the company’s name. Reject the key and ' +
+      'tell the server’s administrator.',
   company_renamed:
-      'The company was renamed “{company}” after it was invited. If you approve this key, receipts will show the ' +
-      'old name (see below). To use the new name, reject the key and create a new link.',
+      'The company’s name was changed to “{company}” after the link was created. If you approve this key, receipts ' +
+      'will show the old name (see below). To use the new name, reject the key and create a new link.',
   approval_meaning:
       'By signing, you confirm that this key belongs to this company. The ledger records the trader ID, but not ' +
       'the company’s name.',
@@ -267,9 +269,8 @@ export const enrolmentTexts = {
   no_trader_keys: 'This company has no approved key yet.',
   replace_lost_key: 'Replace a lost key',
   replace_lost_key_text:
-      'Send the company a new link so that it can create a new key. When you approve the new key, the lost key ' +
-      'stops working. A second officer must also approve the new key, unless you sign with your authority’s main ' +
-      'key (root key).',
+      'Send the company a link to create a new key. When you approve the new key, the lost key stops working. The ' +
+      'new key also needs a second officer’s approval, unless you sign with your authority’s main key (root key).',
   stolen_key_warning:
       'If the key may have been stolen, go back and revoke it now. Also check that the e-mail address and ' +
       'telephone number below are correct. Anyone who has the key could have changed them.',
@@ -284,14 +285,12 @@ export const enrolmentTexts = {
       'are not stored on this website.',
   office_changes_name: 'To change the name or address, contact your office.',
   trader_id_for_exporters:
-      'Give this ID to your suppliers abroad. Shipments appear in your list when their certificates include this ' +
-      'ID.',
+      'Give this ID to your suppliers abroad. A shipment appears in your list if its certificate includes this ID.',
   copy_trader_id: 'Copy ID',
   contacts_title: 'Contact details',
   save_contacts: 'Save contact details',
   contacts_saved: 'Your contact details are saved.',
-  keep_key_file:
-      'The key file is the backup of the key that you sign in with. Keep a copy of the file in a safe place.',
+  keep_key_file: 'Your key file is also your backup. Keep a copy of the file in a safe place.',
   if_key_lost_title: 'If you lose your key',
   if_key_lost_text:
       'If you lose your device or forget your passphrase, contact your office immediately. The office revokes the old key and sends you a link to create a new one. You keep your trader ID and your shipments.',

@@ -12,13 +12,13 @@ export const formsTexts = {
   default_value: 'Leave empty to use the details already recorded.',
   default_usd: 'Leave this empty if the value is the same as on the certificate.',
   default_parcels: 'Leave this empty if the number of parcels is the same as on the certificate.',
-  default_exporter: 'Leave empty if the certificate number includes the exporting country’s code.',
+  default_exporter: 'Leave this empty if the certificate number already shows the exporting country’s code.',
   default_issue_date: 'Leave empty to use today’s date.',
   default_expiry_date: 'Leave empty to use the standard period of validity.',
   default_release: 'Leave empty to use this server’s current software version.',
   nothing_to_fill_in: 'There is nothing to fill in.',
   check_follows: 'You can check everything before you sign.',
-  motion_follows: 'This action needs the participants’ approval. In the next step, you propose it to them as a motion.',
+  motion_follows: 'The participants must approve this action. In the next step, you will propose it in a motion.',
   figures_compared: 'Declared and measured figures',
 
   check_before_signing: 'Check before you sign',
@@ -27,14 +27,14 @@ export const formsTexts = {
   warnings_title_one: 'Read this warning before you sign',
   status_after_signing: 'New status',
   sign_as: 'Sign as {office}',
-  sign_for: 'Sign on behalf of your participant ({who})',
+  sign_for: 'Sign on behalf of: {who}',
   signature_is_permanent: 'What you sign stays on the ledger permanently.',
   reason_required: 'Enter a reason, because this action cannot be undone.',
-  sign_with_space: 'Pressing Enter does not sign. To sign, click the button or press the space bar.',
+  sign_with_space: 'You cannot sign by pressing Enter. Click the button or press the space bar instead.',
   sending: 'Signing and sending…',
   sending_progress: 'Sent {done} of {total}',
   nothing_recorded: 'Nothing was recorded',
-  maybe_recorded: 'This may already be recorded. You can sign again without creating a duplicate.',
+  maybe_recorded: 'This action may already be recorded. It is safe to sign again: nothing will be recorded twice.',
 
   // The Sign button of an event is `sign_EVENT`, or else `sign_action`. `meaning_EVENT` stands above it.
   sign_action: 'Sign: {action}',
@@ -59,6 +59,7 @@ export const formsTexts = {
   meaning_receipt_acknowledge: 'By signing, you confirm that you received these goods as shown.',
   meaning_receipt_confirm:
       'By signing, you confirm that this shipment was imported with the weight shown. The exporting authority will see your confirmation.',
-  meaning_receipt_hold: 'After you sign, the goods stay on hold until your office confirms or refuses them.',
-  meaning_receipt_refuse: 'After you sign, the goods must be returned to the exporter.',
+  meaning_receipt_hold:
+      'After you sign, the goods stay on hold until your office confirms the import or refuses the goods.',
+  meaning_receipt_refuse: 'After you sign, the goods must be returned to the exporting country.',
 };

@@ -1,15 +1,16 @@
 // The English texts of decisions, reports, measures, participants and the network's status.
 export const governanceTexts = {
   scheme_text: 'Motions, meetings and other matters that the participants decide together.',
-  reports_lead: 'Statistics, annual reports, reviews and the records of internal controls.',
+  reports_lead: 'Statistics, annual reports, reviews and information on how participants regulate their diamond trade.',
   reports_lead_office:
-      'Statistics, reviews and the records of internal controls. To submit a report, sign in with your ' +
-      'authority’s main key (root key) instead of an office key.',
+      'Statistics, reviews and information on how participants regulate their diamond trade. You cannot submit ' +
+      'reports with an office key. To submit one, sign in with your authority’s main key (root key) or a delegate’s ' +
+      'key.',
   measures_lead: 'Embargoes, suspensions and other restrictions on trade in rough diamonds.',
   participants_lead: 'The governments and observer organisations in the Kimberley Process.',
   event_not_allowed:
-      'You cannot sign this with your key. To sign reports and motions, use your authority’s main key (root key) ' +
-      'or a key issued to one of its delegates.',
+      'Your key is not allowed to sign this. Reports and motions must be signed with your authority’s main key ' +
+      '(root key) or with a delegate’s key.',
   related_pages: 'Related pages',
   page_sections: 'Sections',
   own_settings: 'Your keys and settings',
@@ -17,8 +18,10 @@ export const governanceTexts = {
   open_by_id: 'Record ID',
   open_record: 'Open record',
   no_such_record: 'This record does not exist. Check the ID.',
-  unverified_record: 'This summary has not been verified, because you do not have access to the full record.',
-  import_statistics: 'Import statistics',
+  unverified_record:
+      'You have access only to this summary, not to the full record. Your browser therefore could not check that ' +
+      'the summary matches the ledger.',
+  import_statistics: 'Import statistics from a spreadsheet',
   submit_report: 'Submit report',
   report_of_trade: 'Trade statistics',
   report_of_production: 'Production statistics',
@@ -31,7 +34,7 @@ export const governanceTexts = {
   tab_compliance: 'Compliance',
   tab_enforcement: 'Enforcement',
   tab_mines: 'Mines and licences',
-  tab_footprints: 'Diamond footprints (origin profiles)',
+  tab_footprints: 'Diamond footprints of mining areas',
   tab_assistance: 'Assistance',
   tab_requests: 'Applications and requests',
   tab_certificates: 'Certificate settings',
@@ -76,20 +79,19 @@ export const governanceTexts = {
   list_licences: 'Licences',
   list_licences_empty: 'No licences have been granted to mines, diggers, buyers or exporters.',
   list_mine_records: 'Production and purchase records',
-  list_mine_records_empty:
-      'No production or purchases have been recorded. A licence must be granted before they can be recorded.',
+  list_mine_records_empty: 'No production or purchases have been recorded. To record them, first grant a licence.',
   list_linked_exports: 'Exports linked to production or purchase records',
   list_linked_exports_empty:
       'No exports are linked to production or purchase records yet. To link an export, open its certificate.',
   list_closed_areas: 'Closed mining areas',
   list_closed_areas_empty: 'No mining areas have been closed.',
-  list_footprints: 'Typical mix of stones in each mining area (footprints)',
+  list_footprints: 'Diamond footprints (each mining area’s typical mix of stones)',
   list_footprints_empty:
       'No footprints have been published. A footprint is the typical mix of stones from a mining area.',
   list_comparisons: 'Parcels compared with a mining area’s typical stones',
   list_comparisons_empty:
-      'No parcels have been compared with a mining area’s typical stones. To start a comparison, an expert opens ' +
-      'the parcel’s certificate.',
+      'No parcels have been compared with a mining area’s typical stones. To compare a parcel, an expert must first ' +
+      'open its certificate.',
   list_incidents: 'Suspicious certificates',
   list_incidents_empty: 'No suspicious certificates have been reported.',
   list_convictions: 'Convictions',
@@ -105,7 +107,7 @@ export const governanceTexts = {
   list_applications: 'Membership applications',
   list_applications_empty: 'There are no membership applications.',
   list_prefix_requests: 'Requests for certificate number prefixes',
-  list_prefix_requests_empty: 'No new certificate number prefixes have been requested.',
+  list_prefix_requests_empty: 'No participant has requested a new prefix for its certificate numbers.',
   list_mergers: 'Mergers of participants',
   list_mergers_empty: 'No mergers have been proposed.',
   list_keys: 'Offices and keys',
@@ -121,17 +123,19 @@ export const governanceTexts = {
   list_receipt_policies: 'Who confirms imports',
   list_receipt_policies_empty: 'No rule has been set on who confirms imports.',
   list_recognitions: 'Recognition of other participants’ certificates',
-  list_recognitions_empty: 'No date has been set for starting to recognise another participant’s certificates.',
-  list_rule_changes: 'Changes to network settings',
-  list_rule_changes_empty: 'No network settings have been changed.',
+  list_recognitions_empty:
+      'This participant has not made any declarations about recognising other participants’ certificates.',
+  list_rule_changes: 'Changes to the ledger’s settings',
+  list_rule_changes_empty: 'None of the ledger’s settings has been changed.',
   list_evidence: 'Servers reported for contradictory votes',
-  list_evidence_empty: 'No server has been reported for casting contradictory votes on new records.',
+  list_evidence_empty:
+      'Servers vote to approve new records. No server has been reported for casting contradictory votes.',
 
   subjects_lead: 'Choose the subject of your motion.',
   subjects_membership: 'Membership and reviews',
   subjects_chair: 'Chair',
   subjects_other: 'Other subjects',
-  subjects_in_words: 'Describe another subject in your own words',
+  subjects_in_words: 'Propose a motion on a subject that is not listed',
   subject_add_unconnected: 'Adding participants that do not use this ledger',
   subject_admit: 'Admission',
   subject_amend: 'Amendment of a measure',
@@ -140,18 +144,18 @@ export const governanceTexts = {
   subject_lift: 'Lifting of a measure',
   subject_mission: 'Review mission',
   subject_renew: 'Renewal of a measure',
-  subject_rule: 'Change to a network setting',
+  subject_rule: 'Change to a ledger setting',
   subject_vice_chair: 'Next Vice-Chair',
   scheme_supports: 'Supporters so far: {given} ({needed} required)',
   scheme_lapses: 'Expires on {day}',
   motion_allows: 'What the motion authorises',
-  motion_lapses: 'This motion was adopted. The deadline for carrying out the decision is {time}.',
+  motion_lapses: 'This motion was adopted. It must be carried out by {time}.',
   motion_lapsed: 'This motion expired on {time}. It can no longer be carried out.',
   review_unconfirmed:
-      'The participant that was reviewed entered this past review itself. The team leader or the Chair must ' +
-      'confirm it before it counts.',
+      'This past review was entered by the participant that was reviewed. It counts only after the team leader or ' +
+      'the Chair confirms it.',
 
-  effect_embargo_origin: 'No trade with this country, and no re-export of diamonds mined there.',
+  effect_embargo_origin: 'Trade with this country is not allowed. Diamonds mined there cannot be re-exported.',
   effect_suspension: 'No trade with this participant.',
   effect_self_suspension: 'No trade with this participant, at its own request.',
   effect_removal: 'No trade with this former participant.',
@@ -172,7 +176,8 @@ export const governanceTexts = {
   participant_leaving:
       'This participant is withdrawing from the Kimberley Process. It remains a participant until {day}.',
   participant_unconnected:
-      'This participant does not use this ledger. Its trading partners enter its paper certificates here.',
+      'This participant does not use this ledger. Its paper certificates are entered here by the participants that ' +
+      'trade with it.',
   participant_book: 'Select a year to open a printable report.',
   yearly_figures: 'Production and trade by year',
   no_mines: 'No mines',
@@ -182,7 +187,7 @@ export const governanceTexts = {
   view_charts: 'View charts',
   policy_authority_only: 'The importing authority confirms each import.',
   policy_importer_then_authority:
-      'The importing trader confirms each import first, followed by the importing authority.',
+      'The importing trader confirms each import first. Then the importing authority confirms it.',
   policy_importer_suffices: 'Only the importing trader needs to confirm an import.',
   key_kind_root: 'Root key (main key)',
   key_kind_body: 'Office key',
@@ -192,7 +197,7 @@ export const governanceTexts = {
   key_kind_clock: 'Key for changing the date in practice mode',
   key_kind_sanctions: 'Key for recording UN sanctions',
   key_kind_sealed: 'Recovery key',
-  key_kind_delegate: 'Delegate key',
+  key_kind_delegate: 'Delegate’s temporary key',
 
   network_lead: 'Validators are the government servers that check and approve each new record in the ledger.',
   network_healthy: 'The network is working normally: {online} of {all} servers are online',
@@ -204,15 +209,15 @@ export const governanceTexts = {
   this_node: 'This server',
   node_online: 'Online',
   node_offline: 'Offline',
-  node_height: 'Number of the latest block (batch of records)',
+  node_height: 'Blocks (batches of records) in the ledger',
   node_leaves: 'Entries in the ledger',
   node_pool: 'Entries waiting to be recorded',
-  node_signatures: 'Servers that signed the latest copy of the ledger',
-  node_rules: 'Current version of the ledger’s rules',
+  node_signatures: 'Servers that confirmed the ledger’s latest contents',
+  node_rules: 'Current version of the ledger’s rules (its automatic checks)',
   node_rules_known: 'Newest version of the rules that this server supports',
   node_software: 'Software version',
   node_votes: 'Validator (voting server)',
   node_follows: 'Server that only keeps a copy of the ledger',
-  node_evidence: 'Contradictory votes detected from servers',
+  node_evidence: 'Detected cases of contradictory voting by a server',
   node_metrics: 'Technical monitoring data',
 };

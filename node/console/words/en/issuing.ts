@@ -1,8 +1,7 @@
 // The English texts of new certificates, applications and stock.
 export const issuingTexts = {
   // The page for a new certificate
-  new_needs_exporting_office:
-      'Only an exporting office can issue a certificate. Sign in with an exporting office’s key.',
+  new_needs_exporting_office: 'To issue a certificate, sign in with the key of an exporting office.',
   copy_last: 'Copy last certificate',
   copied_from_certificate: 'Copied from {number}. Enter the weights, the values and the number of parcels.',
   copied_from_application: 'Copied from application {id}. Enter the weights, the values and the number of parcels.',
@@ -14,7 +13,7 @@ export const issuingTexts = {
   other_way_spreadsheet_hint: 'Issue many certificates at once.',
   other_way_stock: 'View stock',
   other_way_stock_hint: 'Choose lots from your stock to re-export.',
-  other_way_record_hint: 'Use this when goods arrive from a country that is not connected to this ledger.',
+  other_way_record_hint: 'Use this for an import if the exporting country does not use this ledger.',
   certificate_form_footnote: 'Nothing is recorded until you review and sign.',
   certificate_signed: 'Certificate {number} is signed and recorded.',
 
@@ -25,18 +24,21 @@ export const issuingTexts = {
   exporter_unknown: '{text} is not a registered trader. Choose an exporter from the list.',
   destination: 'Destination country',
   destination_missing: 'Enter the destination country.',
-  destination_is_own: 'The destination cannot be your own country. Enter the country that the goods are exported to.',
-  destination_not_participant: 'Enter a destination that is a Kimberley Process participant.',
+  destination_is_own: 'The destination cannot be your own country. Enter the importing country.',
+  destination_not_participant:
+      'The destination must be a Kimberley Process participant. Check the country that you entered.',
   consignee: 'Consignee',
   consignee_name: 'Consignee’s name',
-  consignee_hint: 'The company that receives the goods. Only the issuing authority stores its name and address.',
+  consignee_hint:
+      'The consignee is the company that receives the goods. Its name and address are stored only by the issuing ' +
+      'authority.',
   consignee_name_missing: 'Enter the consignee’s name.',
   consignee_address: 'Consignee’s address',
   consignee_address_missing: 'Enter the consignee’s address.',
   consignee_trader_id: 'Consignee’s trader ID',
   consignee_trader_hint:
-      'Enter this ID so that the consignee can see the shipment and confirm delivery. The ID is recorded on the ' +
-      'ledger.',
+      'Ask the consignee for its ID. With this ID on the certificate, the consignee can see the shipment and ' +
+      'confirm delivery. The ID is recorded on the ledger.',
   consignee_is_private: 'Not recorded on the ledger',
   consignee_not_stored: 'The consignee’s name and address cannot be saved on this website.',
   consignee_not_saved: 'The consignee’s name and address could not be saved: {why}',
@@ -71,22 +73,23 @@ export const issuingTexts = {
   origin_more: 'Add a mining zone or another country of origin',
   origin_zone: 'Mining zone',
   origin_zone_hint:
-      'Enter the zone if exports from this country are allowed only from certain mining zones, or if one of its ' +
-      'mining areas is closed.',
+      'Required if the country’s exports are limited to certain mining zones, or if the country has closed a mining ' +
+      'zone.',
   origin_further: 'Other countries of origin',
   origin_further_hint:
-      'Only for participants made up of several countries or territories. Put a semicolon (;) between the names.',
+      'Fill this in only if the exporting participant consists of several countries or territories. Separate the ' +
+      'names with semicolons (;).',
   sources_title: 'Sources of the goods',
   sources_hint:
-      'Add the lots from stock that are used in this shipment. The origin shown on the certificate comes from ' +
-      'these lots.',
-  sources_missing: 'Add at least one lot or import certificate that the goods come from.',
+      'Add the lots from your stock that make up this shipment. These lots determine the origin shown on the ' +
+      'certificate.',
+  sources_missing: 'Add at least one lot or import certificate to show where the goods come from.',
   sources_differ:
       'The weights taken from the lots add up to {drawn}, but the goods weigh {weight}. Correct the weights so ' +
       'that they match.',
   sources_match: 'The weight taken from the lots matches the weight of the goods',
-  sources_short: '{weight} still to be added',
-  sources_over: '{weight} more than the weight of the goods',
+  sources_short: 'Take another {weight} from stock',
+  sources_over: 'Take {weight} less from stock',
   source_add: 'Add',
   source_add_named: 'Add {number}',
   source_add_by_number: 'Add a certificate or lot by its number',
@@ -98,9 +101,8 @@ export const issuingTexts = {
   source_top_up: 'Take {weight} more from this lot',
   source_overdrawn: '{number} has only {weight} left. Enter this weight or less.',
   source_repeated: '{number} is listed twice. Remove one of the two lines.',
-  source_frozen:
-      'You cannot use goods from {number}, because the exporting authority has contested that certificate. ' +
-      'Choose another certificate or lot.',
+  source_frozen: 'You cannot use goods from {number}, because the country they were imported from has contested that ' +
+      'certificate. Choose another certificate or lot.',
   source_of_other_owner:
       '{number} was imported by another trader ({company}). Check that the exporter has bought these goods.',
 
@@ -118,9 +120,10 @@ export const issuingTexts = {
 
   // Stock
   stock_lead:
-      'Diamonds that have not been re-exported yet. They come from confirmed imports or from the opening stock.',
+      'These diamonds have not been re-exported yet. They come from confirmed imports or from the opening stock ' +
+      '(diamonds in stock before the participant started using this ledger).',
   stock_lead_trader: 'Your confirmed imports that have not been re-exported yet.',
-  stock_empty: 'There is no stock. An import appears here once its receipt is confirmed.',
+  stock_empty: 'There are no diamonds in stock. Imported goods appear here once their receipt is confirmed.',
   stock_available: 'Available for re-export',
   stock_frozen: 'Blocked from re-export',
   stock_lots: 'Lots',
@@ -157,11 +160,12 @@ export const issuingTexts = {
   // Applications
   apply_title: 'Apply for a certificate',
   apply_lead: 'The exporting office reviews your application and issues the certificate.',
-  applications_elsewhere: 'Use your own authority’s website for applications',
+  applications_elsewhere: 'Applications are handled on your own authority’s website',
   applications_this_node:
-      'You are on another participant’s website ({who}). No details of your application have been sent to it.',
+      'This website belongs to another participant ({who}). No details of your application have been sent to that ' +
+      'participant.',
   applications_own_node:
-      'Sign in on your own participant’s website ({who}). If you do not know the web address, ask the authority ' +
+      'Sign in on the website of your own authority ({who}). If you do not know the web address, ask the authority ' +
       'that registered your key.',
   applications_unsupported: 'This server cannot accept applications until its administrator updates the software.',
   applications_not_for_key: 'Only the applicant and the exporting authority can see an application.',
@@ -182,7 +186,7 @@ export const issuingTexts = {
   application_declaration: 'By submitting this application, you confirm that these details are correct.',
   application_submit: 'Submit application',
   application_sent: 'Application {id} has been sent to the office.',
-  application_waiting: 'The office has not decided yet. Until it does, you can edit or withdraw this application.',
+  application_waiting: 'The office has not made a decision yet. Until then, you can edit or withdraw this application.',
   application_changes_asked: 'The office has asked for changes',
   application_was_rejected: 'The office has rejected this application',
   application_was_approved: 'The office has approved this application',
@@ -199,7 +203,7 @@ export const issuingTexts = {
   application_refused: 'This certificate did not pass the automatic checks',
   application_changes: 'Your changes to the application',
   application_answer: 'Field',
-  application_as_applied: 'In the application',
+  application_as_applied: 'Trader’s entry',
   application_as_edited: 'Changed to',
   application_left_empty: 'Left empty',
   application_reason: 'Reason',

@@ -7,11 +7,11 @@ export const keyTexts = {
   key_unknown: 'This key is not registered. Ask your Kimberley Process authority to register it.',
   key_revoked: 'This key was revoked. Ask your Kimberley Process authority for a new one.',
   key_awaits_approval:
-      'You cannot sign with this key until it is approved. Ask a second office, or the person who holds your ' +
-      'authority’s main key (root key).',
+      'You cannot sign with this key until it is approved. Ask for approval from a second office, or from the ' +
+      'person who holds your authority’s main key (root key).',
   key_proof_help:
-      'Ask the owner of each new key to run this command on their computer and send you the result, which proves ' +
-      'that the key is theirs:',
+      'The owner of each new key must prove that the key is theirs. Ask them to run this command on their computer ' +
+      'and send you the result:',
   key_not_kept:
       'This browser cannot remember your key, perhaps because this is a private window. Sign in with your key ' +
       'file each time.',

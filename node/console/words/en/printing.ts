@@ -19,8 +19,8 @@ export const printingTexts = {
       'Scan the QR code or open {address} to verify this certificate and see its current status. Printed {time}.',
   paper_printed: 'Printed {time}.',
   paper_no_address:
-      'The QR code cannot be printed, because this website has no public address. To verify the certificate, ' +
-      'enter its number on another participant’s website.',
+      'The QR code cannot be printed, because no public web address has been set for this website. To verify the ' +
+      'certificate, enter its number on another participant’s website.',
   paper_confidential: 'confidential',
   paper_code_reveals:
       'The QR code reveals the value to anyone who scans it. If you cover the printed value, cover the QR code too.',
@@ -30,8 +30,8 @@ export const printingTexts = {
       'An internet connection is needed to verify this certificate, because its QR code contains only the ' +
       'certificate number.',
   paper_value_missing:
-      'The value is confidential and is not printed. To print it, sign in on the exporting or importing ' +
-      'participant’s website with a key from that participant.',
+      'The value is confidential and is not printed. Only the exporting or importing participant can print it. To ' +
+      'print the value, sign in on that participant’s website with a key registered with that participant.',
   paper_received: 'Received',
   paper_confirmed_by: 'Confirmed by',
   receipt_title: 'Receipt of rough diamonds',
@@ -39,8 +39,8 @@ export const printingTexts = {
   receipt_day: 'Date of receipt',
   receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
   receipt_recorded:
-      'The exporting country did not use this ledger to issue the certificate. The importing authority recorded ' +
-      'it under the number {id}.',
+      'The exporting country did not use this ledger to issue the certificate. The importing authority recorded the ' +
+      'paper certificate on the ledger with the ID {id}.',
   paper_recorded: 'This certificate cannot be printed, because it was not issued through this ledger. Use the paper ' +
       'original. You can print the import receipt once the import is confirmed.',
   paper_recorded_receipt:
@@ -54,9 +54,9 @@ export const printingTexts = {
   paper_not_found: 'No certificate with this number is available to you. Check the number.',
   paper_no_receipt: 'There is no receipt to print, because the import is not confirmed.',
   paper_name_unverifiable:
-      'A bank can use this receipt to verify the import, but not the importer’s name. If the bank needs both, ' +
-      'the company must be registered with the importing authority. The company or the authority must then print ' +
-      'the receipt from the authority’s website.',
+      'A bank can use this receipt to verify the import, but not the importing company’s name. To let the bank ' +
+      'verify the name too, the company must first be registered with the importing authority. The company or the ' +
+      'authority must then print the receipt from the authority’s website.',
   receipt_check: 'Scan the QR code or open {address} to verify this receipt. Printed {time}.',
   paper_no_exporter: 'The exporting company’s name is missing.',
   paper_no_importer: 'The consignee’s name is missing.',
@@ -72,8 +72,8 @@ export const printingTexts = {
   form_title: 'Set up a pre-printed form',
   form_paper: 'Print on a pre-printed form',
   form_unset:
-      'The standard certificate is shown, because this browser is not set up for this participant’s pre-printed ' +
-      'form. Set up the form below, or open a layout file from a colleague.',
+      'The pre-printed form has not been set up in this browser, so the standard certificate is shown. Set up the ' +
+      'form below, or open a layout file from a colleague.',
   form_text: 'Move each field to its place on your form: drag it, use the arrows on your keyboard, or enter its ' +
       'position in millimetres. The layout is saved in this browser. To share it with colleagues, download it.',
   form_scan: 'Use a scan of the form as background',
@@ -105,8 +105,8 @@ export const printingTexts = {
   form_exporters_only: 'Only an office that issues certificates can set up a pre-printed form.',
   form_no_companies: 'Your layout does not print company names. To add them, set up the pre-printed form again.',
   form_cannot_fit:
-      'The form cannot be printed. These fields do not fit their boxes, even at font size {points}: {fields}. ' +
-      'Give them more space in the layout, or print the standard certificate.',
+      'The form cannot be printed. The text in these fields is too long, even at font size {points}: {fields}. Make ' +
+      'these fields wider in the layout, or print the standard certificate.',
   form_code: 'QR code',
   form_officer: 'officer’s name',
   draft_mark: 'DRAFT',

@@ -1,6 +1,6 @@
 // The English texts of the work queue and the certificate list.
 export const queueTexts = {
-  queue_lists: 'Lists of tasks',
+  queue_lists: 'Task lists',
   queue_all_offices: 'Show all offices',
   queue_own_office: 'Show only my office',
   queue_new_certificate: 'New certificate',
@@ -15,9 +15,10 @@ export const queueTexts = {
   queue_other: 'Other tasks',
   queue_tasks: 'Tasks',
   queue_no_arrivals: 'No arrivals are waiting.',
-  queue_no_shipments: 'No certificates are waiting to be shipped.',
+  queue_no_shipments: 'No goods are waiting to be shipped.',
   queue_no_applications: 'No applications are waiting.',
-  queue_no_discrepancies: 'There are no unresolved discrepancies. Any that traders report will appear here.',
+  queue_no_discrepancies:
+      'There are no unresolved discrepancies. If a trader reports a discrepancy, it will appear here.',
   queue_no_overdue: 'No tasks are overdue.',
   queue_no_enrolments: 'No trader enrolments are waiting for approval.',
   queue_no_drafts: 'No drafts are waiting for a signature.',
@@ -36,7 +37,7 @@ export const queueTexts = {
   queue_view_discrepancies: 'View discrepancies',
   queue_broken_seal: 'The importer reported a broken seal.',
   queue_shortfall: 'The importer reported a shortfall of {weight}.',
-  queue_excess: 'The importer reported {weight} more than declared.',
+  queue_excess: 'The importer reported receiving {weight} more than was declared.',
   queue_dispute: 'The importer disputes the recorded import details: “{text}”',
   queue_remark: 'Message from the trader: “{text}”',
   queue_filter: 'Filter by number, seal or trader',
@@ -47,7 +48,8 @@ export const queueTexts = {
   queue_select: 'Select {subject}',
   queue_select_all: 'Select all rows',
   queue_selected: '{count} selected',
-  queue_none_selected: 'Select the rows you want. If you select none, all rows below are included.',
+  queue_none_selected:
+      'Select the rows you want to work on. If no row is selected, the buttons apply to all rows below.',
   queue_clear_selection: 'Clear selection',
   queue_enter_weights: 'Enter weights for {count} shipments',
   queue_enter_weights_one: 'Enter weight for 1 shipment',
@@ -68,7 +70,7 @@ export const queueTexts = {
   queue_review_subject: 'Review {subject}',
   queue_delete: 'Delete',
   queue_new_key: 'Approve the trader’s new key',
-  queue_replacement_key: 'Approve the replacement of a lost key',
+  queue_replacement_key: 'Approve a replacement for the trader’s lost key',
   queue_second_approval: 'A second officer must approve the trader’s key',
   list_action: 'Action',
   list_application: 'Application',
@@ -94,7 +96,7 @@ export const queueTexts = {
   list_month: 'Month of issue',
   list_parcels: 'Parcels',
   list_prepared_by: 'Prepared by',
-  list_receipt: 'Importer’s receipt',
+  list_receipt: 'Trader’s confirmation',
   list_reported: 'Date reported',
   list_seals: 'Seals',
   list_ship_by: 'Ship by',
@@ -124,6 +126,6 @@ export const queueTexts = {
   list_none_filtered: 'No certificates match these filters.',
   list_no_match: 'No certificates match “{text}”. Check the spelling or clear the filters.',
   list_cut_short:
-      'Only {count} results are shown, so older certificates may be missing. To see them all, clear the search ' +
-      'box and use the filters instead.',
+      'The search shows only {count} results, so older certificates may be missing. To see all results, clear the ' +
+      'search box and use the filters instead.',
 };

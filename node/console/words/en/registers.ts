@@ -2,7 +2,7 @@
 export const registerTexts = {
   register_title: 'Import spreadsheet',
   register_lead: 'Issue certificates or confirm receipts by importing your office’s own spreadsheet.',
-  register_lead_statistics: 'Report statistics from your own spreadsheet.',
+  register_lead_statistics: 'Submit statistics by importing your own spreadsheet.',
   register_key_wanted:
       'To import a spreadsheet, sign in with your office’s key or the root key (the authority’s main key).',
   register_asks: 'Questions about the file',
@@ -65,8 +65,8 @@ export const registerTexts = {
       'A certificate with the same details ({id}) was recorded earlier and then voided. Correct or remove this ' +
       'row.',
   register_contradicts:
-      'This row’s date of issue or countries of origin do not match the recorded certificate {id}. Correct ' +
-      'either the row or the record.',
+      'The date of issue or the countries of origin in this row differ from those recorded for certificate {id}. ' +
+      'Correct the row or the recorded certificate.',
   register_correct: 'Download rows with errors',
   register_actor: 'This row must be signed by another participant: {who}.',
   register_all: 'Show all ({count})',
@@ -77,26 +77,28 @@ export const registerTexts = {
   why_unread_amounts: 'What do the amounts in the column “{name}” mean?',
   why_unread_countries: 'The column “{name}” lists countries. What is their role in the shipment?',
   why_unread_cancelled: 'The column “{name}” seems to mark some rows as cancelled. What does this column contain?',
-  why_either_day: 'The column “{name}” has dates such as {text}. How would 31 December be written in this file?',
+  why_either_day:
+      'The column “{name}” has dates such as {text}, where the order of day and month is not clear. How would 31 ' +
+      'December be written in this file?',
   why_either_amount: 'The column “{name}” has amounts such as {text}. Which number format does it use?',
   why_turned_days:
       'The spreadsheet may have swapped day and month in the column “{column}”. For example, {stored} may have ' +
       'been meant as {swapped}. Are the dates in this file correct?',
   why_empty_cells: 'The column “{name}” has empty cells. What do they mean?',
   why_unknown_country: 'Which country is “{name}”?',
-  why_unknown_code: '“{name}” is not a recognized code ({field}). Which code is meant?',
+  why_unknown_code: 'The code “{name}” was not recognized. Which code should be used for “{field}”?',
   why_ambiguous_company: 'Several companies are named “{name}”. Which trader is meant?',
   why_unknown_company:
       '“{name}” is not in your office’s list of companies. Which pseudonym (code name) does this trader have on ' +
       'the ledger?',
   why_foreign_company: 'Which pseudonym (code name) does the foreign trader “{name}” have on the ledger?',
   why_total_differs:
-      'Line {line} shows a total of {total}, but the rows above it add up to {sum} ({field}). Is a row missing or ' +
-      'wrong?',
+      'The total for “{field}” on line {line} is {total}, but the rows above it add up to {sum}. Is a row missing ' +
+      'or wrong?',
   why_several_sheets: 'Several sheets contain tables. Which one do you want to import?',
   choice_above: 'the same as the row above',
   choice_none: 'no value',
-  choice_differs: 'No, the total is wrong',
+  choice_differs: 'The rows are correct and the total is wrong',
   choice_cancelled: 'shows which rows are cancelled',
   left_cancelled: 'cancelled',
   left_heading: 'column headings',
@@ -107,23 +109,23 @@ export const registerTexts = {
   register_ignored_columns: 'Columns that are not imported:',
   register_ignored_texts: 'Text that is not imported:',
   why_unread_column:
-      'The column “{name}” was not recognized and is set to be skipped. It has entries such as “{text}”. What ' +
-      'does this column contain?',
+      'The column “{name}” was not recognized. It has entries such as “{text}”. Choose what the column contains, or ' +
+      'choose “not imported” to skip it.',
   why_changed_column:
       'The column “{name}” was skipped in earlier imports, but its contents have changed. It has entries such as ' +
       '“{text}”. What does this column contain?',
   why_unread_unit:
-      'The column “{name}” mentions the unit “{text}”, but all amounts are imported as carats and US dollars. ' +
+      'Amounts are always imported as carats and US dollars, but the column “{name}” mentions the unit “{text}”. ' +
       'What does this column contain?',
   why_received_weight:
-      'Several columns contain weights. If “{name}” is the weight measured on arrival, choose “carats”. If not, ' +
-      'ignore this column.',
+      'Several columns contain weights. Does the column “{name}” show the weight measured on arrival? If so, choose ' +
+      '“carats” to import it as the weight received. To skip the column, choose “not imported”.',
   why_long_amount:
       'The column “{name}” has amounts with more than two decimals, such as {text} on line {line}. What should ' +
       'happen to them?',
   why_no_prefix:
-      'The number {digits} in the column “{name}” has no country code. Which two letters should go in front of ' +
-      'such numbers (as in BW-{digits})?',
+      'Some certificate numbers in the column “{name}” have no country code, such as {digits}. Which two letters ' +
+      'should be added in front? For example, BW gives BW-{digits}.',
   why_unknown_status: 'Line {line} has “{text}” in the column “{column}”. What should happen to such rows?',
   why_struck_rows: 'Text on line {line} is struck through. What should happen to rows with such text?',
   why_row_without_number: 'Line {line} looks like a certificate, but has no number. What should happen to such rows?',
@@ -134,17 +136,19 @@ export const registerTexts = {
       'The cell comment “{name}” on line {line} will not be imported. If this comment affects the data in the ' +
       'row, correct the file first.',
   why_note_unit:
-      'All amounts will be treated as carats and US dollars, although the text “{name}” mentions another unit ' +
-      '({unit}). If your amounts are in other units, convert them in the file first.',
+      'The text “{name}” mentions another unit ({unit}), but amounts are always imported as carats and US dollars. ' +
+      'If your amounts are in other units, convert them in the file first.',
   why_note_cancelled:
       'The text “{name}” mentions a cancellation. If any rows have been cancelled, remove those rows from the ' +
       'file.',
   why_note_flow:
-      'The file mentions “{name}”, but all rows will be treated as {field}. If that is wrong, add a column ' +
-      'headed “Flow” and enter “import” or “export” in each row.',
+      'All rows will be imported as {field}, but the file also contains the text “{name}”. If some rows are of ' +
+      'another type, add a column headed “Flow”. In each row of that column, enter “production”, “import” or ' +
+      '“export”.',
   why_second_table:
-      'Line {line} seems to start a second table with different column headings. To import that table, move it ' +
-      'to a separate sheet. Ignore this line only if both tables have the same columns and units.',
+      'A second table seems to start on line {line}, because the column headings change. To import that table, move ' +
+      'it to a separate sheet. If its columns and units are the same as in the first table, you can choose “Ignore ' +
+      'it” to import both as one table.',
   why_other_sheet:
       'The sheet “{name}” is not empty, but will not be imported. If that sheet affects the rows you are ' +
       'importing, correct the file first.',
@@ -154,15 +158,16 @@ export const registerTexts = {
       'to import only the production figures?',
   why_reporter_or_partner: 'Does the column “{name}” show the reporting country or the trading partner?',
   why_note_country:
-      'The text “{name}” mentions a country, but all rows will be imported as your own figures. If that is ' +
-      'wrong, add a column headed “Participant” (the reporting country) or “Partner” (the trading partner).',
+      'The text “{name}” mentions a country, but all rows will be imported as your own figures. If the figures ' +
+      'belong to another country, add a column headed “Participant”. If that country is a trading partner, add a ' +
+      'column headed “Partner”.',
   why_row_is_sum:
-      'Line {line} equals the sum of the other rows for {period}. If this line is a total, remove it from the ' +
-      'file.',
+      'Line {line} equals the sum of the other rows for {period}. If this line is a total, remove it from the file. ' +
+      'If it is not a total, choose “Add them to the earlier row” to include its figures.',
   why_no_flow: 'What do the figures in this table show?',
   why_no_figure:
-      'The file has no column for “{field}”. Select an existing column, add one to the file, or choose 0 to ' +
-      'report zero.',
+      'No column was found for “{field}”. If the file has such a column, select it under “How the columns will be ' +
+      'imported”. Otherwise, add the column to the file, or choose 0 to report zero.',
   why_halves_or_quarters:
       'Production is reported by half-year. Do the numbers 1 and 2 in the column “{name}” mean half-years or ' +
       'quarters?',
@@ -201,9 +206,9 @@ export const registerTexts = {
   choice_declared_carats: 'carats on the certificate',
   choice_declared_usd: 'value on the certificate, in US dollars',
   choice_declared_parcels: 'parcels on the certificate',
-  left_no_receipt: 'without a date of receipt',
-  left_section: 'skipped because of a heading or note above them',
-  left_no_figures: 'without figures',
+  left_no_receipt: 'rows without a date of receipt',
+  left_section: 'rows that you chose to skip, below a heading or note',
+  left_no_figures: 'rows without figures',
   left_other_event: 'statistics that you chose not to import',
-  left_other_party: 'belonging to other countries',
+  left_other_party: 'figures of other countries',
 };

@@ -23,9 +23,8 @@ export const shipmentTexts = {
   shares_share: 'share',
   shares_either: 'could be any of these: {list}',
   mining_title: 'Mine of origin and licence',
-  mining_text:
-      'The carats shown are each source’s share of the goods on this certificate, calculated in proportion to ' +
-      'weight.',
+  mining_text: 'Each line shows how many of this certificate’s carats are attributed to that source. The shares are ' +
+      'calculated in proportion to weight.',
   mining_certificate: 'Certificate',
   mining_purchase: 'Purchase note',
   mining_production: 'Production note',
@@ -38,23 +37,25 @@ export const shipmentTexts = {
   dispute_raised: 'The importing trader disputed the receipt on {time}:',
   dispute_waiting:
       'The importing office has not yet decided on the dispute. The figures in the confirmed receipt still apply.',
-  dispute_decided: 'On {time}, the office {office} made this decision:',
+  dispute_decided: 'On {time}, the importing office ({office}) made this decision:',
   history_on_behalf:
-      'The office {office} recorded this step for another participant ({who}), which has not confirmed it on the ' +
-      'ledger.',
+      'Office {office} recorded this step on behalf of another participant ({who}). That participant has not ' +
+      'confirmed the step on the ledger.',
   twice_title: 'This certificate number was presented more than once',
-  contest_title: 'The exporter contests this certificate',
-  contest_raised: 'The exporter stated on {time}:',
-  contest_responded: 'The importer responded on {time}:',
-  contest_frozen: 'The remaining goods cannot be re-exported until the exporter confirms the certificate as genuine.',
+  contest_title: 'The exporting authority contests this certificate',
+  contest_raised: 'On {time}, the exporting authority stated:',
+  contest_responded: 'On {time}, the importing authority responded:',
+  contest_frozen:
+      'The remaining goods cannot be re-exported until the exporting authority confirms that the certificate is ' +
+      'genuine.',
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',
   trust_recovery:
       'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +
       '{who}',
-  trust_fingerprint: 'Ledger ID, which must be the same on every participant’s website: {digits}',
-  trust_network: 'This website shows a different ledger from the one that it showed on your previous visit.',
+  trust_fingerprint: 'Ledger ID: {digits}. Every participant’s website must show the same ID.',
+  trust_network: 'This website now shows a different ledger than it did on your last visit.',
   trust_none: 'Not verified: {why}',
   trust_bad: 'DO NOT TRUST THIS PAGE',
   trust_bad_text:

@@ -4,9 +4,9 @@ export const signingTexts = {
   preview_final: 'I understand that this cannot be undone.',
   draft_shared: 'The draft is saved. Your colleagues will find it in their work queue.',
   on_behalf_notice:
-      'You are recording this from another participant’s paper documents ({who}). The record will show that only ' +
-      'your office confirmed it.',
-  amend_notice: 'If the receipt is already confirmed, you must confirm the receipt again after this correction.',
+      'You are recording this step on behalf of another participant ({who}), based on its paper documents. The ' +
+      'ledger will show that the step was confirmed by your office, not by that participant.',
+  amend_notice: 'If you have already confirmed receipt of the goods, you must confirm it again after this correction.',
   twice_cause: 'This certificate number was presented more than once. Enter your reason for accepting these goods.',
   draft_save: 'Save draft for a colleague',
   draft_open: 'Open a draft file',
@@ -15,20 +15,20 @@ export const signingTexts = {
   add: 'Add a line',
   remove: 'Remove',
   preview_unanswered:
-      'You have already signed this, but it may not have been recorded. It will be sent again, without creating ' +
-      'a duplicate.',
+      'You have already signed this entry, but it may not have reached the ledger. It will be sent again and will ' +
+      'not be recorded twice.',
   sent: 'Signed and recorded.',
   amount_unclear: '{text} is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
-  amount_either: '{text} could mean {one} or {other}. Enter it with two decimal places.',
+  amount_either: '{text} could mean {one} or {other}. Enter the amount again with two decimal places, such as 1234.00.',
   amount_decimals: '{text} has {count} decimal places. Enter at most two.',
   count_unclear: '{text} is not a whole number. Use only digits, such as 12.',
   country_unknown: '{text} is not a known country. Enter its two-letter code, such as IN.',
   country_signs: 'This country ({country}) is represented in the Kimberley Process by another participant ({who}).',
   country_unconnected: '{who}: does not use this ledger',
   importer_unconnected:
-      'The destination ({who}) does not use this ledger, so you will have to record its confirmation of the ' +
-      'import. Do not enter the company’s name under “Importing trader”. Leave that field empty, or enter a ' +
-      'pseudonym.',
+      'The destination country ({who}) does not use this ledger, so you will have to record its import confirmation ' +
+      'yourself. In “Importing trader”, do not enter the company’s real name. Enter a pseudonym (code name) or ' +
+      'leave the field empty.',
   left_empty: 'Fill in “{field}”.',
   sum: 'Total: {carats} carats, {usd} US dollars',
   sum_carats: 'Total: {carats} carats',
@@ -48,6 +48,6 @@ export const signingTexts = {
       'certificate. In the next step, you confirm receipt of the goods.',
   import_key_wanted: 'Only an importing office can record a certificate. Sign in with its key.',
   import_unsupported:
-      'Paper certificates cannot be recorded yet. The participants must first vote to upgrade the ledger to ' +
-      'version 4 of its rules.',
+      'Paper certificates cannot be recorded yet. The participants must first vote to upgrade the ledger (to rules ' +
+      'version 4).',
 };

@@ -8,11 +8,11 @@ export const statisticsTexts = {
   figures_export_unknown: 'No export figures reported',
   figures_import_unknown: 'No import figures reported',
   partial_totals:
-      'Totals are incomplete for participants that do not use this ledger. Only their trade with the ledger’s ' +
-      'users is counted.',
+      'Some participants do not use this ledger, so their totals are incomplete. These totals include only trade ' +
+      'with participants that use the ledger.',
   partial_rows:
-      'Rows marked “partial” are incomplete, because the participant was not using this ledger. Only its trade ' +
-      'with the ledger’s users is counted.',
+      'Rows marked “partial” are incomplete, because the participant was not using this ledger. These rows include ' +
+      'only trade with participants that use the ledger.',
   figures_others: 'All others ({count})',
   figures_table: 'View as table',
   figures_map: 'Trade routes',

@@ -13,7 +13,7 @@ export const traderTexts = {
   my_received_empty:
       'You have no confirmed imports yet. Once an import is confirmed, you can download its receipt here.',
   my_sent: 'Sent',
-  my_ended: 'Shipments no longer expected',
+  my_ended: 'Shipments closed without delivery',
   my_bought: 'Purchases awaiting your signature',
   my_view_all: 'View all {count}',
   my_shipment: 'Shipment',
@@ -47,8 +47,9 @@ export const traderTexts = {
   my_change_application: 'Change application',
   my_download_receipt: 'Download receipt',
 
-  my_not_yours: 'Your company is not the importer of a shipment with this number. Check the number.',
-  my_form_unavailable: 'You cannot do this for the shipment at the moment. Choose one of the actions below.',
+  my_not_yours: 'Your company is not listed as the importer of any shipment with this number. Check the number.',
+  my_form_unavailable:
+      'The action you chose is not available for this shipment at the moment. Choose one of the actions below.',
   my_figures: 'Declared and measured figures',
   my_figures_of: 'Shipment {number}',
   my_messages: 'Your messages to the office',
@@ -76,7 +77,7 @@ export const traderTexts = {
   my_seals_question: 'Were the seals intact?',
   my_seals_hint: 'The shipment should have these seals: {seals}.',
   my_seals_missing: 'Select whether the seals were intact',
-  my_parcels_label: 'Parcels you received',
+  my_parcels_label: 'Number of parcels you received',
   my_parcels_hint: 'The certificate lists {count} parcels.',
   my_parcels_hint_one: 'The certificate lists 1 parcel.',
   my_parcels_missing: 'Enter the number of parcels that you received',
@@ -98,7 +99,9 @@ export const traderTexts = {
       'You can dispute a receipt only once. Your reason is recorded permanently on the ledger, so do not include ' +
       'names or prices.',
   my_dispute_missing: 'Enter the reason for your dispute',
-  my_dispute_long: 'Shorten the reason to {count} Latin characters, or fewer in other scripts',
+  my_dispute_long:
+      'Shorten the reason to {count} characters or fewer. The limit is lower if you use accented letters or a ' +
+      'non-Latin alphabet.',
   my_dispute_signed: 'You have disputed the receipt for shipment {number}. The office’s decision will appear here.',
 
   receipt_verify_lead: 'Scan the QR code on the receipt to verify the import and the importer’s name.',
@@ -107,18 +110,18 @@ export const traderTexts = {
   receipt_confirmed: 'Import confirmed',
   receipt_with_reservations: 'Import confirmed, with warnings',
   receipt_unnamed: 'Import confirmed, but the importer’s name cannot be verified',
-  receipt_name_verified: 'The importer’s name matches the name registered on the ledger by the importing authority.',
+  receipt_name_verified: 'The importer’s name matches the importing authority’s records.',
   receipt_name_unregistered:
       'The importer’s name cannot be verified from this QR code. Ask the importing authority whether the company ' +
       'named on the receipt is the importer.',
   receipt_name_needs_code:
       'The certificate number alone does not show who the importer is. Scan the QR code on the receipt.',
-  receipt_is_short: 'The quantity received was less than that declared on the certificate.',
-  receipt_is_disputed: 'The importer disputes this receipt. The authority has not yet decided on the dispute.',
+  receipt_is_short: 'The quantity received was less than the quantity declared on the certificate.',
+  receipt_is_disputed: 'The importer disputes this receipt. The authority has not made a decision yet.',
   receipt_is_unchecked: 'Only the importing company has confirmed the import. The authority has not checked it yet.',
   receipt_certificate_questioned:
-      'This shipment’s certificate was contested or reported as a duplicate. Contact the importing authority ' +
-      'before you accept the receipt.',
+      'The exporting country has contested this shipment’s certificate, or a duplicate certificate has been ' +
+      'reported. Contact the importing authority before you accept the receipt.',
   receipt_dispute_closed: 'The importer disputed this receipt, and the authority has closed the dispute.',
   receipt_is_revised:
       'The receipt was revised after it was first confirmed. An older printout may show different figures.',
@@ -131,7 +134,7 @@ export const traderTexts = {
       'This receipt only shows that goods were imported. It cannot be used as a Kimberley Process certificate.',
   receipt_do_not_accept: 'Do not accept this receipt. Ask the importing authority about it.',
   receipt_not_genuine: 'Receipt not genuine',
-  receipt_code_foreign: 'The QR code does not match any receipt on the ledger with this certificate number.',
+  receipt_code_foreign: 'The QR code does not match any receipt recorded for this certificate number.',
   receipt_not_a_receipt: 'Not a receipt',
   receipt_code_of_certificate:
       'This QR code is from a certificate, not a receipt. It does not prove that the goods were imported.',
