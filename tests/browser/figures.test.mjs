@@ -83,7 +83,7 @@ test('the CSV download has the selected rows, in carats', async () => {
 test('anomalies are shown as sentences, with units and a link', async () => {
   await browser.go(`${page}?participant=IN`);
   await browser.press('Anomalies');
-  await browser.see('Skipped certificate numbers: 899,998 (\u2066IN-8000002\u2069 – \u2066IN-8899999\u2069).');
+  await browser.see('Skipped certificate numbers: 899,998 (from \u2066IN-8000002\u2069 to \u2066IN-8899999\u2069).');
   const [line] = await browser.run(`return [...document.querySelectorAll('.anomalies li')]
     .filter((line) => line.textContent.includes('899,998')).map((line) => [line.querySelector('.tag').textContent,
                                                                          line.querySelector('a').pathname])`);
