@@ -61,8 +61,8 @@ target_link_libraries(kimberlite_runtime
          spdlog::spdlog tomlplusplus::tomlplusplus prometheus-cpp::core
   PRIVATE kimberlite_warnings absl::time)
 
-# Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers and two
-# style sheets.
+# Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers, the
+# standalone verifier and their style sheets.
 find_program(ESBUILD esbuild REQUIRED)
 file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/words/en/*.ts console/styles/*.css
      console/*.cmake)
@@ -70,10 +70,11 @@ file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/words/en
 file(GLOB pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console/pages" CONFIGURE_DEPENDS console/pages/*.ts)
 string(REPLACE ";" "," pages "${pages}")
 file(GLOB languages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console" CONFIGURE_DEPENDS
-     console/words/??.json console/words/schema/*.json console/words/reasons/*.json)
+     console/words/??.json console/words/*/??.json)
 set(console_folder "${CMAKE_BINARY_DIR}/console")
 set(console_files "/base.css=${console_folder}/base.css,/console.css=${console_folder}/console.css")
-foreach(script IN ITEMS console public worker keeper)
+string(APPEND console_files ",/verifier.css=${console_folder}/verifier.css")
+foreach(script IN ITEMS console public worker keeper verifier)
   string(APPEND console_files ",/${script}.js=${console_folder}/${script}.js")
 endforeach()
 foreach(language IN LISTS languages)
@@ -83,7 +84,8 @@ endforeach()
 add_custom_command(
   OUTPUT "${console_folder}/console.cc"
   COMMAND "${ESBUILD}" --bundle --minify --target=es2021 --log-level=warning "--outdir=${console_folder}"
-          "--entry-names=[name]" console.ts public.ts worker.ts keeper.ts styles/base.css styles/console.css
+          "--entry-names=[name]" console.ts public.ts worker.ts keeper.ts verifier.ts
+          styles/base.css styles/console.css styles/verifier.css
   COMMAND "${CMAKE_COMMAND}" "-DOUT=${console_folder}/console.cc"
           "-DFILES=${console_files}" "-DPAGES=${pages}" -P embed.cmake
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/console"

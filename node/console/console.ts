@@ -4,11 +4,18 @@ import {Ledger, openLedger, Refusal} from './api/ledger';
 import {showSignInForm} from './enrolment/sign_in_form';
 import {showApplication} from './pages/application';
 import {showApply} from './pages/apply';
+import {showAudit} from './pages/audit';
+import {showBlock} from './pages/block';
 import {showCertificate} from './pages/certificate';
 import {showCertificateList} from './pages/certificates';
 import {showCompany} from './pages/company';
+import {showContacts} from './pages/contacts';
+import {showCustody} from './pages/custody';
 import {showEnrolment} from './pages/enrol';
+import {showEnvelope} from './pages/envelope';
+import {showEpoch} from './pages/epoch';
 import {showEvents} from './pages/events';
+import {showExplorer} from './pages/explorer';
 import {showFigures} from './pages/figures';
 import {showLayoutEditor} from './pages/form';
 import {showImport} from './pages/import';
@@ -23,6 +30,7 @@ import {showParticipants} from './pages/participants';
 import {showReceipt} from './pages/receipt';
 import {showRecord} from './pages/record';
 import {showReports} from './pages/reports';
+import {showReviews} from './pages/reviews';
 import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
 import {showSignIn} from './pages/signin';
@@ -30,6 +38,7 @@ import {showStock} from './pages/stock';
 import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
+import {showVerify} from './pages/verify';
 import {showFront} from './parts/front_page';
 import {addHeader, beginPage} from './parts/header';
 import {followLog, pause} from './parts/log_stream';
@@ -66,7 +75,16 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   participants: {show: showParticipants, title: 'nav_participants'},
   indicators: {show: showIndicators, title: 'nav_indicators'},
   figures: {show: showFigures, title: 'nav_figures'},
-  node: {show: showNode, title: 'nav_node'},
+  reviews: {show: showReviews, under: 'participants'},
+  contacts: {show: showContacts, under: 'participants'},
+  explorer: {show: showExplorer, title: 'nav_explorer'},
+  node: {show: showNode, title: 'nav_explorer', under: 'explorer'},
+  block: {show: showBlock, under: 'explorer'},
+  envelope: {show: showEnvelope, under: 'explorer'},
+  epoch: {show: showEpoch, under: 'explorer'},
+  custody: {show: showCustody, under: 'certificates'},
+  audit: {show: showAudit, title: 'nav_audit'},
+  verify: {show: showVerify, under: 'audit'},
   certificate: {show: showCertificate, under: 'certificates', live: true},
   participant: {show: showParticipant, under: 'participants'},
   paper: {show: showPaper},

@@ -14,6 +14,11 @@ constexpr std::string_view kStyle = "/base.css";
 /// Worker scripts. Their URLs must stay the same across releases.
 constexpr std::string_view kWorkers[] = {"/worker.js", "/keeper.js"};
 
+constexpr std::string_view kHtml = "text/html; charset=utf-8";
+constexpr std::string_view kDocumentStart =
+    "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+    "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>Kimberlite</title>\n";
+
 constexpr std::string_view kIcon =
     "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 16 16\"><path fill=\"#0b5c8a\" d=\"M4 2h8l4 4-8 "
     "9-8-9z\"/></svg>\n";
@@ -34,24 +39,43 @@ std::string_view type_of(std::string_view path) {
   return path.ends_with(".css") ? "text/css; charset=utf-8" : "application/json";
 }
 
+std::string hash_source(std::string_view inline_content) {
+  return "'sha256-" + to_base64(sha256(inline_content).view()) + "'";
+}
+
 /// Returns the Content-Security-Policy. It forbids other origins and all inline content except the embedded style
 /// sheet.
 const std::string& policy() {
   static const std::string kPolicy =
-      "default-src 'none'; script-src 'self'; style-src 'self' 'sha256-" +
-      to_base64(sha256(file_at(kStyle)->content).view()) +
-      "'; connect-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+      "default-src 'none'; script-src 'self'; style-src 'self' " + hash_source(file_at(kStyle)->content) +
+      "; connect-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
   return kPolicy;
 }
 
 /// Returns the HTML up to the opening <noscript> tag. The base styles are inlined, so that the public page loads in two
 /// requests.
 std::string head_of(std::string_view script, std::string_view more) {
-  return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>Kimberlite</title>\n"
-         "<script src=\"" +
-         versioned(script) + "\" defer></script>\n<link rel=\"icon\" href=\"/console.svg\">\n<style>" +
+  return std::string(kDocumentStart) + "<script src=\"" + versioned(script) +
+         "\" defer></script>\n<link rel=\"icon\" href=\"/console.svg\">\n<style>" +
          std::string(file_at(kStyle)->content) + "</style>\n" + std::string(more) + "\n</head>\n<body>\n<noscript>";
+}
+
+/// Returns the standalone verifier of evidence files: one page with its script and styles, which works from a disk. The
+/// page states its own policy, which forbids every request.
+const Page& standalone_verifier() {
+  static const std::string kScript(file_at("/verifier.js")->content);
+  static const std::string kStyles =
+      std::string(file_at(kStyle)->content) + std::string(file_at("/verifier.css")->content);
+  static const std::string kOwnPolicy = "default-src 'none'; script-src " + hash_source(kScript) + "; style-src " +
+                                        hash_source(kStyles) + "; base-uri 'none'; form-action 'none'";
+  static const std::string kHeaderPolicy = kOwnPolicy + "; frame-ancestors 'none'";
+  static const Page kPage{kHtml, true,
+                          std::string(kDocumentStart) + "<meta http-equiv=\"Content-Security-Policy\" content=\"" +
+                              kOwnPolicy + "\">\n<style>" + kStyles +
+                              "</style>\n</head>\n<body>\n<noscript>This page needs JavaScript.</noscript>\n<script>" +
+                              kScript + "</script>\n</body>\n</html>\n",
+                          kHeaderPolicy};
+  return kPage;
 }
 
 }  // namespace
@@ -64,6 +88,7 @@ std::optional<Page> page_at(std::string_view path, const std::string& noscript_h
     return Page{type_of(path), path.ends_with(".json") || worker, std::string(file->content),
                 worker ? std::string_view(policy()) : std::string_view()};
   }
+  if (path == kVerifierPath) return standalone_verifier();
   if (path == "/console.svg") return Page{"image/svg+xml", false, std::string(kIcon)};
   const std::string_view first = path.substr(1, path.find('/', 1) - 1);
   if (path != "/" && std::ranges::find(kPages, first) == kPages.end()) return std::nullopt;
@@ -73,8 +98,8 @@ std::optional<Page> page_at(std::string_view path, const std::string& noscript_h
                                 versioned("/console.css") + "\">");
   static const std::string kConsole =
       head_of("/console.js", "<link rel=\"stylesheet\" href=\"" + versioned("/console.css") + "\">");
-  return Page{"text/html; charset=utf-8", true,
-              (path == "/" ? kPublic : kConsole) + noscript_html + "</noscript>\n</body>\n</html>\n", policy()};
+  return Page{kHtml, true, (path == "/" ? kPublic : kConsole) + noscript_html + "</noscript>\n</body>\n</html>\n",
+              policy()};
 }
 
 }  // namespace kimberlite::console

@@ -18,6 +18,9 @@ extern const std::span<const File> kFiles;
 /// The first path segment of each page's URL. These are the names of the files in pages/.
 extern const std::span<const std::string_view> kPages;
 
+/// The path of the standalone verifier of evidence files.
+inline constexpr std::string_view kVerifierPath = "/verifier.html";
+
 /// The content and headers of a response to a browser.
 struct Page {
   std::string_view content_type;

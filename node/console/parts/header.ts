@@ -11,7 +11,7 @@ export type Navigation = [string, TextKey][];
 
 export const publicNavigation: Navigation = [
   ['', 'nav_front'], ['figures', 'nav_figures'], ['measures', 'nav_measures'], ['participants', 'nav_participants'],
-  ['node', 'nav_node']
+  ['explorer', 'nav_explorer']
 ];
 
 const product = 'Kimberlite';

@@ -7,7 +7,7 @@ import {Navigation, publicNavigation, setTitlePrefix} from './header';
 
 const officer: Navigation = [
   ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['stock', 'nav_stock'], ['traders', 'nav_traders'],
-  ['reports', 'nav_reports'], ['scheme', 'nav_scheme'], ['', 'nav_front'], ['node', 'nav_node']
+  ['reports', 'nav_reports'], ['scheme', 'nav_scheme'], ['', 'nav_front'], ['explorer', 'nav_explorer']
 ];
 
 /// The navigation by kind of key.
@@ -17,7 +17,7 @@ const navigations: Record<string, Navigation> = {
   trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
   observer: [
     ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
-    ['figures', 'nav_figures'], ['scheme', 'nav_scheme'], ['node', 'nav_node']
+    ['figures', 'nav_figures'], ['scheme', 'nav_scheme'], ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
   ],
 };
 

@@ -40,9 +40,14 @@ function numbersOf(): {amounts: Intl.NumberFormat, counts: Intl.NumberFormat} {
 }
 
 let english: Partial<Words> = publicEnglish;
-/// Installs the full set of English texts. By default only those of the public page are available.
-export function useEnglish(all: Words): void {
+/// Installs a larger set of English texts. By default only those of the public page are available.
+export function useEnglish(all: Partial<Words>): void {
   english = all;
+}
+
+/// Installs translations that are part of the bundle, for a page that cannot load them from a node.
+export function useTranslations(bundled: Partial<Words>): void {
+  words = bundled;
 }
 
 /// Fetches a translation file. Throws on an error status, because an error's body is JSON too and must not be used as

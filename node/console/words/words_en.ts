@@ -1,11 +1,16 @@
 // Assembles all English texts of the web console from the files in en/.
 import {actionTexts} from './en/actions';
 import {anomalyTexts} from './en/anomalies';
+import {auditTexts} from './en/audit';
 import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
 import {confidentialityTexts} from './en/confidentiality';
+import {contactsTexts} from './en/contacts';
+import {custodyTexts} from './en/custody';
 import {dutyTexts} from './en/duties';
 import {enrolmentTexts} from './en/enrolment';
+import {evidenceTexts} from './en/evidence';
+import {explorerTexts} from './en/explorer';
 import {fieldTexts} from './en/fields';
 import {formsTexts} from './en/forms';
 import {frameTexts} from './en/frame';
@@ -15,6 +20,7 @@ import {issuingTexts} from './en/issuing';
 import {keyTexts} from './en/keys';
 import {nameTexts} from './en/names';
 import {printingTexts} from './en/printing';
+import {processTexts} from './en/process';
 import {publicEnglish} from './en/public';
 import {queueTexts} from './en/queue';
 import {recordTexts} from './en/records';
@@ -53,4 +59,10 @@ export const english = {
   ...governanceTexts,
   ...governanceActionTexts,
   ...recordTexts,
+  ...explorerTexts,
+  ...custodyTexts,
+  ...evidenceTexts,
+  ...auditTexts,
+  ...processTexts,
+  ...contactsTexts,
 };

@@ -105,7 +105,8 @@ PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
 SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts", "forms"}
-TASK_FOLDERS = {"certificate", "enrolment", "governance", "issuing", "queue", "trader"}
+TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "queue", "statistics", "trader"}
+FEATURES = {"bulk", "charts", "confidential", "custody", "evidence"}
 MAY_IMPORT = {
     "words": {"words/en"},
     "proof": set(),
@@ -119,8 +120,11 @@ MAY_IMPORT = {
     "bulk": {"words", "proof", "formats", "ui", "api", "parts", "forms"},
     "charts": {"words", "formats", "ui", "api", "parts"},
     "confidential": {"words", "proof", "ui", "api", "parts"},
-    **{folder: SHARED_LAYERS | {"bulk", "charts", "confidential"} for folder in TASK_FOLDERS},
-    "pages": {"words", "proof", "ui", "api", "parts", "printing", "bulk", "charts", "confidential"} | TASK_FOLDERS,
+    "custody": {"words", "proof", "formats", "ui", "api", "parts"},
+    "evidence": {"words", "words/en", "words/evidence", "proof", "ui", "api", "parts", "custody"},
+    "front": {"words", "formats", "ui", "api", "parts"},
+    **{folder: SHARED_LAYERS | FEATURES for folder in TASK_FOLDERS},
+    "pages": {"words", "proof", "ui", "api", "parts", "printing", "front"} | FEATURES | TASK_FOLDERS,
 }
 # The modules that may include the generated gRPC stubs.
 RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}

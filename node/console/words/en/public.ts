@@ -13,6 +13,8 @@ export const publicEnglish = {
   nav_my: 'My shipments',
   nav_scheme: 'Decisions',
   nav_figures: 'Statistics',
+  nav_explorer: 'Explorer',
+  nav_audit: 'Audit',
   nav_node: 'Network',
   replay: 'This ledger is for practice only. Its simulated date is {day}.',
   behind: 'This server is not up to date: {why}',

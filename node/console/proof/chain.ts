@@ -1,0 +1,60 @@
+// The types of a certificate's chain of custody (node/custody/README.md). A chain comes from a verified evidence file,
+// or from the node's tables `custody_links` and `shares`.
+
+/// One record in a chain. Codes and names are those of the tables. An unset field is undefined.
+export interface Step {
+  /// The kind and the name, such as "certificate/BW-0002601". It is unique in the chain.
+  id: string;
+  /// "not_traced" stands for the sources of the certificate `name` that the reader may not see.
+  kind: 'certificate'|'lot'|'purchase'|'production'|'not_traced';
+  name: string;
+  side: 'source'|'subject'|'reexport';
+  shareCenticarats: number;  ///< the part of the subject's goods that passed through this record
+  weightCenticarats?: number|undefined;
+  /// The carats that later re-exports drew from the subject or a re-export, but that the chain does not list.
+  unlistedCenticarats?: number|undefined;
+  /// Territory codes, with "unknown" last. Set only for the subject, and for certificates and lots without sources.
+  origins?: string[]|undefined;
+  /// "exporter", "importer_only", "opening_stock" or "not_traced". Unset for a note, which the exporting authority
+  /// always signs.
+  vouchedBy?: string|undefined;
+  receiptVouchedBy?: string|undefined;  ///< "importer" or "exporter_only"; unset before the receipt
+  state?: string|undefined;             ///< such as "confirmed_short"
+  exporter?: string|undefined;
+  importer?: string|undefined;
+  issueDate?: string|undefined;  ///< YYYY-MM-DD
+  printedNumber?: string|undefined;
+  isContested?: boolean|undefined;
+  isPresentedTwice?: boolean|undefined;
+  participant?: string|undefined;  ///< the holder of a lot, or the participant that recorded a note
+  zone?: string|undefined;         ///< a certificate's mining zone, or the area of a production note's licence
+  licence?: string|undefined;
+  licenceKind?: string|undefined;  ///< "mine", "digger", "buyer" or "exporter"
+  holder?: string|undefined;       ///< the pseudonym of the licence's holder
+  minedDate?: string|undefined;
+  isLicenceRevoked?: boolean|undefined;
+  isSignedByBuyer?: boolean|undefined;
+}
+
+/// A movement of goods between two steps. A record that names a source twice has two links to it.
+export interface Link {
+  from: string;  ///< the id of the source
+  to: string;    ///< the id of the step that drew on it
+  /// Undefined for the link from a replacement to the lost certificate that it replaces.
+  drawnCenticarats?: number|undefined;
+  shareCenticarats: number;  ///< the part of the subject's goods that moved along this link
+}
+
+/// One group of the subject's weight. The groups of each kind add up to that weight, and to 10,000 basis points.
+export interface Share {
+  kind: 'origin'|'voucher'|'zone'|'reach';
+  name: string;  ///< such as "BW", "AO or NA", "importer_only", "mine" or "unknown"
+  centicarats: number;
+  basisPoints: number;
+}
+
+export interface Chain {
+  steps: Step[];  ///< the subject, which is the certificate whose chain this is, comes first
+  links: Link[];
+  shares: Share[];  ///< in each kind, the largest comes first
+}

@@ -1,0 +1,2 @@
+// The English texts of the audit pages.
+export const auditTexts = {};

@@ -1,0 +1,2 @@
+// The English texts of the contacts pages.
+export const contactsTexts = {};

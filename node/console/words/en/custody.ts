@@ -1,0 +1,2 @@
+// The English texts of the custody pages.
+export const custodyTexts = {};

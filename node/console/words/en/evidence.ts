@@ -1,0 +1,2 @@
+// The English texts of the evidence pages.
+export const evidenceTexts = {};

@@ -1,0 +1,2 @@
+// The English texts of the explorer pages.
+export const explorerTexts = {};

@@ -1,0 +1,2 @@
+// The English texts of the process pages.
+export const processTexts = {};
