@@ -50,6 +50,7 @@ export interface Status {
   why: string;
   software: string;
   epoch: number;
+  view: number;
   rules: number;
   rules_known: number;
   pool_envelopes: number;
@@ -58,9 +59,12 @@ export interface Status {
   checkpoint_signatures: number;
   peers: {participant: string, address: string, connected?: boolean}[];
   away: string[];
-  validators?: {participant: string, software?: string}[];
+  /// Use validatorsOf() in network_health.ts, which also handles nodes of older releases.
+  validators?: {participant: string, why?: string, final_height?: number, software?: string, rules?: number}[];
   public_address: string;  ///< the public URL of this node's web console; empty if none is configured
   confidential_values?: boolean;
+  operator_contact?: string;         ///< free text from the node's settings; empty if none is configured
+  log_readers?: 'public'|'members';  ///< who may read the log; a node of an older release does not report it
 }
 
 const dayMs = 86_400_000;
