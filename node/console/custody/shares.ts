@@ -1,0 +1,57 @@
+// Renders how a certificate's weight divides: by how far it is traced, by origin, by voucher and by mining zone.
+import {Share} from '../proof/chain';
+import {h, svg} from '../ui/dom';
+import {amount, capitalized, carats, percent, translate} from '../words/words';
+
+import {placeNames, voucherMark} from './step_texts';
+import {voucherOf} from './steps';
+
+/// Renders the shares that are traced to a mine, to a country only, and not at all. Returns null if there are no shares
+/// of the kind "reach", as on a node of an older release.
+export function reachFigures(shares: Share[]): HTMLElement|null {
+  const reaches = shares.filter(({kind}) => kind === 'reach');
+  if (reaches.length === 0) return null;
+  const figure = (reach: 'mine'|'country'|'unknown') => {
+    // The groups add up to the whole weight, so a group that is absent has the share 0.
+    const {centicarats = 0, basisPoints = 0} = reaches.find(({name}) => name === reach) ?? {};
+    return h(
+        'div', {}, h('dt', {}, translate(`reach_${reach}`)),
+        h('dd', {}, percent(basisPoints),
+          h('small', {}, translate(`reach_${reach}_text`, {weight: carats(centicarats)}))));
+  };
+  return h('dl', {id: 'reach', class: 'stats card'}, figure('mine'), figure('country'), figure('unknown'));
+}
+
+function shareName({kind, name}: Share, names: Map<string, string>): string {
+  if (kind === 'voucher') return voucherMark(voucherOf({vouchedBy: name})).text;
+  if (kind === 'zone') return name === 'unknown' ? translate('shares_no_zone') : name;
+  const codes = name.split(' or ');
+  const list = placeNames(codes, names);
+  return codes.length > 1 ? capitalized(translate('shares_either', {list})) : list;
+}
+
+function shareBar({name, basisPoints}: Share): SVGElement {
+  const bar = (width: string, style: string) => svg('rect', {width, height: 8, rx: 2, class: style});
+  return svg(
+      'svg', {class: 'share-bar', 'aria-hidden': 'true'}, bar('100%', 'track'),
+      bar(`${basisPoints / 100}%`, name === 'unknown' ? 'unknown' : 'part'));
+}
+
+/// Renders the shares of one kind. If there are several, the table ends with their total.
+export function shareTable(shares: Share[], kind: 'origin'|'voucher'|'zone', names: Map<string, string>): HTMLElement {
+  const rows = shares.filter((share) => share.kind === kind);
+  const line = (name: string, bar: SVGElement|null, centicarats: number, basisPoints: number) =>
+      h('tr', {}, h('th', {scope: 'row'}, name), h('td', {class: 'desktop'}, bar),
+        h('td', {class: 'n'}, amount(centicarats)), h('td', {class: 'n'}, h('b', {}, percent(basisPoints))));
+  const sum = (field: 'centicarats'|'basisPoints') => rows.reduce((total, share) => total + share[field], 0);
+  return h(
+      'table', {class: 'shares', 'data-kind': kind},
+      h('thead', {},
+        h('tr', {}, h('th', {scope: 'col'}, translate(`shares_${kind}`)), h('td', {class: 'desktop'}),
+          h('th', {scope: 'col', class: 'n'}, translate('shares_carats')),
+          h('th', {scope: 'col', class: 'n'}, translate('shares_percent')))),
+      h('tbody', {},
+        rows.map((share) => line(shareName(share, names), shareBar(share), share.centicarats, share.basisPoints))),
+      rows.length > 1 ? h('tfoot', {}, line(translate('shares_total'), null, sum('centicarats'), sum('basisPoints'))) :
+                        null);
+}

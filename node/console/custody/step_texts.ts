@@ -1,0 +1,127 @@
+// Describes a step of a chain of custody in words, for the diagram and for the table.
+import {Step} from '../proof/chain';
+import {h} from '../ui/dom';
+import {icon, IconName} from '../ui/icons';
+import {capitalized, carats, day, participantName, regionName, TextKey, translate} from '../words/words';
+
+import {IndexedChain, Voucher, voucherOf} from './steps';
+
+export interface ChainOptions {
+  names: Map<string, string>;  ///< the participants' names by code
+  hasLinks: boolean;           ///< false if there is no node whose pages a link could open
+}
+
+/// A short statement on how far a step can be trusted. `style` is the class that colours it.
+export interface Mark {
+  text: string;
+  icon: IconName;
+  style: 'ok'|'soft'|'warn'|'bad';
+}
+
+const kindNames: Record<Step['kind'], TextKey> = {
+  certificate: 'mining_certificate',
+  lot: 'chain_lot',
+  purchase: 'mining_purchase',
+  production: 'mining_production',
+  not_traced: 'chain_not_traced',
+};
+const licenceNames: Partial<Record<string, TextKey>> = {
+  mine: 'chain_licence_mine',
+  digger: 'chain_licence_digger',
+  buyer: 'chain_licence_buyer',
+  exporter: 'chain_licence_exporter',
+};
+const voucherLooks: Record<Voucher, Omit<Mark, 'text'>> = {
+  exporter: {icon: 'check', style: 'ok'},
+  importer_only: {icon: 'pen', style: 'warn'},
+  opening_stock: {icon: 'info', style: 'soft'},
+  not_traced: {icon: 'lock', style: 'soft'},
+};
+
+export function kindName(step: Step): string {
+  return translate(kindNames[step.kind]);
+}
+
+/// Returns the name that identifies a step to the reader.
+export function stepName(step: Step): string {
+  return step.kind === 'not_traced' ? kindName(step) : step.name;
+}
+
+/// Renders a step's name, as a link if the record has a page.
+export function stepLink(step: Step, {hasLinks}: ChainOptions): HTMLElement {
+  const name = h('bdi', {}, stepName(step));
+  const path = step.kind === 'certificate' ? `/certificate/${step.name}` :
+      step.kind === 'lot' ? `/record/lot/${step.name}` :
+                            `/record/trade-note/${step.name}`;
+  return hasLinks && step.kind !== 'not_traced' ? h('a', {href: path}, name) : name;
+}
+
+function placeName(code: string, names: Map<string, string>): string {
+  return code === 'unknown' ? translate('shares_unknown') : participantName(code, names.get(code) ?? regionName(code));
+}
+
+/// Returns the names of territories, such as "Angola, Namibia".
+export function placeNames(codes: string[], names: Map<string, string>): string {
+  return codes.map((code) => placeName(code, names)).join(', ');
+}
+
+/// Returns a certificate's route, or the kind of any other record with the participant that recorded it.
+export function whereText(step: Step, names: Map<string, string>): string {
+  const {exporter, importer, participant} = step;
+  if (exporter && importer)
+    return translate('custody_route', {exporter: placeName(exporter, names), importer: placeName(importer, names)});
+  return participant ? `${kindName(step)} · ${placeName(participant, names)}` : '';
+}
+
+export function licenceText({licence, licenceKind = ''}: Step): string {
+  return licence ? translate(licenceNames[licenceKind] ?? 'chain_licence', {licence}) : '';
+}
+
+export function originText({origins}: Step, names: Map<string, string>): string {
+  if (!origins?.length) return '';
+  const list = placeNames(origins, names);
+  return origins[0] === 'unknown' ? list : translate('chain_origin', {list});
+}
+
+export function zoneText({zone}: Step): string {
+  return zone ? translate('chain_zone', {zone}) : '';
+}
+
+/// Returns all that is known about a step apart from its weights and marks, one fact in each text.
+export function detailTexts(step: Step, names: Map<string, string>): string[] {
+  const {issueDate, minedDate, printedNumber, holder} = step;
+  return [
+    whereText(step, names),
+    issueDate ? translate('chain_issued', {date: day(issueDate)}) : '',
+    printedNumber && printedNumber !== step.name ? translate('chain_printed_number', {number: printedNumber}) : '',
+    originText(step, names),
+    licenceText(step),
+    holder ? translate('chain_holder', {holder}) : '',
+    zoneText(step),
+    minedDate ? translate('chain_mined', {date: day(minedDate)}) : '',
+  ].filter(Boolean);
+}
+
+export function voucherMark(voucher: Voucher): Mark {
+  return {text: translate(`voucher_${voucher}`), ...voucherLooks[voucher]};
+}
+
+/// Returns who vouches for a step, followed by everything that a reader should know before relying on it.
+export function marksOf(step: Step, indexed: IndexedChain): Mark[] {
+  const mark = (applies: unknown, text: TextKey, icon: IconName, style: Mark['style']): Mark[] =>
+      applies ? [{text: capitalized(translate(text, {weight: carats(step.unlistedCenticarats)})), icon, style}] : [];
+  return [
+    voucherMark(voucherOf(step)),
+    ...mark(step.isSignedByBuyer, 'chain_buyer_signed', 'check', 'ok'),
+    ...mark(step.receiptVouchedBy === 'exporter_only', 'chain_receipt_one_sided', 'pen', 'warn'),
+    ...mark(indexed.lacksMineRecord(step), 'chain_no_mine', 'info', 'soft'),
+    ...mark(step.unlistedCenticarats, 'chain_unlisted', 'lock', 'soft'),
+    ...mark(step.isContested, 'chain_contested', 'warn', 'bad'),
+    ...mark(step.isPresentedTwice, 'chain_presented_twice', 'warn', 'bad'),
+    ...mark(step.isLicenceRevoked, 'mining_revoked', 'stop', 'bad'),
+  ];
+}
+
+export function markLine(mark: Mark): HTMLElement {
+  return h('p', {class: `mark ${mark.style}`}, icon(mark.icon), h('span', {}, mark.text));
+}
