@@ -4,7 +4,8 @@
 // - An inclusion proof gives a block record in that log.
 // - The block's state root gives the value of one key.
 import {verifySignature} from './ed25519';
-import {fieldsOf, Message, read, Shape} from './reader';
+import {quorum, weakQuorum} from './quorum';
+import {Message, read, readRecordValue, Shape} from './reader';
 import {equal, join, sha256, tagged} from './sha2';
 import {toHex} from './wire';
 
@@ -22,7 +23,7 @@ const certificate: Shape = {
   7: ['signatures', ['bytes']],
   8: ['rescue', 'bytes'],
 };
-const map: Shape = {
+export const mapProof: Shape = {
   1: ['siblings', ['bytes']],
   2: ['otherPath', 'bytes'],
   3: ['otherValue', 'bytes'],
@@ -30,18 +31,18 @@ const map: Shape = {
 const recovery: Shape = {
   1: ['record', 'bytes'],
   2: ['certificate', certificate],
-  3: ['roots', [{1: ['key', 'bytes'], 2: ['record', 'bytes'], 3: ['map', map]}]],
+  3: ['roots', [{1: ['key', 'bytes'], 2: ['record', 'bytes'], 3: ['map', mapProof]}]],
 };
 const link: Shape = {
   1: ['record', 'bytes'],
   2: ['finalization', certificate],
   3: ['validators', [{1: ['participant', 'text'], 2: ['key', 'bytes']}]],
 };
-const stateProof: Shape = {
+export const stateProof: Shape = {
   1: ['format', most32],
   2: ['key', 'text'],
   3: ['value', 'bytes'],
-  4: ['map', map],
+  4: ['map', mapProof],
   5: ['record', 'bytes'],
   6: ['index', most64],
   7: ['size', most64],
@@ -65,6 +66,13 @@ const blockRecord: Shape = {
   13: ['nextValidators', 'bytes'],
   14: ['rescue', 1n],
 };
+const keyRecord: Shape = {
+  2: ['kind', most64],
+  3: ['party', 'text'],
+  7: ['from', most64],
+  8: ['to', most64],
+  9: ['revoked', most64],
+};
 
 interface Validator {
   participant: string;
@@ -75,6 +83,8 @@ interface Validator {
 export interface Genesis {
   chainId: Uint8Array;
   networkName: string;
+  names: Map<string, string>;  ///< the founding participants' English names, by code
+  isReplay: boolean;           ///< true if the network simulates its clock, so that it is for practice only
   validators: Validator[];
   exporters: Validator[];  ///< the keys of the offices that issue certificates, each with its participant
 }
@@ -88,6 +98,7 @@ export interface Recovery {
 export interface Proven {
   key: string;
   value: Uint8Array|undefined;  ///< undefined if the proof shows that the key is absent
+  stateRoot: Uint8Array;
   height: bigint;
   time: number;  ///< the block's time, in milliseconds
   signers: string[];
@@ -95,10 +106,19 @@ export interface Proven {
   recoveries: Recovery[];  ///< oldest first
 }
 
+/// A failed check. `link` names the link in the chain of trust, such as "checkpoint" or "map".
+export class ProofError extends Error {
+  constructor(readonly link: string, why: string) {
+    super(`${link}: ${why}`);
+  }
+}
+
 const utf8 = new TextEncoder();
+/// The ways in which a genesis document can write CLOCK_REPLAY.
+const replayClock = ['replay', 'CLOCK_REPLAY', 2];
 
 function fail(link: string, why: string): never {
-  throw new Error(`${link}: ${why}`);
+  throw new ProofError(link, why);
 }
 function must(holds: boolean, link: string, why: string): void {
   if (!holds) fail(link, why);
@@ -129,6 +149,8 @@ export function readGenesis(bytes: Uint8Array): Genesis {
   return {
     chainId: tagged('kimberlite/v1/genesis', document),
     networkName: String(genesis['network_name'] ?? genesis['networkName']),
+    names: new Map(participants.map(({code, name}) => [String(code), String(name ?? code)])),
+    isReplay: replayClock.includes(genesis['clock']),
     validators: inOrder(validators),
     exporters,
   };
@@ -143,9 +165,6 @@ function digestOf(validators: Validator[]): Uint8Array {
     return [bigEndian(BigInt(code.length), 4), code, key];
   }));
 }
-const faulty = (validators: Validator[]) => Math.floor((validators.length - 1) / 3);
-const weakQuorum = (validators: Validator[]) => faulty(validators) + 1;
-const quorum = (validators: Validator[]) => Math.floor((validators.length + faulty(validators)) / 2) + 1;
 
 function readRecord(leaf: Uint8Array, where: string): Message {
   let record: Message;
@@ -174,7 +193,7 @@ function checkQuorum(
     where: string): void {
   const signers = votes['validators'] as bigint[];
   const signatures = votes['signatures'] as Uint8Array[];
-  must(signers.length === signatures.length && signers.length >= quorum(voters), where, 'too few voted');
+  must(signers.length === signatures.length && signers.length >= quorum(voters.length), where, 'too few voted');
   must(votes['block'].length === 32, where, 'a digest has not 32 bytes');
   const payload = join(
       utf8.encode(`kimberlite/v1/${tag}\n`), genesis.chainId, bigEndian(votes['epoch'], 8), bigEndian(votes['view'], 8),
@@ -229,13 +248,11 @@ function checkRecovery(
   const keys: (Uint8Array|undefined)[] = voters.map(() => undefined);
   roots.forEach((root, i) => {
     const signer = Number(signers[i]);
-    const fields = fieldsOf(root['record']);
-    const number = (field: number) => BigInt(fields.get(field) as bigint | undefined ?? 0n);
-    const party = new TextDecoder().decode(fields.get(3) as Uint8Array | undefined ?? new Uint8Array());
+    const {kind, party, from, to, revoked} = readRecordValue(root['record'], keyRecord);
     const now = record['time'] as bigint;
-    const inForce = number(9) === 0n && number(7) <= now && (number(8) === 0n || now < number(8));
+    const inForce = revoked === 0n && from <= now && (to === 0n || now < to);
     must(
-        root['key'].length === 32 && number(2) === 1n && party === voters[signer]?.participant && inForce, where,
+        root['key'].length === 32 && kind === 1n && party === voters[signer]?.participant && inForce, where,
         'a key is not the root key of its participant');
     checkMap({key: `key/${toHex(root['key'])}`, value: root['record'], map: root['map']}, record['stateRoot']);
     keys[signer] = root['key'];
@@ -327,17 +344,21 @@ function readCheckpoint(
     });
     return signer?.participant ?? fail(where, 'a signature does not fit');
   });
-  must(new Set(signers).size === signers.length && signers.length >= weakQuorum(validators), where, 'too few signed');
+  must(
+      new Set(signers).size === signers.length && signers.length >= weakQuorum(validators.length), where,
+      'too few signed');
   const digest = fromBase64(root);
   must(digest.length === 32, where, 'its root has not 32 bytes');
   return {root: digest, signers};
 }
 
-const mapNode = (left: Uint8Array, right: Uint8Array) => [...left, ...right].every((byte) => byte === 0) ?
-    new Uint8Array(32) :
-    tagged('kimberlite/v1/map-node', left, right);
+const isZero = (digest: Uint8Array) => digest.every((byte) => byte === 0);
+const mapNodeTag = utf8.encode('kimberlite/v1/map-node\n');
+const mapNode = (left: Uint8Array, right: Uint8Array) =>
+    isZero(left) && isZero(right) ? new Uint8Array(32) : sha256(mapNodeTag, left, right);
 
-function checkMap(proof: Message, stateRoot: Uint8Array): void {
+/// Throws ProofError unless the field `map` of `proof` proves its `key` and `value` against the state root.
+export function checkMap(proof: Message, stateRoot: Uint8Array): void {
   const where = 'map';
   const map = (proof['map'] ?? {siblings: [], otherPath: new Uint8Array(), otherValue: new Uint8Array()}) as Message;
   const siblings = map['siblings'] as Uint8Array[];
@@ -369,7 +390,11 @@ function checkMap(proof: Message, stateRoot: Uint8Array): void {
 
 /// Verifies a proof file and returns the proven value. Throws an error that names the step that failed.
 export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
-  const proof = read(file, stateProof);
+  return checkStateProof(read(file, stateProof), genesis);
+}
+
+/// Like checkProof(), for a message that was read with the shape `stateProof`.
+export function checkStateProof(proof: Message, genesis: Genesis): Proven {
   must(
       proof['format'] === 1n && proof['key'] !== '' && proof['record'].length > 0 && proof['checkpoint'] !== '', 'file',
       'it is not whole');
@@ -402,10 +427,11 @@ export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
   return {
     key: proof['key'],
     value: value.length > 0 ? value : undefined,
+    stateRoot: record['stateRoot'],
     height: record['height'],
     time: Number(record['time']),
     signers,
-    needed: weakQuorum(voters),
+    needed: weakQuorum(voters.length),
     recoveries,
   };
 }

@@ -11,6 +11,10 @@ export type Message = {
   [name: string]: any
 };
 
+const tagMax = 2n ** 32n - 1n;
+/// The bits that a varint of ten bytes, the longest, can hold.
+const varintBitsMax = 70n;
+
 class Bytes {
   at = 0;
   constructor(readonly all: Uint8Array) {}
@@ -20,7 +24,7 @@ class Bytes {
   }
   number(): bigint {
     let value = 0n;
-    for (let shift = 0n;; shift += 7n) {
+    for (let shift = 0n; shift < varintBitsMax; shift += 7n) {
       const byte = this.all[this.at++];
       if (byte === undefined) throw new Error('the bytes end inside a number');
       value |= BigInt(byte & 127) << shift;
@@ -29,6 +33,7 @@ class Bytes {
         return value;
       }
     }
+    throw new Error('a number is out of range');
   }
   block(): Uint8Array {
     const size = Number(this.number());
@@ -36,37 +41,42 @@ class Bytes {
     this.at += size;
     return this.all.subarray(this.at - size, this.at);
   }
+  skip(wireType: number): void {
+    if (wireType === 0)
+      this.number();
+    else if (wireType === 2)
+      this.block();
+    else
+      throw new Error('a field has a type that records do not have');
+  }
 }
 
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(bytes);
-}
+const utf8 = new TextDecoder('utf-8', {fatal: true, ignoreBOM: true});
 
 function bounded(value: bigint, most: bigint): bigint {
   if (value > most) throw new Error('a number is out of range');
   return value;
 }
 
-function single(bytes: Bytes, kind: Kind): unknown {
+function single(bytes: Bytes, kind: Kind, skipsUnknown: boolean): unknown {
   if (typeof kind === 'bigint') return bounded(bytes.number(), kind);
   const block = bytes.block();
   if (kind === 'bytes') return block;
-  return kind === 'text' ? textOf(block) : read(block, kind);
-}
-
-/// Returns a message's raw fields by number. It is lenient, because ledger records may have fields from newer releases.
-export function fieldsOf(all: Uint8Array): Map<number, bigint|Uint8Array> {
-  const fields = new Map<number, bigint|Uint8Array>();
-  for (const bytes = new Bytes(all); !bytes.done;) {
-    const tag = Number(bytes.number());
-    if ((tag & 7) !== 0 && (tag & 7) !== 2) throw new Error('a field has a type that records do not have');
-    fields.set(tag >> 3, (tag & 7) === 0 ? bytes.number() : bytes.block());
-  }
-  return fields;
+  return kind === 'text' ? utf8.decode(block) : readMessage(block, kind, skipsUnknown);
 }
 
 /// Parses a message, giving absent fields their default values. Throws unless the encoding is canonical.
 export function read(all: Uint8Array, shape: Shape): Message {
+  return readMessage(all, shape, false);
+}
+
+/// Like read(), but skips the fields that `shape` lacks, because ledger records may have fields from newer releases.
+/// Use it only for a value whose bytes a proof authenticates.
+export function readRecordValue(all: Uint8Array, shape: Shape): Message {
+  return readMessage(all, shape, true);
+}
+
+function readMessage(all: Uint8Array, shape: Shape, skipsUnknown: boolean): Message {
   const message: Message = {};
   for (const [name, kind] of Object.values(shape))
     message[name] = Array.isArray(kind) ? [] :
@@ -76,10 +86,14 @@ export function read(all: Uint8Array, shape: Shape): Message {
                                           undefined;
   const bytes = new Bytes(all);
   for (let last = 0; !bytes.done;) {
-    const tag = Number(bytes.number());
-    const number = tag >> 3;
+    const tag = Number(bounded(bytes.number(), tagMax));
+    const number = tag >>> 3;
     const [name, kind] = shape[number] ?? [];
-    if (!name || !kind) throw new Error(`field ${number} is unknown`);
+    if (!name || !kind) {
+      if (!skipsUnknown) throw new Error(`field ${number} is unknown`);
+      bytes.skip(tag & 7);
+      continue;
+    }
     const list = Array.isArray(kind);
     const one = list ? kind[0] : kind;
     const packed = list && typeof one === 'bigint';
@@ -92,7 +106,7 @@ export function read(all: Uint8Array, shape: Shape): Message {
       while (!values.done) message[name].push(bounded(values.number(), one));
       continue;
     }
-    const value = single(bytes, one) as {length?: number};
+    const value = single(bytes, one, skipsUnknown) as {length?: number};
     const isDefault = (value as unknown) === 0n || (typeof one === 'string' && value.length === 0);
     if (!list && isDefault) throw new Error(`${name} is written though it is not set`);
     if (list)

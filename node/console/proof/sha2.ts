@@ -33,8 +33,9 @@ const start512 = first80.slice(0, 8).map((prime) => root(prime << 128n, 2n) & wo
 const rounds256 = Int32Array.from(rounds512.slice(0, 64), (value) => Number(value >> 32n));
 const start256 = Int32Array.from(start512, (value) => Number(value >> 32n));
 
-/// Returns the message padded to whole blocks, with the end marker and the bit length.
-function padded(message: Uint8Array, block: number, lengthBytes: number): DataView {
+/// Returns the message padded to whole SHA-512 blocks, with the end marker and the bit length.
+function padded(message: Uint8Array): DataView {
+  const [block, lengthBytes] = [128, 16];
   const size = Math.ceil((message.length + 1 + lengthBytes) / block) * block;
   const bytes = new Uint8Array(size);
   bytes.set(message);
@@ -54,34 +55,65 @@ export function join(...parts: Uint8Array[]): Uint8Array {
   return all;
 }
 
-export function sha256(...parts: Uint8Array[]): Uint8Array {
-  const blocks = padded(join(...parts), 64, 8);
-  const state = Int32Array.from(start256);
-  const w = new Int32Array(64);
-  const turn = (x: number, by: number) => (x >>> by) | (x << (32 - by));
-  for (let block = 0; block < blocks.byteLength; block += 64) {
-    for (let i = 0; i < 64; ++i) {
-      const [x, y] = [w[i - 15] ?? 0, w[i - 2] ?? 0];
-      w[i] = i < 16 ? blocks.getInt32(block + 4 * i) :
-                      (w[i - 16] ?? 0) + (turn(x, 7) ^ turn(x, 18) ^ (x >>> 3)) + (w[i - 7] ?? 0) +
-              (turn(y, 17) ^ turn(y, 19) ^ (y >>> 10));
-    }
-    let [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = state;
-    for (let i = 0; i < 64; ++i) {
-      const one =
-          h + (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + ((e & f) ^ (~e & g)) + (rounds256[i] ?? 0) + (w[i] ?? 0);
-      const two = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
-      [h, g, f, e, d, c, b, a] = [g, f, e, (d + one) | 0, c, b, a, (one + two) | 0];
-    }
-    [a, b, c, d, e, f, g, h].forEach((value, i) => state[i] = ((state[i] ?? 0) + value) | 0);
+const turn32 = (x: number, by: number) => (x >>> by) | (x << (32 - by));
+// An evidence file needs up to half a million digests, so sha256() reuses these buffers and allocates only its result.
+const block256 = new Uint8Array(64);
+const blockWords256 = new DataView(block256.buffer);
+const schedule256 = new Int32Array(64);
+const state256 = new Int32Array(8);
+
+/// Mixes `block256` into `state256`.
+function compress256(): void {
+  const w = schedule256;
+  for (let i = 0; i < 16; ++i) w[i] = blockWords256.getInt32(4 * i);
+  for (let i = 16; i < 64; ++i) {
+    const x = w[i - 15] ?? 0;
+    const y = w[i - 2] ?? 0;
+    w[i] = (w[i - 16] ?? 0) + (turn32(x, 7) ^ turn32(x, 18) ^ (x >>> 3)) + (w[i - 7] ?? 0) +
+        (turn32(y, 17) ^ turn32(y, 19) ^ (y >>> 10));
   }
-  const digest = new DataView(new ArrayBuffer(32));
-  state.forEach((value, i) => digest.setInt32(4 * i, value));
-  return new Uint8Array(digest.buffer);
+  let {0: a = 0, 1: b = 0, 2: c = 0, 3: d = 0, 4: e = 0, 5: f = 0, 6: g = 0, 7: h = 0} = state256;
+  for (let i = 0; i < 64; ++i) {
+    const one = (h + (turn32(e, 6) ^ turn32(e, 11) ^ turn32(e, 25)) + ((e & f) ^ (~e & g)) + (rounds256[i] ?? 0) +
+                 (w[i] ?? 0)) |
+        0;
+    const two = (turn32(a, 2) ^ turn32(a, 13) ^ turn32(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
+    h = g;
+    g = f;
+    f = e;
+    e = (d + one) | 0;
+    d = c;
+    c = b;
+    b = a;
+    a = (one + two) | 0;
+  }
+  [a, b, c, d, e, f, g, h].forEach((value, i) => state256[i] = (state256[i] ?? 0) + value);
+}
+
+export function sha256(...parts: Uint8Array[]): Uint8Array {
+  state256.set(start256);
+  let length = 0;
+  for (const part of parts) {
+    for (let i = 0; i < part.length; ++i) {
+      block256[length++ % 64] = part[i] ?? 0;
+      if (length % 64 === 0) compress256();
+    }
+  }
+  block256.fill(0, length % 64)[length % 64] = 0x80;
+  if (length % 64 >= 56) {
+    compress256();
+    block256.fill(0);
+  }
+  blockWords256.setUint32(56, length / 2 ** 29);
+  blockWords256.setUint32(60, length * 8);
+  compress256();
+  const digest = new Uint8Array(32);
+  for (let i = 0; i < 32; ++i) digest[i] = (state256[i >> 2] ?? 0) >>> (24 - 8 * (i & 3));
+  return digest;
 }
 
 export function sha512(...parts: Uint8Array[]): Uint8Array {
-  const blocks = padded(join(...parts), 128, 16);
+  const blocks = padded(join(...parts));
   const state = [...start512];
   const turn = (x: bigint, by: bigint) => ((x >> by) | (x << (64n - by))) & word;
   for (let block = 0; block < blocks.byteLength; block += 128) {

@@ -1,0 +1,245 @@
+// Recomputes a certificate's chain of custody from proven state records, as node/custody/README.md specifies it. It
+// shares no code with the node's implementation. A chain can be thousands of records deep, so nothing here recurses.
+import {Chain, Link, Share, Step} from './chain';
+import {Draw, Facts, Goods, readCertificate, readExportNote, readLot, readTradeNote} from './custody_records';
+import {fineWeight, FineWeight, fractionOf, nearestCenticarats, roundToTotal} from './fine_weight';
+import {Rejection} from './rejection';
+
+/// The most replaced certificates that the search for an export note passes.
+const replacementsMax = 100;
+const wholeBasisPoints = 10_000n;
+/// A certificate in one of these states has given its carats back to its sources, or on to its replacement.
+const undrawnStates = ['voided', 'expired', 'returned', 'replaced'];
+
+/// The proven records of a file. It remembers which of them the algorithm has read.
+class Records {
+  readonly unread: Set<string>;
+  readonly certificates = new Map<string, Goods>();
+
+  constructor(private readonly values: Map<string, Uint8Array>) {
+    this.unread = new Set(values.keys());
+    for (const [key, value] of values)
+      if (key.startsWith('certificate/') && value.length > 0) this.certificates.set(key, readCertificate(value));
+  }
+
+  /// Returns a record, or undefined if the file proves its absence. Throws if the file has no proof for `key`.
+  optional(key: string): Uint8Array|undefined {
+    const value = this.values.get(key);
+    if (!value) throw new Rejection('source_omitted', `the file has no proof for ${key}`, key);
+    this.unread.delete(key);
+    return value.length > 0 ? value : undefined;
+  }
+
+  required(key: string): Uint8Array {
+    const value = this.optional(key);
+    if (!value) throw new Rejection('source_omitted', `${key} is absent from the ledger`, key);
+    return value;
+  }
+
+  certificate(name: string): Goods {
+    this.required(`certificate/${name}`);
+    return this.certificates.get(`certificate/${name}`) as Goods;
+  }
+
+  goods(name: string): Goods {
+    return this.optional(`certificate/${name}`) ? this.certificate(name) : readLot(this.required(`lot/${name}`));
+  }
+}
+
+/// A record while the shares are computed.
+interface Vertex {
+  facts: Facts;
+  goods?: Goods;  ///< undefined for a note
+  /// The links that lead away from the subject. The link to a replacement has no `centicarats`.
+  edges: {far: Vertex, centicarats?: bigint, share?: FineWeight}[];
+  share: FineWeight;
+}
+
+const vertexOf = (goods: Goods): Vertex => ({facts: goods.facts, goods, edges: [], share: 0n});
+const idOf = ({facts}: Vertex) => `${facts.kind}/${facts.name}`;
+const isEntry = ({goods}: Vertex) => goods !== undefined && goods.sources.length === 0 && !goods.replacedBy;
+const drawnAlong = ({edges}: Vertex) => edges.reduce((sum, {centicarats = 0n}) => sum + centicarats, 0n);
+const baseOf = ({centicarats, drawnCenticarats}: Goods) =>
+    drawnCenticarats > centicarats ? drawnCenticarats : centicarats;
+
+/// Returns the notes that an entry's export note draws on. A replacement uses the note of a certificate that it
+/// replaced.
+function exportNoteDraws(records: Records, entry: Goods): Draw[] {
+  let note = records.optional(`export-note/${entry.facts.name}`);
+  for (let {replaces} = entry, passed = 0; !note && replaces && passed < replacementsMax; ++passed) {
+    note = records.optional(`export-note/${replaces}`);
+    if (!note) replaces = records.certificate(replaces).replaces;
+  }
+  return note ? readExportNote(note) : [];
+}
+
+/// Returns the subject and all its sources, with the subject first.
+function findSources(records: Records, subject: Goods): Vertex[] {
+  const found = new Map([[subject.facts.name, vertexOf(subject)]]);
+  const notes = new Map<string, Vertex&{sources: Draw[]}>();
+  const goodsNamed = (name: string) => {
+    if (!found.has(name)) found.set(name, vertexOf(records.goods(name)));
+    return found.get(name) as Vertex;
+  };
+  const noteNamed = (name: string) => {
+    if (!notes.has(name)) {
+      const note = readTradeNote(records.required(`trade-note/${name}`), (id) => records.required(`licence/${id}`));
+      notes.set(name, {...note, edges: [], share: 0n});
+    }
+    return notes.get(name) as Vertex;
+  };
+  const edgesOf = (draws: Draw[], named: (name: string) => Vertex) =>
+      draws.map(({name, centicarats}) => ({far: named(name), centicarats}));
+  // A Map's iterator also visits the entries that are added during the loop.
+  for (const vertex of found.values()) {
+    const goods = vertex.goods as Goods;
+    if (goods.replacedBy)
+      vertex.edges = [{far: goodsNamed(goods.replacedBy)}];
+    else if (goods.sources.length > 0)
+      vertex.edges = edgesOf(goods.sources, goodsNamed);
+    else if (goods.isProduction)
+      vertex.edges = edgesOf(exportNoteDraws(records, goods), noteNamed);
+  }
+  for (const note of notes.values()) note.edges = edgesOf(note.sources, noteNamed);
+  return [...found.values(), ...notes.values()];
+}
+
+/// Returns `start` and all its re-exports, with `start` first. Throws if the file omits one.
+function findReexports(records: Records, start: Goods): Vertex[] {
+  const drawers = new Map<string, {goods: Goods, centicarats: bigint}[]>();
+  for (const goods of records.certificates.values()) {
+    if (undrawnStates.includes(goods.facts.state ?? '')) continue;
+    for (const {name, centicarats} of goods.sources) {
+      if (!drawers.has(name)) drawers.set(name, []);
+      drawers.get(name)?.push({goods, centicarats});
+    }
+  }
+  const found = new Map([[start.facts.name, vertexOf(start)]]);
+  for (const [name, vertex] of found) {
+    for (const {goods: {facts}, centicarats} of drawers.get(name) ?? []) {
+      if (!found.has(facts.name)) found.set(facts.name, vertexOf(records.certificate(facts.name)));
+      vertex.edges.push({far: found.get(facts.name) as Vertex, centicarats});
+    }
+    const [listed, drawn] = [drawnAlong(vertex), vertex.goods?.drawnCenticarats];
+    if (listed !== drawn)
+      throw new Rejection(
+          'reexport_omitted', `${drawn} centicarats were drawn from ${name}, but the file accounts for ${listed}`,
+          idOf(vertex));
+  }
+  return [...found.values()];
+}
+
+/// Passes `centicarats` from the first vertex along all edges. Each edge carries its own carats divided by the result
+/// of the callback `wholeOf`. A vertex passes its share on only when the share is complete, because each division
+/// rounds.
+function spread(vertices: Vertex[], centicarats: bigint, wholeOf: (vertex: Vertex) => bigint): void {
+  const waiting = new Map<Vertex, number>();
+  for (const {far} of vertices.flatMap(({edges}) => edges)) waiting.set(far, (waiting.get(far) ?? 0) + 1);
+  const first = vertices[0] as Vertex;
+  first.share = fineWeight(centicarats);
+  const complete = new Set([first]);
+  for (const vertex of complete) {
+    const whole = wholeOf(vertex);
+    for (const edge of vertex.edges) {
+      edge.share = edge.centicarats === undefined ? vertex.share : fractionOf(vertex.share, edge.centicarats, whole);
+      edge.far.share += edge.share;
+      waiting.set(edge.far, (waiting.get(edge.far) ?? 0) - 1);
+      if (waiting.get(edge.far) === 0) complete.add(edge.far);
+    }
+  }
+}
+
+const utf8 = new TextEncoder();
+
+/// Orders texts by their UTF-8 bytes, as the node does. JavaScript's own order differs for some scripts.
+export function compareAsBytes(one: string, other: string): number {
+  const [left, right] = [utf8.encode(one), utf8.encode(other)];
+  const at = left.findIndex((byte, index) => byte !== right[index]);
+  return at < 0 ? left.length - right.length : (left[at] ?? 0) - (right[at] ?? -1);
+}
+
+/// Adds up `parts` by name, and rounds the groups to the subject's weight and to basis points.
+function groupShares(kind: Share['kind'], parts: [string, FineWeight][], weight: bigint): Share[] {
+  const groups = new Map<string, FineWeight>();
+  for (const [name, share] of parts) groups.set(name, (groups.get(name) ?? 0n) + share);
+  const names = [...groups.keys()].sort(compareAsBytes);
+  const centicarats = roundToTotal(names.map((name) => groups.get(name) ?? 0n), weight);
+  const basisPoints =
+      roundToTotal(centicarats.map((part) => fractionOf(fineWeight(wholeBasisPoints), part, weight)), wholeBasisPoints);
+  return names
+      .map((name, at) => ({kind, name, centicarats: Number(centicarats[at]), basisPoints: Number(basisPoints[at])}))
+      .sort((one, other) => other.centicarats - one.centicarats);
+}
+
+function sharesOf(subject: Goods, sources: Vertex[]): Share[] {
+  const entries = sources.filter(isEntry);
+  const ends = sources.filter(({edges}) => edges.length === 0);
+  const by = (vertices: Vertex[], groupOf: (vertex: Vertex) => string | undefined) =>
+      vertices.map((vertex): [string, FineWeight] => [groupOf(vertex) ?? 'unknown', vertex.share]);
+  const entryOrigins = new Set(entries.flatMap(({goods}) => goods?.origins ?? []));
+  const unsourced =
+      subject.origins.filter((origin) => origin !== 'unknown' && !entryOrigins.has(origin)).map((origin): [
+        string, FineWeight
+      ] => [origin, 0n]);
+  const reachOf = ({goods}: Vertex) => !goods ? 'mine' : goods.origins.includes('unknown') ? 'unknown' : 'country';
+  const weight = subject.centicarats;
+  return [
+    ...groupShares('origin', [...by(entries, ({goods}) => goods?.origins.join(' or ')), ...unsourced], weight),
+    ...groupShares('voucher', by(entries, ({facts}) => facts.vouchedBy), weight),
+    ...groupShares('zone', by(ends, ({facts}) => facts.zone), weight),
+    ...groupShares('reach', by(ends, reachOf), weight),
+  ];
+}
+
+function stepOf(vertex: Vertex, side: Step['side']): Step {
+  const origins = side === 'subject' || (side === 'source' && isEntry(vertex)) ? vertex.goods?.origins : undefined;
+  return {...vertex.facts, id: idOf(vertex), side, shareCenticarats: nearestCenticarats(vertex.share), origins};
+}
+
+function linksOf(vertices: Vertex[], side: 'source'|'reexport'): Link[] {
+  return vertices.flatMap(
+      (near) => near.edges.map(({far, centicarats, share = 0n}) => ({
+                                 from: idOf(side === 'source' ? far : near),
+                                 to: idOf(side === 'source' ? near : far),
+                                 drawnCenticarats: centicarats === undefined ? undefined : Number(centicarats),
+                                 shareCenticarats: nearestCenticarats(share),
+                               })));
+}
+
+/// Returns the certificate at which the re-exports start: the subject, or its last replacement.
+function lastReplacement([subject]: Vertex[]): Goods {
+  const line = new Set([subject]);
+  for (const vertex of line)
+    if (vertex?.goods?.replacedBy) line.add(vertex.edges[0]?.far);
+  return [...line].pop()?.goods as Goods;
+}
+
+/// Computes the chain of the certificate `number`. `values` has the proven records by key, with an empty value for a
+/// proven absence. Throws Rejection unless these are exactly the records that the chain needs.
+export function computeChain(
+    number: string, values: Map<string, Uint8Array>, omitsReexports: boolean): {chain: Chain, hasPrices: boolean} {
+  const records = new Records(values);
+  const subject = records.certificate(number);
+  const sources = findSources(records, subject);
+  spread(sources, subject.centicarats, drawnAlong);
+
+  const start = lastReplacement(sources);
+  if (omitsReexports && start.drawnCenticarats === 0n)
+    throw new Rejection('damaged', 'the file claims to omit re-exports, but the certificate has none');
+  const reexports = omitsReexports ? [vertexOf(start)] : findReexports(records, start);
+  spread(reexports, baseOf(start), ({goods}) => baseOf(goods as Goods));
+
+  const [surplus] = records.unread;
+  if (surplus !== undefined) throw new Rejection('surplus', `${surplus} is not part of the chain`, surplus);
+
+  const steps = [
+    ...sources.map((vertex, at) => stepOf(vertex, at === 0 ? 'subject' : 'source')),
+    ...reexports.slice(1).map((vertex) => stepOf(vertex, 'reexport')),
+  ];
+  if (omitsReexports) (steps[0] as Step).unlistedCenticarats = Number(start.drawnCenticarats);
+  const links = [...linksOf(sources, 'source'), ...linksOf(reexports, 'reexport')];
+  return {
+    chain: {steps, links, shares: sharesOf(subject, sources)},
+    hasPrices: [...records.certificates.values()].some(({hasPrice}) => hasPrice),
+  };
+}

@@ -1,0 +1,185 @@
+// Decodes the state records of a chain of custody. The field numbers are those of state.proto and controls.proto, which
+// never change, so no schema from a node is needed.
+import {Step} from './chain';
+import {Message, readRecordValue, Shape} from './reader';
+
+/// The carats that a record drew from the record `name`.
+export interface Draw {
+  name: string;
+  centicarats: bigint;
+}
+
+/// What a step shows, apart from its place in the chain.
+export type Facts = Omit<Step, 'id'|'side'|'shareCenticarats'|'unlistedCenticarats'|'origins'>;
+
+/// A certificate or a lot.
+export interface Goods {
+  facts: Facts;
+  centicarats: bigint;
+  drawnCenticarats: bigint;
+  origins: string[];  ///< territory codes, with "unknown" last
+  sources: Draw[];
+  isProduction: boolean;
+  replaces: string;
+  replacedBy: string;
+  hasPrice: boolean;  ///< true if the record contains a value in plaintext
+}
+
+const integer = 2n ** 64n - 1n;
+const dayMs = 86_400_000;
+const productionBasis = 1n;
+
+const draw: Shape = {
+  1: ['name', 'text'],
+  2: ['centicarats', integer],
+};
+const certificate: Shape = {
+  1: ['number', 'text'],
+  2: ['state', integer],
+  3: ['exporter', 'text'],
+  4: ['importer', 'text'],
+  6: ['basis', integer],
+  7: ['origin', 'text'],
+  8: ['centicarats', integer],
+  9: ['cents', integer],
+  12: ['sources', [draw]],
+  13: ['issueDay', integer],
+  24: ['receivedMs', integer],
+  26: ['receivedCents', integer],
+  28: ['drawnCenticarats', integer],
+  33: ['replaces', 'text'],
+  34: ['replacedBy', 'text'],
+  37: ['zone', 'text'],
+  47: ['origins', ['text']],
+  48: ['unknownOrigin', integer],
+  49: ['vouchedBy', integer],
+  50: ['receiptVouchedBy', integer],
+  52: ['presentedTwice', integer],
+  53: ['printedNumber', 'text'],
+  57: ['contest', {}],
+};
+const lot: Shape = {
+  1: ['lot', 'text'],
+  2: ['holder', 'text'],
+  3: ['origin', 'text'],
+  4: ['centicarats', integer],
+  5: ['drawnCenticarats', integer],
+  6: ['origins', ['text']],
+  7: ['unknownOrigin', integer],
+};
+const tradeNote: Shape = {
+  1: ['id', 'text'],
+  2: ['participant', 'text'],
+  3: ['kind', 'text'],
+  4: ['licence', 'text'],
+  5: ['centicarats', integer],
+  7: ['minedDay', integer],
+  8: ['sources', [draw]],
+  11: ['holder', 'text'],
+  12: ['signedMs', integer],
+};
+const licence: Shape = {
+  3: ['kind', 'text'],
+  5: ['area', 'text'],
+  7: ['revokedMs', integer],
+};
+
+/// The names of the enums CertificateState and Voucher, from the value 1 on.
+const states = [
+  'pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held', 'confirmed', 'confirmed_short',
+  'refused', 'returning', 'returned', 'lost', 'replaced', 'seized', 'forfeited', 'closed_by_review'
+];
+const vouchers = ['exporter', 'importer', 'importer_only', 'exporter_only', 'opening_stock'];
+
+/// Returns an enum value's name, or undefined if it is not set. A value of a newer release is returned as its number.
+function nameOf(names: string[], value: bigint): string|undefined {
+  return value === 0n ? undefined : names[Number(value) - 1] ?? String(value);
+}
+
+function dateOf(day: bigint): string|undefined {
+  return day === 0n ? undefined : new Date(Number(BigInt.asIntN(64, day)) * dayMs).toISOString().slice(0, 10);
+}
+
+function originsOf({origin, origins, unknownOrigin}: Message): string[] {
+  const known: string[] = origin ? [origin] : origins;
+  return unknownOrigin || known.length === 0 ? [...known, 'unknown'] : known;
+}
+
+export function readCertificate(value: Uint8Array): Goods {
+  const record = readRecordValue(value, certificate);
+  return {
+    facts: {
+      kind: 'certificate',
+      name: record['number'],
+      weightCenticarats: Number(record['centicarats']),
+      vouchedBy: nameOf(vouchers, record['vouchedBy']) ?? 'exporter',
+      receiptVouchedBy: nameOf(vouchers, record['receiptVouchedBy']) ?? (record['receivedMs'] ? 'importer' : undefined),
+      state: nameOf(states, record['state']),
+      exporter: record['exporter'],
+      importer: record['importer'],
+      issueDate: dateOf(record['issueDay']),
+      printedNumber: record['printedNumber'] || undefined,
+      isContested: record['contest'] !== undefined,
+      isPresentedTwice: record['presentedTwice'] !== 0n,
+      zone: record['zone'] || undefined,
+    },
+    centicarats: record['centicarats'],
+    drawnCenticarats: record['drawnCenticarats'],
+    origins: originsOf(record),
+    sources: record['sources'],
+    isProduction: record['basis'] === productionBasis,
+    replaces: record['replaces'],
+    replacedBy: record['replacedBy'],
+    hasPrice: record['cents'] !== 0n || record['receivedCents'] !== 0n,
+  };
+}
+
+export function readLot(value: Uint8Array): Goods {
+  const record = readRecordValue(value, lot);
+  return {
+    facts: {
+      kind: 'lot',
+      name: record['lot'],
+      weightCenticarats: Number(record['centicarats']),
+      vouchedBy: 'opening_stock',
+      participant: record['holder'],
+    },
+    centicarats: record['centicarats'],
+    drawnCenticarats: record['drawnCenticarats'],
+    origins: originsOf(record),
+    sources: [],
+    isProduction: false,
+    replaces: '',
+    replacedBy: '',
+    hasPrice: false,
+  };
+}
+
+/// Returns the production and purchase notes that an export note draws on.
+export function readExportNote(value: Uint8Array): Draw[] {
+  return readRecordValue(value, {2: ['sources', [draw]]})['sources'];
+}
+
+/// Decodes a production or purchase note. The callback `licenceOf` returns the record of the licence with an id.
+export function readTradeNote(
+    value: Uint8Array, licenceOf: (id: string) => Uint8Array): {facts: Facts, sources: Draw[]} {
+  const record = readRecordValue(value, tradeNote);
+  const {kind, area, revokedMs} = readRecordValue(licenceOf(record['licence']), licence);
+  const isProduction = record['kind'] === 'production';
+  return {
+    facts: {
+      kind: isProduction ? 'production' : 'purchase',
+      name: record['id'],
+      weightCenticarats: Number(record['centicarats']),
+      participant: record['participant'],
+      zone: isProduction && area || undefined,
+      licence: record['licence'],
+      licenceKind: kind,
+      holder: record['holder'],
+      minedDate: dateOf(record['minedDay']),
+      isLicenceRevoked: revokedMs !== 0n,
+      isSignedByBuyer: record['signedMs'] !== 0n,
+    },
+    sources: record['sources'],
+  };
+}
