@@ -61,7 +61,7 @@ target_link_libraries(kimberlite_runtime
          spdlog::spdlog tomlplusplus::tomlplusplus prometheus-cpp::core
   PRIVATE kimberlite_warnings absl::time)
 
-# Bundles and embeds the web console: a script for the public page, a script for all other pages, two workers, the
+# Bundles and embeds the web console: three scripts for the public page, a script for all other pages, two workers, the
 # standalone verifier and their style sheets.
 find_program(ESBUILD esbuild REQUIRED)
 file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/words/en/*.ts console/styles/*.css
@@ -74,7 +74,7 @@ file(GLOB languages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console" CONFIGURE_DEP
 set(console_folder "${CMAKE_BINARY_DIR}/console")
 set(console_files "/base.css=${console_folder}/base.css,/console.css=${console_folder}/console.css")
 string(APPEND console_files ",/verifier.css=${console_folder}/verifier.css")
-foreach(script IN ITEMS console public worker keeper verifier)
+foreach(script IN ITEMS console public preload offline worker keeper verifier)
   string(APPEND console_files ",/${script}.js=${console_folder}/${script}.js")
 endforeach()
 foreach(language IN LISTS languages)
@@ -84,7 +84,7 @@ endforeach()
 add_custom_command(
   OUTPUT "${console_folder}/console.cc"
   COMMAND "${ESBUILD}" --bundle --minify --target=es2021 --log-level=warning "--outdir=${console_folder}"
-          "--entry-names=[name]" console.ts public.ts worker.ts keeper.ts verifier.ts
+          "--entry-names=[name]" console.ts public.ts preload.ts offline.ts worker.ts keeper.ts verifier.ts
           styles/base.css styles/console.css styles/verifier.css
   COMMAND "${CMAKE_COMMAND}" "-DOUT=${console_folder}/console.cc"
           "-DFILES=${console_files}" "-DPAGES=${pages}" -P embed.cmake

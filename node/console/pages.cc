@@ -11,6 +11,8 @@ namespace {
 
 /// The style sheet that every page inlines.
 constexpr std::string_view kStyle = "/base.css";
+/// The script that the public page inlines.
+constexpr std::string_view kPreload = "/preload.js";
 /// Worker scripts. Their URLs must stay the same across releases.
 constexpr std::string_view kWorkers[] = {"/worker.js", "/keeper.js"};
 
@@ -43,11 +45,11 @@ std::string hash_source(std::string_view inline_content) {
   return "'sha256-" + to_base64(sha256(inline_content).view()) + "'";
 }
 
-/// Returns the Content-Security-Policy. It forbids other origins and all inline content except the embedded style
-/// sheet.
+/// Returns the Content-Security-Policy. It forbids other origins and all inline content except kPreload and kStyle.
 const std::string& policy() {
   static const std::string kPolicy =
-      "default-src 'none'; script-src 'self'; style-src 'self' " + hash_source(file_at(kStyle)->content) +
+      "default-src 'none'; script-src 'self' " + hash_source(file_at(kPreload)->content) + "; style-src 'self' " +
+      hash_source(file_at(kStyle)->content) +
       "; connect-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
   return kPolicy;
 }
@@ -92,10 +94,12 @@ std::optional<Page> page_at(std::string_view path, const std::string& noscript_h
   if (path == "/console.svg") return Page{"image/svg+xml", false, std::string(kIcon)};
   const std::string_view first = path.substr(1, path.find('/', 1) - 1);
   if (path != "/" && std::ranges::find(kPages, first) == kPages.end()) return std::nullopt;
-  // The public page loads the full console script and its styles, named in this meta tag, if the user is signed in.
+  // The meta tag names the files that the public page loads later: the full console and its styles if the user is
+  // signed in, and otherwise the script that updates the offline cache.
   static const std::string kPublic =
       head_of("/public.js", "<meta name=\"offices\" content=\"" + versioned("/console.js") + "\" data-styles=\"" +
-                                versioned("/console.css") + "\">");
+                                versioned("/console.css") + "\" data-offline=\"" + versioned("/offline.js") +
+                                "\">\n<script>" + std::string(file_at(kPreload)->content) + "</script>");
   static const std::string kConsole =
       head_of("/console.js", "<link rel=\"stylesheet\" href=\"" + versioned("/console.css") + "\">");
   return Page{kHtml, true, (path == "/" ? kPublic : kConsole) + noscript_html + "</noscript>\n</body>\n</html>\n",

@@ -4,19 +4,22 @@ import {openLedger} from './api/ledger';
 import {hasSignInMarker, servedByLocalConsole} from './keys/sign_in_marker';
 import {showFront} from './parts/front_page';
 import {addHeader, beginPage, publicNavigation} from './parts/header';
-import {updateOfflineCache} from './parts/offline_cache';
 import {h} from './ui/dom';
 import {redraw, startRouter} from './ui/router';
 import {translate} from './words/words';
 
+/// Holds the URLs of the files that this page loads later.
+const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]');
+
 async function start(): Promise<void> {
-  const page = await beginPage();
+  const page = await beginPage('public', 'schema');
   const opening = openLedger();
   const account = h('a', {href: '/signin'}, translate('sign_in'));
   await showFront(
       opening, page, (ledger) => addHeader(ledger, page, {navigation: publicNavigation, here: '', account}));
-  // Ignore errors of the offline cache: some browsers, for example in private windows, store nothing.
-  await opening.then(updateOfflineCache).catch(() => undefined);
+  // A script runs again each time that it is added, so the cache follows a change of language.
+  document.getElementById('offline')?.remove();
+  document.head.append(h('script', {id: 'offline', src: offices?.dataset['offline']}));
 }
 
 function begin(): void {
@@ -26,7 +29,6 @@ function begin(): void {
 
 // For a signed-in user or on the local console, load the full console script instead, because this small bundle cannot
 // handle keys.
-const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]');
 if (offices && (hasSignInMarker() || servedByLocalConsole))
   document.head.append(
       h('link', {rel: 'stylesheet', href: offices.dataset['styles']}),

@@ -161,7 +161,7 @@ test('back online, the ledger’s verdict replaces the offline result', async ()
 test('offline, the page uses the selected language', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await visit('Mesures en vigueur');
-  await browser.until('the French texts are kept', async () => (await kept()).includes('/words/fr.json'));
+  await browser.until('the French texts are kept', async () => (await kept()).includes('/words/public/fr.json'));
   await proxy.stop();
   await scan(sealed);
   await browser.see('SIGNÉ');

@@ -38,14 +38,31 @@ const ofSchema = schemaTexts();
 const places = (text) => (text.match(/\{\w+\}/g) ?? []).sort();
 
 /// Compares two lists of keys, and reports only the differences, because the lists have hundreds of entries.
-function compareTexts(context, translated, wanted) {
-  assert.deepEqual(translated.filter((text) => !wanted.includes(text)), [], 'these translations are unused');
+function compareTexts(context, translated, wanted, file) {
+  assert.deepEqual(
+      translated.filter((text) => !wanted.includes(text)), [],
+      `these translations are unused, or do not belong in ${file}`);
   const missing = wanted.filter((text) => !translated.includes(text));
-  if (process.env.KIMBERLITE_REQUIRE_WORDS) assert.deepEqual(missing, [], 'a release must translate every text');
-  if (missing.length > 0) context.diagnostic(`untranslated, shown in English: ${missing.join(' | ')}`);
+  if (process.env.KIMBERLITE_REQUIRE_WORDS)
+    assert.deepEqual(missing, [], `a release must translate every text of ${file}`);
+  if (missing.length > 0) context.diagnostic(`missing from ${file}, shown in English: ${missing.join(' | ')}`);
 }
 
 const read = (file) => JSON.parse(readFileSync(new URL(file, folder)));
+
+/// Returns the keys that a file of en/ defines.
+const keysIn = (file) => [...readFileSync(new URL(`en/${file}`, folder), 'utf8').matchAll(/^  '?([\w,]+)'?:/gm)].map(
+    ([, key]) => key);
+const englishFiles = readdirSync(new URL('en/', folder));
+/// The folder that holds the translations of a file of en/, if that is not words/ itself.
+const folderOf = {
+  'public.ts': 'public/',
+  'custody.ts': 'evidence/',
+  'evidence.ts': 'evidence/'
+};
+/// The keys that belong in each folder's translation files. A page that loads only some files needs them there.
+const keysByFolder = {};
+for (const file of englishFiles) (keysByFolder[folderOf[file] ?? ''] ??= []).push(...keysIn(file));
 
 const translations = readdirSync(folder).filter((name) => /^[a-z]{2}\.json$/.test(name));
 const reasons = read('reasons/en.json');
@@ -131,10 +148,15 @@ function checkTerms(language, pairs) {
 
 for (const file of translations) {
   test(`${file} is consistent with the English texts`, (context) => {
-    const [words, schema, remedies] = [read(file), read(`schema/${file}`), read(`reasons/${file}`)];
-    compareTexts(context, Object.keys(schema), ofSchema);
-    compareTexts(context, Object.keys(words), Object.keys(english));
-    compareTexts(context, Object.keys(remedies), Object.keys(reasons));
+    const [schema, remedies] = [read(`schema/${file}`), read(`reasons/${file}`)];
+    const words = {};
+    for (const [prefix, keys] of Object.entries(keysByFolder)) {
+      const texts = read(prefix + file);
+      compareTexts(context, Object.keys(texts), keys, `words/${prefix}${file}`);
+      Object.assign(words, texts);
+    }
+    compareTexts(context, Object.keys(schema), ofSchema, `words/schema/${file}`);
+    compareTexts(context, Object.keys(remedies), Object.keys(reasons), `words/reasons/${file}`);
     for (const [name, text] of Object.entries(words)) assert.deepEqual(places(text), places(english[name]), name);
     for (const [text, translated] of Object.entries(schema)) assert.deepEqual(places(translated), places(text), text);
     checkButtons(file, words);
@@ -166,10 +188,7 @@ test('English texts keep country names outside sentences, and no button reads li
 });
 
 test('no two files define the same text', () => {
-  const sources =
-      readdirSync(new URL('en/', folder)).map((file) => readFileSync(new URL(`en/${file}`, folder), 'utf8'));
-  const keys = sources.flatMap((source) => source.match(/^  '?[\w,]+'?:/gm));
-  assert.equal(keys.length, Object.keys(english).length);
+  assert.deepEqual(englishFiles.flatMap(keysIn).sort(), Object.keys(english).sort());
 });
 
 test('every reason code has an advice text', () => {

@@ -4,6 +4,7 @@ import {Ledger} from '../api/ledger';
 import {Child, h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {redraw} from '../ui/router';
+import {WordsFile} from '../words/language';
 import {day, language, languageChoices, loadTranslations, selectLanguage, TextKey, translate} from '../words/words';
 
 /// Links in the navigation: the first segment of a page's path, and its label.
@@ -31,9 +32,9 @@ export function setTitlePrefix(prefix: string): void {
 
 const headings = new MutationObserver(updateTitle);
 
-/// Replaces the page with an empty one, and loads the user's language. The old header stays until addHeader() replaces
-/// it.
-export async function beginPage(): Promise<HTMLElement> {
+/// Replaces the page with an empty one, and loads the `files` of the user's language. The old header stays until
+/// addHeader() replaces it.
+export async function beginPage(...files: WordsFile[]): Promise<HTMLElement> {
   const page = h('main', {id: 'page', class: 'wrap stack', tabindex: -1});
   const before = document.querySelector('main');
   if (before)
@@ -43,7 +44,7 @@ export async function beginPage(): Promise<HTMLElement> {
   titlePrefix = '';
   headings.disconnect();
   headings.observe(page, {childList: true, subtree: true});
-  await loadTranslations().catch(() => undefined);  // falls back to English
+  await loadTranslations(...files);
   document.documentElement.lang = language;
   document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
   replace(page, h('p', {}, translate('loading')));

@@ -2,6 +2,7 @@
 // schema, so that the browser can verify the signature in a certificate's QR code without a connection.
 import {Ledger} from '../api/ledger';
 import {Schema, toHex} from '../proof/wire';
+import {wordsPath} from '../words/language';
 import {language} from '../words/words';
 
 import {genesisOf, prove} from './proofs';
@@ -92,7 +93,7 @@ async function cacheFiles(): Promise<void> {
   if (!frame.ok) return;
   const [head = ''] = (await frame.clone().text()).split('</head>');
   const named = [...head.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map((found) => found[1] ?? '');
-  const words = language === 'en' ? [] : [`/words/${language}.json`, `/words/schema/${language}.json`];
+  const words = language === 'en' ? [] : [wordsPath('public', language), wordsPath('schema', language)];
   const wanted = [...named, ...words];
   await store.addAll(wanted);
   await store.put('/', frame);

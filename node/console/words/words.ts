@@ -1,5 +1,6 @@
 // Translation and locale-aware formatting. Each language has its own files, and English is the fallback.
 import {publicEnglish} from './en/public';
+import {chosenLanguage, languages, storeLanguage, WordsFile, wordsPath} from './language';
 import type {english as everyText} from './words_en';
 
 export type Words = typeof everyText;
@@ -7,26 +8,11 @@ export type TextKey = keyof Words;
 type WithSingular<Key> = Key extends `${infer Plural}_one` ? Plural&TextKey : never;
 type CountedKey = WithSingular<TextKey>;
 
-const languages: Record<string, string> = {
-  en: 'English',
-  fr: 'Français',
-  pt: 'Português',
-  ru: 'Русский',
-  ar: 'العربية',
-  zh: '中文',
-};
-const storageKey = 'kimberlite-language';
-
-export let language = chosen();
+export let language = chosenLanguage();
 let numbers = numbersOf();
 let words: Partial<Words> = {};
 /// Translations of the schema's texts, keyed by the English text.
 let schemaWords: Record<string, string> = {};
-
-function chosen(): string {
-  const wanted = [localStorage.getItem(storageKey) ?? '', ...navigator.languages.map((tag) => tag.slice(0, 2))];
-  return wanted.find((tag) => tag in languages) ?? 'en';
-}
 
 /// Returns the locale for Intl. Portuguese becomes "pt-PT": plain "pt" would mean Brazil, but the texts use the
 /// European spelling, as Angola and Mozambique do. English becomes "en-GB", which puts the day before the month.
@@ -50,31 +36,35 @@ export function useTranslations(bundled: Partial<Words>): void {
   words = bundled;
 }
 
+type Texts = Record<string, string>;
+
 /// Fetches a translation file. Throws on an error status, because an error's body is JSON too and must not be used as
 /// translations.
-async function fetchWords(name: string): Promise<unknown> {
-  const response = await fetch(`/words/${name}.json`);
-  if (!response.ok) throw new Error(`/words/${name}.json: status ${response.status}`);
-  return response.json();
+async function fetchWords(path: string): Promise<Texts> {
+  const response = await fetch(path);
+  if (!response.ok) throw new Error(`${path}: status ${response.status}`);
+  return response.json() as Promise<Texts>;
 }
 
-let loaded = 'en';
-/// Loads the selected language's two translation files. English is bundled and needs no request.
-export async function loadTranslations(): Promise<void> {
-  const wanted = language;
-  if (wanted === loaded) return;
-  const load = async(name: string): Promise<unknown> => wanted === 'en' ? {} : fetchWords(name);
-  const [ofPages, ofSchema] = await Promise.all([load(wanted), load(`schema/${wanted}`)]);
-  words = ofPages as typeof words;
-  schemaWords = ofSchema as typeof schemaWords;
-  loaded = wanted;
+/// The translation files that have arrived, by path. There is at most one entry for each file of each language.
+const loaded = new Map<string, Texts>();
+
+/// Loads `files` of the selected language in parallel, unless they are loaded already. English is bundled and needs no
+/// request. Never throws: the texts of a file that fails to load appear in English, and the next call tries again.
+export async function loadTranslations(...files: WordsFile[]): Promise<void> {
+  const missing =
+      language === 'en' ? [] : files.map((file) => wordsPath(file, language)).filter((path) => !loaded.has(path));
+  await Promise.allSettled(missing.map(async (path) => loaded.set(path, await fetchWords(path))));
+  const textsOf = (file: WordsFile) => loaded.get(wordsPath(file, language)) ?? {};
+  words = {...textsOf('public'), ...textsOf('evidence'), ...textsOf('console')};
+  schemaWords = textsOf('schema');
 }
 
 /// Advice on how to fix each refusal, keyed by reason code.
 let remedies: Record<string, string> = {};
 /// Loads the advice for refusals. It is a separate file, because only signed-in users need it.
 export async function loadRemedies(): Promise<void> {
-  remedies = await fetchWords(`reasons/${language}`) as typeof remedies;
+  remedies = await fetchWords(wordsPath('reasons', language));
 }
 
 /// Returns the localised advice for a refusal, followed by the node's English message on a new line.
@@ -84,7 +74,7 @@ export function translateRefusal(reason: string, detail: string): string {
 
 /// Selects and stores the language. The texts change when the next page is drawn.
 export function selectLanguage(tag: string): void {
-  localStorage.setItem(storageKey, tag);
+  storeLanguage(tag);
   language = tag;
   numbers = numbersOf();
 }

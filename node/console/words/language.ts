@@ -1,0 +1,32 @@
+// The user's choice of language, and the files that hold its translations. This module contains no texts, so that
+// preload.ts stays small.
+
+export const languages: Record<string, string> = {
+  en: 'English',
+  fr: 'Français',
+  pt: 'Português',
+  ru: 'Русский',
+  ar: 'العربية',
+  zh: '中文',
+};
+const storageKey = 'kimberlite-language';
+
+/// Returns the language that the user selected, or else the first of the browser's languages that the console has.
+export function chosenLanguage(): string {
+  const wanted = [localStorage.getItem(storageKey) ?? '', ...navigator.languages.map((tag) => tag.slice(0, 2))];
+  return wanted.find((tag) => tag in languages) ?? 'en';
+}
+
+export function storeLanguage(tag: string): void {
+  localStorage.setItem(storageKey, tag);
+}
+
+/// The files of one language. "public" translates en/public.ts, "evidence" translates en/custody.ts and en/evidence.ts,
+/// and "console" translates the other files of en/. "schema" has the verdicts and names of the node's schema, and
+/// "reasons" has the advice for refusals.
+export type WordsFile = 'public'|'evidence'|'console'|'schema'|'reasons';
+
+/// Returns the URL path of a translation file.
+export function wordsPath(file: WordsFile, language: string): string {
+  return `/words/${file === 'console' ? '' : `${file}/`}${language}.json`;
+}
