@@ -2,14 +2,25 @@
 
 #include <ostream>
 
+#include "node/guidance/published_contacts.h"
+#include "proto/base/printable.h"
 #include "proto/schema.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
+
+std::string describe_issuer_contact(const guidance::CertificateAssessment& assessment) {
+  if (!assessment.issuer_contact) return "";
+  return "Issuing authority: " + printable(guidance::describe_contact(*assessment.issuer_contact));
+}
 
 void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment) {
   const v1::VerdictOption& words = guidance::verdict_texts(assessment.verdict);
   out << words.title() << ": " << guidance::fill_placeholders(assessment.text, assessment) << ' '
       << guidance::fill_placeholders(words.order(), assessment) << '\n';
+  if (assessment.contact_to_call)
+    out << "Office to contact: " << printable(guidance::describe_contact(*assessment.contact_to_call)) << '\n';
+  if (assessment.issuer_contact) out << describe_issuer_contact(assessment) << '\n';
   if (!assessment.receipt.empty())
     out << "That instruction is for border officers. If you hold an import receipt, this applies instead:\n"
         << assessment.receipt << '\n';
@@ -17,10 +28,14 @@ void print_verdict(std::ostream& out, const guidance::CertificateAssessment& ass
 
 boost::json::object to_json(const guidance::CertificateAssessment& assessment) {
   const v1::VerdictOption& words = guidance::verdict_texts(assessment.verdict);
-  return {{"verdict", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.verdict))},
-          {"title", words.title()},
-          {"text", guidance::fill_placeholders(assessment.text, assessment)},
-          {"order", guidance::fill_placeholders(words.order(), assessment)}};
+  boost::json::object verdict{
+      {"verdict", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.verdict))},
+      {"title", words.title()},
+      {"text", guidance::fill_placeholders(assessment.text, assessment)},
+      {"order", guidance::fill_placeholders(words.order(), assessment)}};
+  if (assessment.issuer_contact) verdict["issuer"] = message_to_json(*assessment.issuer_contact);
+  if (assessment.contact_to_call) verdict["call"] = message_to_json(*assessment.contact_to_call);
+  return verdict;
 }
 
 }  // namespace kimberlite::cli

@@ -188,10 +188,12 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
   const bool on_ledger = is_answered && *report->has_envelope;
   const bool is_missing = is_answered && !on_ledger;
   const std::string office = founding_office(*code, *genesis);
+  const std::string issuer = report ? describe_issuer_contact(report->assessment) : "";
   if (is_missing && office.empty())
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the ledger has not accepted the signed event, and the genesis document does not list its "
-                           "key. Do not trust the printed certificate."},
+                           "key. Do not trust the printed certificate." +
+                               (issuer.empty() ? "" : " " + issuer + ".")},
                           ExitCode::kVerificationFailed);
   if (!is_answered && office.empty())
     return context.report({Reason::UNAVAILABLE, "CODE",
@@ -213,6 +215,8 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
                           {"corrected", was_corrected},
                           {"event", std::move(fields)}};
     if (on_ledger) response["paper"] = to_json(report->assessment);
+    if (report && report->assessment.issuer_contact)
+      response["issuer"] = message_to_json(*report->assessment.issuer_contact);
     if (!receipt.empty()) response["receipt"] = receipt;
     context.out << response << '\n';
   } else {
@@ -230,6 +234,7 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
                           ? "THE LEDGER HAS NOT ACCEPTED IT, so ask the office before you clear the goods.\n"
                           : "No node confirmed it, so its key may have been revoked, or the certificate voided or "
                             "used since.\n");
+    if (!on_ledger && !is_receipt && !issuer.empty()) context.out << issuer << '\n';
     if (was_corrected)
       context.out << "NOTE: the certificate was corrected later; for the current figures, run `kimberlite show "
                   << code->number << "`\n";

@@ -30,7 +30,7 @@ constexpr std::array kTaskCommands{
     TaskCommands{"Report", "summary trade anomalies stats", "report notice"},
     TaskCommands{"Verify and audit", "prove verify audit mirror", "values check evidence log-keys log-policy"},
     TaskCommands{"Control mining and trade", "licence production purchase export",
-                 "controls conviction area ban footprint specimen prefix"},
+                 "controls conviction area ban footprint specimen prefix contact"},
     TaskCommands{"Govern the scheme", "motion meeting participant measure review",
                  "membership observer chair group recognition indication recommendation plan assistance rule rules"},
     TaskCommands{"Run a network", "status network offer node key keys", "clock"},

@@ -20,6 +20,7 @@ constexpr auto kEventGroups = std::to_array<EventGroup>({
     {"cert", "Amend, attest or contest a recorded certificate, add a note, or report a duplicate"},
     {"chair", "Select the Vice-Chair, or hand over the Chair"},
     {"clock", "Advance the clock of a network that replays historical data"},
+    {"contact", "Publish or withdraw the public contact details of your participant or office"},
     {"controls", "Require that your exports are traced to recorded production and purchases"},
     {"conviction", "Report a conviction, or report that it was overturned"},
     {"export", "Link an export to the records of where its diamonds were mined and bought"},

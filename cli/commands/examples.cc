@@ -76,6 +76,7 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"cert contest", "cert contest AO-0000123-IN --cause 'we issued it for 0.80 ct'"},
     {"cert answer-contest", "cert answer-contest AO-0000123 --text 'the police have the document'"},
     {"receipt record", "receipt record BW-0002601 --receipt-date 2007-03-09 --scan-digest confirmation.pdf"},
+    {"contact publish", "contact publish BW --as BW --name 'Diamond Office' --phone '+267 555 0100'"},
     {"ban impose", "ban impose RU --as EC --instrument 'Regulation 833/2014' --hs-code 710231 --covers-exports"},
     {"review call",
      "review call RM-GH-2007 --kind monitoring --participant GH --from-date 2007-12-03 --to-date 2007-12-07"},

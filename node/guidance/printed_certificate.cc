@@ -6,6 +6,7 @@
 
 #include "node/guidance/certificate_ids.h"
 #include "node/guidance/import_receipt.h"
+#include "node/guidance/published_contacts.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/weight_history.h"
 #include "node/ledger/certificate/duplicates.h"
@@ -104,6 +105,28 @@ CertificateAssessment assess_unknown_number(const StateReader& state, TimeMs now
   return result;
 }
 
+/// Returns the verdict without contacts. `found` is the result of find_checked_certificate().
+CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, const PrintedCertificate& printed,
+                                   const std::optional<v1::CertificateRecord>& found) {
+  const TimeMs now = ledger::ledger_time(state, block_time);
+  CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
+  inconclusive.at = now;
+  if (!found) return printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
+
+  const v1::CertificateRecord& certificate = *found;
+  CertificateAssessment worst = assess_record(certificate, now);
+  if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
+  if (may_follow("cert.ship", certificate.state()) && !ledger::check_may_trade(state, block_time, certificate))
+    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_NOT_CLEARED));
+  const v1::PaperVerdict duplicates = verdict_on_duplicates(state, certificate);
+  if (duplicates == v1::PAPER_VERDICT_SECOND_PAPER) keep_worse(worst, make_assessment(duplicates));
+  if (printed.stated_centicarats)
+    keep_worse(worst, assess_weight(certificate, *printed.stated_centicarats, printed.earlier_centicarats));
+  if (duplicates == v1::PAPER_VERDICT_DUPLICATE_ANSWERED && worst.verdict == v1::PAPER_VERDICT_VALID)
+    return make_assessment(duplicates);
+  return worst;
+}
+
 }  // namespace
 
 const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict) {
@@ -167,24 +190,15 @@ std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader&
 
 CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
                                                  const PrintedCertificate& printed) {
-  const TimeMs now = ledger::ledger_time(state, block_time);
-  CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
-  inconclusive.at = now;
   const auto found = find_checked_certificate(state, printed.number, printed.stated_centicarats);
-  if (!found) return printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
-
-  const v1::CertificateRecord& certificate = *found;
-  CertificateAssessment worst = assess_record(certificate, now);
-  if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
-  if (may_follow("cert.ship", certificate.state()) && !ledger::check_may_trade(state, block_time, certificate))
-    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_NOT_CLEARED));
-  const v1::PaperVerdict duplicates = verdict_on_duplicates(state, certificate);
-  if (duplicates == v1::PAPER_VERDICT_SECOND_PAPER) keep_worse(worst, make_assessment(duplicates));
-  if (printed.stated_centicarats)
-    keep_worse(worst, assess_weight(certificate, *printed.stated_centicarats, printed.earlier_centicarats));
-  if (duplicates == v1::PAPER_VERDICT_DUPLICATE_ANSWERED && worst.verdict == v1::PAPER_VERDICT_VALID)
-    return make_assessment(duplicates);
-  return worst;
+  CertificateAssessment result = assess_found(state, block_time, printed, found);
+  RulesView rules(state, ledger::ledger_time(state, block_time));
+  const ledger::Context& context = rules.context();
+  result.issuer_contact = found ? find_contact(context, found->exporter(), found->issuing_body())
+                                : find_contact(context, ledger::prefix_holder(context, printed.number), "");
+  if (verdict_texts(result.verdict).order().contains("{who}"))
+    result.contact_to_call = find_contact(context, result.party, result.signer);
+  return result;
 }
 
 std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment) {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kimberlite/v1/contacts.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/types.h"
 #include "proto/state_reader.h"
@@ -27,6 +28,11 @@ struct CertificateAssessment {
   std::string recorded_by = {};
   /// What the holder of an import receipt needs to know (import_receipt.h). It is empty unless the import is confirmed.
   std::string receipt = {};
+  /// The published contact of the office that issued the certificate. For a number that the ledger lacks, it is that of
+  /// the participant that holds the prefix. Only assess_printed_certificate() sets the two contacts.
+  std::optional<v1::Contact> issuer_contact = {};
+  /// The published contact of `signer`, if the verdict's instruction is to call or ask that office.
+  std::optional<v1::Contact> contact_to_call = {};
 };
 
 /// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.

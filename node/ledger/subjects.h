@@ -29,6 +29,7 @@
   SUBJECT(kOrigin)                   \
   SUBJECT(kControls)                 \
   SUBJECT(kSpecimens)                \
+  SUBJECT(kContacts)                 \
   SUBJECT(kRecording)                \
   SUBJECT(kCertificates)
 

@@ -63,6 +63,8 @@ constexpr TablePolicy kEventTablePolicies[] = {
     {"event_chair_handover", kEventFields, "log_index position code motion"},
     {"event_chair_select_vice", kEventFields, "log_index position code decision motion"},
     {"event_clock_advance", kEventFields, "log_index position to"},
+    {"event_contact_publish", kEventFields, "log_index position participant holder name phone email website"},
+    {"event_contact_withdraw", kEventFields, "log_index position participant holder"},
     {"event_controls_require", kEventFields, "log_index position from buyers_sign"},
     {"event_conviction_notice", kEventFields, "log_index position id name_digest trader offence judged_date sentence"},
     {"event_conviction_quash", kEventFields, "log_index position id cause"},

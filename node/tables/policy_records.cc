@@ -50,6 +50,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"comparisons", kMembersAndObservers,
      "key number footprint verdict text distance_percent chance_percent expert second_expert compared"},
     {"comparisons_classes", kMembersAndObservers, "key entry name stones"},
+    {"contacts", kPublic, "key"},
+    {"contacts_offices", kPublic, "key entry participant office name phone email website published_by published"},
     {"controls", kMembersAndObservers, "key participant from buyers_sign"},
     {"convictions", kMembersAndObservers,
      "key id participant name_digest trader offence judged_date sentence quashed cause"},

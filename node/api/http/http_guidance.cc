@@ -123,6 +123,17 @@ void add_vouchers(Row& row, const std::optional<v1::CertificateRecord>& certific
   row.add("vouching", std::move(sentences));
 }
 
+/// Adds the columns of a contact, whose names start with `prefix`. They are NULL if none is published.
+void add_contact(Row& row, const std::string& prefix, const std::optional<v1::Contact>& published) {
+  const v1::Contact& contact = published ? *published : v1::Contact::default_instance();
+  row.add(prefix + "participant", contact.participant());
+  row.add(prefix + "office", contact.office());
+  row.add(prefix + "name", contact.name());
+  row.add(prefix + "phone", contact.phone());
+  row.add(prefix + "email", contact.email());
+  row.add(prefix + "website", contact.website());
+}
+
 /// Adds the status of the import receipt. The importing trader and the weights are added only for the right token.
 void add_receipt(Row& row, const v1::CertificateRecord& certificate, std::string_view token) {
   row.add("receipt", std::string(guidance::receipt_status(certificate)));
@@ -193,6 +204,8 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
   add_vouchers(row, found);
   row.add("recorded_by", assessment.recorded_by);
   add_receipt(row, certificate, check.receipt_token);
+  add_contact(row, "issuer_", assessment.issuer_contact);
+  add_contact(row, "call_", assessment.contact_to_call);
   return std::move(row).take();
 }
 
