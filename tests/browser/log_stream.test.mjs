@@ -10,7 +10,7 @@ let browser;
 let proxy;
 
 before(async () => {
-  browser = await Browser.open();
+  browser = await Browser.open({isFull: true});
   proxy = await FaultProxy.open(nodes.EC);
   await browser.signIn(proxy.address.slice('http://'.length), keyFile('EC', 'body-EC-AUTHORITY'));
 });

@@ -1,12 +1,35 @@
 // A minimal W3C WebDriver client for Chromium that uses only Node.js built-ins. Elements are identified by CSS
 // selectors.
 import {spawn} from 'node:child_process';
-import {writeFileSync} from 'node:fs';
+import {existsSync, writeFileSync} from 'node:fs';
+import {Agent, request} from 'node:http';
+import {json} from 'node:stream/consumers';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
 /// Timeout for every wait. Only failing tests reach it, so it is generous enough for a loaded machine.
 /// Lower it while you develop a test.
 const timeoutMs = Number(process.env.BROWSER_TIMEOUT_MS ?? 60_000);
+/// The pause between two checks of a wait starts short and grows, so that a long wait leaves the CPU to the page.
+const pauseMs = {
+  first: 30,
+  max: 200,
+  growth: 1.5
+};
+
+/// Chromium's engine without the browser's user interface, which needs less CPU time. This is Debian's path.
+const headlessShell = '/usr/lib/chromium/chromium-headless-shell';
+const commonArguments = [
+  '--force-prefers-reduced-motion', '--disable-gpu', '--disable-background-networking', '--disable-component-update',
+  '--disable-sync', '--no-first-run', '--hide-scrollbars', '--window-size=1100,1300', '--lang=en'
+];
+/// These arguments save CPU time by starting fewer processes.
+const shellArguments = [
+  '--in-process-gpu', '--disable-software-rasterizer', '--disable-site-isolation-trials',
+  '--enable-features=NetworkServiceInProcess2',
+  '--disable-features=SpareRendererForSitePerProcess,RenderDocument,ProactivelySwapBrowsingInstance'
+];
+
+const driverConnections = new Agent({keepAlive: true});
 
 /// Resolves to the port on which chromedriver listens.
 function portOf(driver) {
@@ -38,20 +61,22 @@ async function startDriver() {
 
 export class Browser {
   /// Starts a browser. `folder` is a persistent profile directory; the default is temporary. `settings` are Chromium
-  /// preferences.
-  static async open({folder, settings: prefs = {}} = {}) {
+  /// preferences. Either of them, or `isFull`, selects the full Chromium instead of the headless shell. The shell has
+  /// no back/forward cache, and its tabs are never hidden.
+  static async open({folder, settings: prefs, isFull = Boolean(folder || prefs)} = {}) {
     const {driver, address} = await startDriver();
     const browser = new Browser(driver, address);
     driver.stdout.unref();  // the browser inherits the pipe, and must not keep this process alive
     await browser.until('the driver answers', async () => (await browser.call('GET', '/status')).ready);
-    const args = [
-      '--headless=new', '--force-prefers-reduced-motion', '--disable-gpu', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync', '--no-first-run', '--hide-scrollbars', '--window-size=1100,1300',
-      '--lang=en'
-    ];
+    const binary = !isFull && existsSync(headlessShell) ? headlessShell : undefined;
+    const args = [...commonArguments, ...binary ? shellArguments : ['--headless=new']];
     if (folder) args.push(`--user-data-dir=${folder}`);
     if (process.getuid?.() === 0) args.push('--no-sandbox');
-    const options = {browserName: 'chrome', 'goog:chromeOptions': {args, prefs}, 'goog:loggingPrefs': {browser: 'ALL'}};
+    const options = {
+      browserName: 'chrome',
+      'goog:chromeOptions': {binary, args, prefs},
+      'goog:loggingPrefs': {browser: 'ALL'}
+    };
     const {sessionId} = await browser.call('POST', '/session', {capabilities: {alwaysMatch: options}});
     browser.session = `/session/${sessionId}`;
     return browser;
@@ -65,14 +90,20 @@ export class Browser {
   }
 
   async call(method, path, body) {
-    const response = await fetch(this.address + path, {method, body: body && JSON.stringify(body)});
-    const {value} = await response.json();
-    if (!response.ok) throw new Error(`${value.error}: ${value.message.split('\n')[0]}`);
+    // node:http needs less CPU time than fetch().
+    const response = await new Promise((resolve, reject) => {
+      request(this.address + path, {method, agent: driverConnections}, resolve)
+          .on('error', reject)
+          .end(body && JSON.stringify(body));
+    });
+    const {value} = await json(response);
+    if (response.statusCode !== 200) throw new Error(`${value.error}: ${value.message.split('\n')[0]}`);
     return value;
   }
 
   async until(what, condition) {
     let last;
+    let pause = pauseMs.first;
     for (const end = Date.now() + timeoutMs; Date.now() < end;) {
       try {
         const found = await condition();
@@ -80,7 +111,8 @@ export class Browser {
       } catch (error) {
         last = error;
       }
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await new Promise((resolve) => setTimeout(resolve, pause));
+      pause = Math.min(pause * pauseMs.growth, pauseMs.max);
     }
     throw new Error(`timed out waiting for: ${what}${last ? ` (${last.message})` : ''}`);
   }
@@ -101,7 +133,8 @@ export class Browser {
   runAsync(script, ...args) {
     return this.call('POST', `${this.session}/execute/async`, {script, args});
   }
-  /// Switches to a new "tab" or "window", and returns the previous handle. A new tab hides the previous one.
+  /// Switches to a new "tab" or "window", and returns the previous handle. In the full Chromium, a new tab
+  /// hides the previous one.
   async openWindow(type = 'tab') {
     const before = await this.call('GET', `${this.session}/window`);
     await this.toWindow((await this.call('POST', `${this.session}/window/new`, {type})).handle);
