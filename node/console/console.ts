@@ -2,6 +2,7 @@
 // public page has a smaller entry point, public.ts.
 import {Ledger, openLedger, Refusal} from './api/ledger';
 import {showSignInForm} from './enrolment/sign_in_form';
+import {showFront} from './front/front_page';
 import {showApplication} from './pages/application';
 import {showApply} from './pages/apply';
 import {showAudit} from './pages/audit';
@@ -39,8 +40,7 @@ import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
 import {showVerify} from './pages/verify';
-import {showFront} from './parts/front_page';
-import {addHeader, beginPage} from './parts/header';
+import {addFrame, beginPage} from './parts/header';
 import {followLog, pause} from './parts/log_stream';
 import {navigationOf, showPendingCount} from './parts/navigation';
 import {cleanUpSavedInput} from './parts/saved_input';
@@ -128,7 +128,7 @@ async function start(): Promise<void> {
     // if this fails, errors show only the node's own message, without advice on a fix
     if (key) void loadRemedies().catch(() => undefined);
     const search = key && key.kind !== 'trader' ? searchBox(ledger) : null;
-    addHeader(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account, search});
+    addFrame(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account, search});
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
     if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {

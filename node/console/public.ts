@@ -1,10 +1,10 @@
 // Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
 // parts/offline_cache.ts).
 import {openLedger} from './api/ledger';
+import {showFront} from './front/front_page';
 import {hasSignInMarker, servedByLocalConsole} from './keys/sign_in_marker';
-import {showFront} from './parts/front_page';
-import {addHeader, beginPage, publicNavigation} from './parts/header';
-import {h} from './ui/dom';
+import {addFrame, beginPage, publicNavigation} from './parts/header';
+import {append, h} from './ui/dom';
 import {redraw, startRouter} from './ui/router';
 import {translate} from './words/words';
 
@@ -12,11 +12,11 @@ import {translate} from './words/words';
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]');
 
 async function start(): Promise<void> {
-  const page = await beginPage('public', 'schema');
+  const page = await beginPage('public');
   const opening = openLedger();
   const account = h('a', {href: '/signin'}, translate('sign_in'));
-  await showFront(
-      opening, page, (ledger) => addHeader(ledger, page, {navigation: publicNavigation, here: '', account}));
+  await showFront(opening, page, (ledger) => addFrame(ledger, page, {navigation: publicNavigation, here: '', account}))
+      .catch((error: Error) => append(page, h('p', {class: 'warning', role: 'status'}, error.message)));
   // A script runs again each time that it is added, so the cache follows a change of language.
   document.getElementById('offline')?.remove();
   document.head.append(h('script', {id: 'offline', src: offices?.dataset['offline']}));

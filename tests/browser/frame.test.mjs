@@ -1,4 +1,5 @@
-// Tests what all pages share: the navigation of each role, the header on a phone, and the title of the browser's tab.
+// Tests what all pages share: the navigation of each role, the header on a phone, the footer, and the title of the
+// browser's tab.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
@@ -16,13 +17,15 @@ const visibleLinks = () => browser.run(
 test('each role has its own navigation, and starts on its first link', async () => {
   await browser.go(`http://${nodes.AE}/`);
   await browser.find('.nav');
-  assert.deepEqual(await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/node']);
+  assert.deepEqual(await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/explorer', '/audit']);
   for (const [party, key, links] of [
            ['AE', 'trader-AE-TRADER-01', ['/my', '/stock', '/', '/company']],
-           ['WDC', 'observer', ['/today', '/certificates', '/indicators', '/figures', '/scheme', '/node']],
+           [
+             'WDC', 'observer', ['/today', '/certificates', '/indicators', '/figures', '/scheme', '/explorer', '/audit']
+           ],
            [
              'AE', 'body-AE-AUTHORITY',
-             ['/today', '/certificates', '/stock', '/traders', '/reports', '/scheme', '/', '/node']
+             ['/today', '/certificates', '/stock', '/traders', '/reports', '/scheme', '/', '/explorer']
            ],
   ]) {
     await browser.signIn(nodes.AE, keyFile(party, key));
@@ -41,4 +44,11 @@ test('on a phone the header is one line, and its menu leads to every page', asyn
   await browser.until(
       'the title names the page', () => browser.run('return /Stock.* – Kimberlite$/.test(document.title)'));
   assert.deepEqual(await visibleLinks(), []);
+});
+
+test('after moving between pages there is one footer, which names the operator', async () => {
+  await browser.see('Operator of this server: United Arab Emirates. All times are in UTC.');
+  assert.deepEqual(
+      await browser.run('return [...document.querySelectorAll("body > footer a")].map((one) => one.pathname)'),
+      ['/contacts', '/audit']);
 });

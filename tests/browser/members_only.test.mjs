@@ -98,6 +98,16 @@ test('an anonymous user reads public data, and gets an explanation for the rest'
   assert.match(await saved(), /^code,name,.*\r\nAE,United Arab Emirates,/);
 });
 
+test('the front page and the audit page show an anonymous user only what is public', async () => {
+  await browser.go(`http://${nodes.BW}/`);
+  await browser.see('trade totals are available only to authorities and observers');
+  assert.doesNotMatch(await browser.text(), /Certificates issued|Carats certified|Only members can view/);
+  await browser.see('Monitored exports');
+  const {text} = await look(`http://${nodes.BW}/audit`);
+  assert.match(
+      text, /Only members can read this ledger in full[^]*An observer can read the lists and totals, but cannot/);
+});
+
 test('with the key of an office every link works, and lists are saved in carats and dollars', async () => {
   await browser.signIn(nodes.BW, office.keyFile('BW', 'body-BW-AUTHORITY'));
   const seen = await walk('BW-0000001');
@@ -116,10 +126,21 @@ test('with the key of an office every link works, and lists are saved in carats 
   await browser.see('Your browser has verified the digital signatures');
 });
 
-test('an open page resumes after its node restarts', async () => {
+test('the front page reports a stopped validator, and an open page resumes after its node restarts', async () => {
   await browser.go(`http://${nodes.BW}/today`);
   await browser.see('Certificates issued since yesterday: 1');
   bash(`signal_node "$1" BW TERM; while node_pid "$1" BW >/dev/null; do sleep 0.1; done`);
+  // Meanwhile, another node's front page tells the truth about the network.
+  const queue = await browser.openWindow();
+  await browser.until('India’s node misses Botswana’s', async () => {
+    const {peers} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
+    return !peers.find(({participant}) => participant === 'BW').connected;
+  });
+  await browser.go(`http://${nodes.IN}/`);
+  await browser.see('Offline: Botswana');
+  assert.match(await browser.text(), /Partly offline\s+Validators online\s+3 of 4[^]*will stop if one more validator/);
+  await browser.call('DELETE', `${browser.session}/window`);
+  await browser.toWindow(queue);
   bash('start_node "$1" BW; wait_ready "$1" BW 60');
   office.issue('EC-0000001', 'BW');
   office.send('EC', {action: 'cert.ship', number: 'EC-0000001', seals: ['S-1']});

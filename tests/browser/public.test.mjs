@@ -12,6 +12,8 @@ import {rawPublicKey, signedBy} from './support/qr_code.mjs';
 const number = 'IN-0000021';
 const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
 const bytesMax = 30_000;
+/// The limit for everything that the page loads until its overview is drawn.
+const overviewBytesMax = 42_000;
 const usableWithinMs = 2_000;
 const slow = {
   delayMs: 300,
@@ -83,6 +85,65 @@ test('the first visit takes two small responses, and two seconds on a slow conne
   assert.ok(ms < usableWithinMs, `${ms} ms`);
 });
 
+/// Opens the front page at `address` as a new visitor whose browser prefers `language`.
+async function firstVisit(address, language) {
+  await browser.go('about:blank');
+  await browser.command('Network.clearBrowserCache');
+  await browser.command('Storage.clearDataForOrigin', {origin: address, storageTypes: 'all'});
+  const userAgent = await browser.run('return navigator.userAgent');
+  await browser.command('Emulation.setUserAgentOverride', {userAgent, acceptLanguage: language});
+  await browser.go(`${address}/`);
+}
+
+test('in every other language, the form needs only one more small file', async () => {
+  for (const language of ['ar', 'fr', 'pt', 'ru', 'zh']) {
+    await firstVisit(`http://${nodes.BW}`, language);
+    await browser.find(`html[lang=${language}] #totals`);
+    const all = await browser.run(`
+      return ['navigation', 'resource'].flatMap((type) => performance.getEntriesByType(type))
+          .map((one) => [new URL(one.name).pathname, one.transferSize]);`);
+    // The page starts to update the offline cache after it has drawn the overview.
+    const end = all.findIndex(([path]) => path === '/offline.js');
+    const loaded = end < 0 ? all : all.slice(0, end);
+    const bytes = (responses) => responses.reduce((sum, [, size]) => sum + size, 0);
+    const forForm = loaded.filter(([path]) => ['/', '/public.js', `/words/public/${language}.json`].includes(path));
+    assert.equal(forForm.length, 3, JSON.stringify(loaded));
+    assert.ok(bytes(forForm) < bytesMax, JSON.stringify(forForm));
+    assert.ok(bytes(loaded) < overviewBytesMax, JSON.stringify(loaded));
+  }
+});
+
+test('the form takes two round trips, and the overview two more', async () => {
+  // The proxy holds each response until all requests of the same round trip have arrived. A request that waits for
+  // another of its own or a later round trip therefore blocks the page.
+  const trips = [
+    ['/public.js', '/words/public/fr.json'], ['/v1/status', '/words/schema/fr.json'],
+    ['/v1/participants', '/v1/measures', '/v1/latest_totals', '/v1/contacts_offices']
+  ];
+  const held = new Map();
+  proxy.intercept = (address, request, content, response) => {
+    // The footer asks for one participant, and nothing waits for that response.
+    const path = address.startsWith('/v1/participants?code=') ? '' : address.split('?')[0];
+    return trips.flat().includes(path) && held.set(path, () => response.end(content));
+  };
+  const release = async () => {
+    const [paths] = trips;
+    await browser.until(paths.join(' and '), () => paths.every((path) => held.has(path)));
+    for (const path of trips.shift()) held.get(path)();
+  };
+  try {
+    await Promise.all([firstVisit(proxy.address, 'fr'), release()]);
+    await browser.see('Vérifier');
+    await browser.find('#number');
+    await release();
+    await release();
+    await browser.find('#totals');
+  } finally {
+    proxy.intercept = () => false;
+    await firstVisit(`http://${nodes.BW}`, 'en');
+  }
+});
+
 test('offline, the page verifies who signed a QR code', async () => {
   const newcomer = newOffice('IN-SURAT');
   const revoked = newOffice('IN-DELHI');
@@ -91,7 +152,7 @@ test('offline, the page verifies who signed a QR code', async () => {
   await browser.find('.code');
   const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
   [, sealed] = code.split(`#${number}.`);
-  await visit('Participants');
+  await visit('Measures in force');
   await proxy.stop();
 
   await scan(sealed);
@@ -171,7 +232,7 @@ test('offline, the page uses the selected language', async () => {
 });
 
 test('gateway errors count as being offline', async () => {
-  await visit('Participants');
+  await visit('Measures in force');
   for (proxy.gatewayStatus of [502, 503, 504]) {
     await scan(sealed);
     await browser.see('the ledger cannot be reached');
@@ -183,7 +244,7 @@ test('gateway errors count as being offline', async () => {
 test('a new release replaces the cached files', async () => {
   const script = (await kept()).find((file) => file.startsWith('/public.js'));
   proxy.change = (path, content) => path === '/' ? content.toString().replace(script, '/public.js?next') : undefined;
-  await visit('Participants');
+  await visit('Measures in force');
   await browser.until('the new script is kept', async () => (await kept()).includes('/public.js?next'));
   await browser.until('the old one is gone', async () => !(await kept()).includes(script));
   await proxy.stop();

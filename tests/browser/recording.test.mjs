@@ -68,8 +68,8 @@ test('the public check is neutral about an unconnected exporter', async () => {
   await open(`#${number}`);
   assert.match(await textOf('.verdict.grey'), /NOT ON THIS LEDGER[^]*Angola/);
   assert.doesNotMatch(await browser.text(), /Record printed certificate/);
-  await browser.click('#unconnected summary');
-  assert.match(await textOf('#unconnected'), /Angola · Namibia/);
+  assert.match(await textOf('#totals'), /Not using this ledger: 2/);
+  await browser.click('#totals a[href="/participants"]');
   await browser.press('Angola');
   await browser.see('This participant does not use this ledger.');
 });

@@ -154,7 +154,7 @@ test('an anonymous user sees the verdicts for a used and an unknown certificate'
   await browser.see('ALREADY USED');
   await browser.see('India · IN-AUTHORITY confirmed an import with this certificate');
   await browser.type('#number', 'BW-0000999');
-  await browser.click('.check button');
+  await browser.click('#number + button');
   await browser.see('NEVER ISSUED');
 });
 

@@ -1,18 +1,18 @@
-// The frame of every page: network banners, the account controls, the language selector and the navigation.
+// The frame of every page: network banners, the account controls, the language selector, the navigation and the footer.
 import {clockOffsetText} from '../api/clock';
-import {Ledger} from '../api/ledger';
-import {Child, h, replace} from '../ui/dom';
+import {Ledger, Row} from '../api/ledger';
+import {Child, h, link, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {redraw} from '../ui/router';
 import {WordsFile} from '../words/language';
-import {day, language, languageChoices, loadTranslations, selectLanguage, TextKey, translate} from '../words/words';
+import {day, language, languageChoices, loadTranslations, participantName, selectLanguage, TextKey, translate} from '../words/words';
 
 /// Links in the navigation: the first segment of a page's path, and its label.
 export type Navigation = [string, TextKey][];
 
 export const publicNavigation: Navigation = [
   ['', 'nav_front'], ['figures', 'nav_figures'], ['measures', 'nav_measures'], ['participants', 'nav_participants'],
-  ['explorer', 'nav_explorer']
+  ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
 ];
 
 const product = 'Kimberlite';
@@ -32,8 +32,8 @@ export function setTitlePrefix(prefix: string): void {
 
 const headings = new MutationObserver(updateTitle);
 
-/// Replaces the page with an empty one, and loads the `files` of the user's language. The old header stays until
-/// addHeader() replaces it.
+/// Replaces the page with an empty one, and loads the `files` of the user's language. The old header and footer stay
+/// until addFrame() replaces them.
 export async function beginPage(...files: WordsFile[]): Promise<HTMLElement> {
   const page = h('main', {id: 'page', class: 'wrap stack', tabindex: -1});
   const before = document.querySelector('main');
@@ -71,9 +71,30 @@ function languageSelector(): HTMLElement {
   return selector;
 }
 
-/// Inserts the header above `page`. The link to the page `here` is marked as current. `account` holds the controls for
-/// signing in or out.
-export function addHeader(
+/// The participant that operates the node. It is kept, so that not every page requests it.
+let operator: Row|undefined;
+
+/// Names the node's operator in `place`. Throws Refusal.
+async function showOperator(ledger: Ledger, place: HTMLElement): Promise<void> {
+  const code = ledger.status.participant;
+  if (operator?.['code'] !== code) [operator] = await ledger.query('participants', {code});
+  if (operator) replace(place, translate('operated_by', {who: participantName(code, String(operator['name']))}));
+}
+
+function footer(ledger: Ledger): HTMLElement {
+  const operatedBy = h('span');
+  // The footer is complete enough without the name, and the page itself reports a node that does not respond.
+  showOperator(ledger, operatedBy).catch(() => undefined);
+  return h(
+      'footer', {class: 'foot noprint'},
+      h('div', {class: 'wrap row'}, h('p', {}, operatedBy, ' ', translate('times_utc')),
+        h('p', {class: 'row end'}, link('/contacts', translate('nav_contacts')),
+          link('/audit', translate('front_audit')))));
+}
+
+/// Inserts the header above `page`, and the footer below it. The link to the page `here` is marked as current.
+/// `account` holds the controls for signing in or out.
+export function addFrame(
     ledger: Ledger, page: HTMLElement,
     {navigation, here, account, search}: {navigation: Navigation, here: string, account: Child, search?: Child}): void {
   if (!page.isConnected) return;  // the user has navigated elsewhere
@@ -93,5 +114,7 @@ export function addHeader(
         h('nav', {class: 'nav', 'aria-label': translate('menu')}, h('div', {class: 'wrap row'}, links, search)),
         banners(ledger));
   document.querySelector('header.frame')?.remove();
+  document.querySelector('.foot')?.remove();
   document.body.prepend(frame);
+  page.after(footer(ledger));
 }

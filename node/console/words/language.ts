@@ -13,12 +13,21 @@ const storageKey = 'kimberlite-language';
 
 /// Returns the language that the user selected, or else the first of the browser's languages that the console has.
 export function chosenLanguage(): string {
-  const wanted = [localStorage.getItem(storageKey) ?? '', ...navigator.languages.map((tag) => tag.slice(0, 2))];
+  const wanted = navigator.languages.map((tag) => tag.slice(0, 2));
+  try {
+    wanted.unshift(localStorage.getItem(storageKey) ?? '');
+  } catch {
+    // Some browsers deny storage to a page that is opened from a disk, as the standalone verifier is.
+  }
   return wanted.find((tag) => tag in languages) ?? 'en';
 }
 
 export function storeLanguage(tag: string): void {
-  localStorage.setItem(storageKey, tag);
+  try {
+    localStorage.setItem(storageKey, tag);
+  } catch {
+    // Without storage, the choice lasts until the page is closed.
+  }
 }
 
 /// The files of one language. "public" translates en/public.ts, "evidence" translates en/custody.ts and en/evidence.ts,

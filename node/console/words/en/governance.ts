@@ -155,16 +155,6 @@ export const governanceTexts = {
       'This past review was entered by the participant that was reviewed. It counts only after the team leader or ' +
       'the Chair confirms it.',
 
-  effect_embargo_origin: 'Trade with this country is not allowed. Diamonds mined there cannot be re-exported.',
-  effect_suspension: 'No trade with this participant.',
-  effect_self_suspension: 'No trade with this participant, at its own request.',
-  effect_removal: 'No trade with this former participant.',
-  effect_monitored_export: 'An expert must approve each export of diamonds mined in this country.',
-  effect_partial_export: 'Diamonds mined in this country can be exported only if they come from approved mining zones.',
-
-  party_CHAIR: 'Chair',
-  party_PLENARY: 'Plenary',
-  party_UNSC: 'UN Security Council',
   membership_connected: 'Uses this ledger',
   membership_unconnected: 'Does not use this ledger',
   membership_leaving: 'Withdrawing',

@@ -1,0 +1,85 @@
+// The front page's form that checks a certificate, by its typed number or its scanned QR code.
+import {Ledger, Refusal} from '../api/ledger';
+import {certificateId} from '../formats/codes';
+import {foundId} from '../parts/border_check';
+import {showChecked} from '../parts/check';
+import {loadOfflineCache} from '../parts/offline_cache';
+import {checkQrCodeOffline} from '../parts/qr_check';
+import {ScannedCode} from '../parts/qr_payload';
+import {append, h, replace} from '../ui/dom';
+import {loadTranslations, translate} from '../words/words';
+
+/// Parses the URL from a scanned QR code. Tolerates "%23" for "#" and trailing characters, which some apps add.
+export function scannedCode(): ScannedCode {
+  const text = decodeURIComponent(location.hash || location.pathname.slice(1)).replace(/^#/, '');
+  const [number = ''] = text.split('.');
+  const [, envelope = '', seed = ''] = /\.([\w-]*)\.?([\w-]{0,43})/.exec(text) ?? [];
+  return {number: certificateId(number).number ?? number.trim(), envelope, seed};
+}
+
+/// Renders the check form, and runs the check at once if a QR code was scanned. The form works before the node has
+/// responded, and shows the offline result in the meantime.
+export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLElement {
+  // Only verdicts need these translations, so the form does not wait for them.
+  const verdictWords = loadTranslations('schema');
+  const input = h('input', {
+    id: 'number',
+    name: 'number',
+    value: scanned.number,
+    autocomplete: 'off',
+    autocapitalize: 'characters',
+    spellcheck: 'false',
+    required: true
+  });
+  const verdict = h('div', {'aria-live': 'polite'});
+  const notANumber = (meant?: string) =>
+      h('p', {class: 'error', role: 'alert'}, meant ? translate('did_you_mean') : translate('bad_number'), ' ',
+        meant ? h('button', {
+          type: 'button',
+          click: () => {
+            input.value = meant;
+            void check();
+          }
+        },
+                  meant) :
+                null);
+  const check = async(): Promise<void> => {
+    const {number, meant} = certificateId(input.value);
+    if (!number) return replace(verdict, notANumber(meant));
+    const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
+    const cache = loadOfflineCache();
+    replace(verdict, h('p', {class: 'soft'}, translate('asking')));
+    await verdictWords;
+    if (cache && code.envelope) append(verdict, checkQrCodeOffline(cache, code));
+    try {
+      const ledger = await opening;
+      const mayExist = async () => {
+        const [checked = {}] = await ledger.query('check', {number});
+        return foundId(checked) !== undefined || checked['verdict'] === 'not_connected';
+      };
+      if (meant && !await mayExist()) return replace(verdict, notANumber(meant));
+      await showChecked(ledger, verdict, number, code);
+    } catch (error) {
+      const offline = error instanceof Refusal && error.reason === 'UNAVAILABLE';
+      const why = error instanceof Error ? error.message : String(error);
+      replace(
+          verdict,
+          h('p', {class: 'warning', role: 'status'}, offline ? translate('no_line') : translate('failed', {why})),
+          offline ? checkQrCodeOffline(cache, code) : null);
+    }
+  };
+  const submit = (event: Event) => {
+    event.preventDefault();
+    if (scanned.number) form.after(verdict);
+    void check();
+  };
+  const form: HTMLElement =
+      h('form', {class: 'check', submit}, h('label', {'for': 'number'}, translate('check_label')),
+        h('div', {class: 'row'}, input, h('button', {type: 'submit', class: 'primary'}, translate('check'))));
+  const title = translate('check_title');
+  if (scanned.number) void check();
+  return h(
+      'section', {class: 'card pad stack'},
+      scanned.number ? [h('div', {}, h('h1', {}, title), h('p', {}, h('bdi', {}, scanned.number))), verdict, form] :
+                       [h('h2', {}, title), form, verdict, h('p', {class: 'soft'}, translate('check_scan'))]);
+}
