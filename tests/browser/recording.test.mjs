@@ -207,10 +207,12 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await fill({importer: 'Namibia', importer_trader: 'buyer-7'});
   assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
   await sign();
-  const shares = await textOf('#shares');
-  assert.match(shares, /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*calculated by weight/i);
-  assert.match(shares, /importing country only\s+75\.00[^]*opening stock\s+25\.00/i);
+  assert.match(
+      await textOf('#origins'),
+      /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*calculated by weight/i);
   await browser.see('Your browser has verified the digital signatures');
+  await browser.press('View chain of custody');
+  assert.match(await textOf('[data-kind=voucher]'), /Recorded by importer only\s+75\.00[^]*opening stock\s+25\.00/);
 });
 
 test('the exporter records what an unconnected importer did', async () => {
@@ -284,7 +286,10 @@ test('production is traced back to the licence', async () => {
     office.send('BW', event);
   await certificate(mined.number);
   await open(`certificate/${mined.number}`);
-  assert.match(await textOf('#mining'), /Production note\s+BW-P-1\s+60\.00 ct.*licence BW-L-1 · MINE-1/);
+  assert.match(await textOf('#origins'), /Traced to a mine: 100\.00%/);
+  await browser.press('View chain of custody');
+  assert.match(
+      await textOf('[data-id="production/BW-P-1"]'), /BW-P-1\s+60\.00 ct[^]*Mine licence BW-L-1\s+Holder: MINE-1/);
   assert.match(await textOf('#shares'), /BW-ORAPA\s+60\.00\s+100\.00%/);
 });
 

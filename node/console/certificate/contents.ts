@@ -2,8 +2,8 @@
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader, Remark, remarks} from '../api/office';
-import {Custody, loadCustody} from '../charts/custody';
 import {CertificateValues, withLocalValues} from '../confidential/certificate_values';
+import {loadShares} from '../custody/load_chain';
 import {Actions, actionsOn} from '../parts/actions';
 import {namesByCode} from '../parts/check';
 import {acknowledgementIn, Measured} from '../parts/comparison';
@@ -11,6 +11,7 @@ import {isUnconnected} from '../parts/connection';
 import {namesOf} from '../parts/notes';
 import {loadCertificate} from '../parts/origins';
 import {withRecording} from '../parts/recording';
+import {Share} from '../proof/chain';
 import {translate} from '../words/words';
 
 export interface Contents {
@@ -22,7 +23,7 @@ export interface Contents {
   checked: Row|undefined;  ///< the public check, if the number was presented twice
   actions: Actions;
   values: CertificateValues;
-  custody: Custody;
+  shares: Share[];
   earlierReports: Measured[];  ///< the acknowledgements that the importer has corrected, oldest first
   remarks: Remark[];
   participants: Map<string, string>;  ///< names by code
@@ -62,8 +63,8 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
   ]);
   if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
   const ownKeys = steps.filter(({by}) => by === ledger.key?.party).map((step) => String(step['public_key']));
-  const [custody, [checked], revealed, officers, earlier, duties, companies, sentRemarks] = await Promise.all([
-    loadCustody(ledger, number),
+  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks] = await Promise.all([
+    optional(loadShares(ledger, number)),
     stored['presented_twice'] ? ledger.query('check', {number}) : [],
     withLocalValues(ledger, stored),
     namesOf(ledger, ownKeys).catch(() => new Map<string, string>()),
@@ -83,7 +84,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     checked,
     actions: withRecording(possible, stored, namesByCode(participantRows.filter(isUnconnected))),
     values,
-    custody,
+    shares,
     earlierReports: earlier,
     remarks: sentRemarks,
     participants,

@@ -1,20 +1,43 @@
 // Renders a chain of custody. The standalone verifier bundles this file, so neither it nor its imports may use a node.
 import {Chain} from '../proof/chain';
-import {Child} from '../ui/dom';
+import {Child, h, replace} from '../ui/dom';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
-import {chainTable, csvButton} from './chain_table';
+import {flowDiagram} from './flow_diagram';
+import {legendCard} from './legend';
+import {chainTable, csvButton} from './link_table';
 import {reachFigures, shareTable} from './shares';
 import {ChainOptions} from './step_texts';
-import {IndexedChain} from './steps';
+import {IndexedChain, voucherOf} from './steps';
 
-/// Renders the sections of a chain as children for a `.stack`. Throws if the chain has no steps.
+/// Renders the card in which the reader switches between the diagram and the table. A printout has both.
+function flowCard(indexed: IndexedChain, options: ChainOptions): HTMLElement {
+  const switchView = () =>
+      replace(button, translate(element.classList.toggle('as-table') ? 'flow_view_diagram' : 'flow_view_table'));
+  const button = h('button', {type: 'button', class: 'link', click: switchView}, translate('flow_view_table'));
+  const hasReexports = indexed.chain.steps.some(({side}) => side === 'reexport');
+  const element: HTMLElement = card(
+      translate(hasReexports ? 'flow_title_onward' : 'flow_title'),
+      [flowDiagram(indexed, options), chainTable(indexed, options)], [button, csvButton(indexed)]);
+  element.id = 'chain';
+  return element;
+}
+
+/// Renders the sections of a chain as children for a `.stack`. A page can show only one chain. Throws if the chain has
+/// no steps.
 export function chainSections(chain: Chain, options: ChainOptions): Child {
   const indexed = new IndexedChain(chain);
+  const {shares, steps} = chain;
+  const sharesBy = (kind: 'origin'|'voucher'|'zone') =>
+      card(translate(`shares_by_${kind}`), shareTable(shares, kind, options.names));
+  const hasZones = shares.some(({kind, name}) => kind === 'zone' && name !== 'unknown');
+  const legend = legendCard(steps.some((step) => voucherOf(step) === 'not_traced'));
   return [
-    reachFigures(chain.shares),
-    card(translate('flow_title'), chainTable(indexed, options), csvButton(indexed)),
-    card(translate('shares_by_origin'), shareTable(chain.shares, 'origin', options.names)),
+    reachFigures(shares),
+    flowCard(indexed, options),
+    h('div', {id: 'shares', class: 'cols'},
+      h('div', {class: 'stack'}, sharesBy('origin'), hasZones ? sharesBy('zone') : null),
+      h('div', {class: 'stack'}, legend, sharesBy('voucher'))),
   ];
 }

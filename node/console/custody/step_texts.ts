@@ -38,7 +38,7 @@ const voucherLooks: Record<Voucher, Omit<Mark, 'text'>> = {
   not_traced: {icon: 'lock', style: 'soft'},
 };
 
-export function kindName(step: Step): string {
+function kindName(step: Step): string {
   return translate(kindNames[step.kind]);
 }
 
@@ -73,30 +73,44 @@ export function whereText(step: Step, names: Map<string, string>): string {
   return participant ? `${kindName(step)} · ${placeName(participant, names)}` : '';
 }
 
-export function licenceText({licence, licenceKind = ''}: Step): string {
+function licenceText({licence, licenceKind = ''}: Step): string {
   return licence ? translate(licenceNames[licenceKind] ?? 'chain_licence', {licence}) : '';
 }
 
-export function originText({origins}: Step, names: Map<string, string>): string {
+function originText({origins}: Step, names: Map<string, string>): string {
   if (!origins?.length) return '';
   const list = placeNames(origins, names);
   return origins[0] === 'unknown' ? list : translate('chain_origin', {list});
 }
 
-export function zoneText({zone}: Step): string {
+function zoneText({zone}: Step): string {
   return zone ? translate('chain_zone', {zone}) : '';
+}
+
+function holderText({holder}: Step): string {
+  return holder ? translate('chain_holder', {holder}) : '';
+}
+
+/// Returns the few facts that fit into a step's box. The heading of its column already names its kind.
+export function summaryTexts(step: Step, names: Map<string, string>): string[] {
+  const place = step.exporter ?
+      whereText(step, names) :
+      [step.participant && placeName(step.participant, names), step.zone].filter(Boolean).join(' · ');
+  // An origin that is the exporter itself is the usual case, and needs no line.
+  const origin = step.origins?.join() === step.exporter ? '' : originText(step, names);
+  return [place, origin, licenceText(step), holderText(step)].filter(Boolean);
 }
 
 /// Returns all that is known about a step apart from its weights and marks, one fact in each text.
 export function detailTexts(step: Step, names: Map<string, string>): string[] {
-  const {issueDate, minedDate, printedNumber, holder} = step;
+  const {issueDate, minedDate, printedNumber} = step;
   return [
     whereText(step, names),
     issueDate ? translate('chain_issued', {date: day(issueDate)}) : '',
     printedNumber && printedNumber !== step.name ? translate('chain_printed_number', {number: printedNumber}) : '',
     originText(step, names),
     licenceText(step),
-    holder ? translate('chain_holder', {holder}) : '',
+    holderText(step),
     zoneText(step),
     minedDate ? translate('chain_mined', {date: day(minedDate)}) : '',
   ].filter(Boolean);

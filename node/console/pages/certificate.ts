@@ -6,8 +6,8 @@ import {detailsCard} from '../certificate/details';
 import {disputeAlert, remarksCard} from '../certificate/disagreements';
 import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
+import {originsCard} from '../certificate/origins';
 import {progressCard} from '../certificate/progress';
-import {custodySections} from '../charts/custody';
 import {idsOf} from '../parts/border_check';
 import {stateTag} from '../parts/certificate_link';
 import {showChecked} from '../parts/check';
@@ -36,11 +36,11 @@ function heading(ledger: Ledger, {certificate, participants}: Contents, verifica
 }
 
 function columns(ledger: Ledger, contents: Contents, done: () => void): HTMLElement {
-  const {certificate, custody, participants} = contents;
+  const {certificate} = contents;
   return h(
       'div', {class: 'cols side'},
       h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done), detailsCard(contents),
-        custodySections(custody, participants)),
+        originsCard(contents)),
       h('div', {class: 'stack'}, historyCard(contents), notesSection(ledger, String(certificate['number']))));
 }
 

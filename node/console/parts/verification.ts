@@ -57,7 +57,7 @@ async function differences(
 }
 
 /// Renders one paragraph for each disaster recovery on which the proof depends.
-export function recoveryNotes({recoveries}: Proven): HTMLElement[] {
+export function recoveryNotes({recoveries}: Pick<Proven, 'recoveries'>): HTMLElement[] {
   return recoveries.map(
       ({time, signers}) =>
           h('p', {class: 'soft'},
@@ -73,13 +73,15 @@ function isAnotherNetwork(chainId: string): boolean {
 }
 
 /// Renders the statement that this browser has checked the validators' signatures on `proven`.
-export function verifiedMark(proven: Proven, chainId: string): Child {
+export function verifiedMark(
+    proven: Pick<Proven, 'signers'|'needed'|'height'|'time'|'recoveries'>, chainId: string,
+    headline: TextKey = 'verified'): Child {
   const {signers, needed, height, time} = proven;
   const details =
       translate('verified_details', {who: signers.join(', '), needed, time: moment(new Date(time).toISOString())});
   return [
     isAnotherNetwork(chainId) ? alertBox('attention', translate('trust_network')) : null,
-    h('b', {class: 'ok verified'}, icon('shield'), ' ', translate('verified')),
+    h('b', {class: 'ok verified'}, icon('shield'), ' ', translate(headline)),
     h('details', {},
       h('summary', {}, translate('verified_block', {count: count(signers.length), block: count(String(height))})),
       h('small', {}, details),

@@ -7,6 +7,7 @@ import {certificateTexts} from './en/certificate';
 import {confidentialityTexts} from './en/confidentiality';
 import {contactsTexts} from './en/contacts';
 import {custodyTexts} from './en/custody';
+import {custodyPageTexts} from './en/custody_page';
 import {dutyTexts} from './en/duties';
 import {enrolmentTexts} from './en/enrolment';
 import {evidenceTexts} from './en/evidence';
@@ -61,6 +62,7 @@ export const english = {
   ...recordTexts,
   ...explorerTexts,
   ...custodyTexts,
+  ...custodyPageTexts,
   ...evidenceTexts,
   ...auditTexts,
   ...processTexts,

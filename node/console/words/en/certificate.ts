@@ -66,6 +66,12 @@ export const certificateTexts = {
   details_replaced_by: 'Replaced by',
   per_carat: '{amount} per carat',
 
+  origins_title: 'Origin of the goods',
+  origins_view_chain: 'View chain of custody',
+  origins_chain_text: 'The diagram follows these goods back to their origins and forward to every re-export.',
+  origins_traced: 'Traced to a mine: {share}.',
+  shares_method: 'The percentages are calculated by weight. Individual stones are not tracked.',
+
   remarks_title: 'Messages from the trader',
   remark_open: 'Discrepancy (open)',
   remark_closed: 'Discrepancy (closed)',

@@ -6,7 +6,7 @@ export const custodyTexts = {
   reach_mine: 'Traced to a mine',
   reach_country: 'Traced to a country only',
   reach_unknown: 'Origin unknown',
-  reach_mine_text: '{weight} with a production note from a licence holder',
+  reach_mine_text: '{weight} with a production note',
   reach_country_text: '{weight} with a declared origin but no mine record',
   reach_unknown_text: '{weight} of wholly or partly unknown origin',
 
@@ -22,10 +22,9 @@ export const custodyTexts = {
   shares_unknown: 'Unknown origin',
   shares_no_zone: 'Not reported',
   shares_either: 'could be any of these: {list}',
-  shares_method: 'The percentages are calculated by weight. Individual stones are not tracked.',
 
   voucher_title: 'How each step is recorded',
-  voucher_exporter: 'Signed by exporting authority',
+  voucher_exporter: 'Signed by exporter',
   voucher_exporter_text:
       'The exporting authority signed this record on the ledger. It also signs the notes of production and purchase.',
   voucher_importer_only: 'Recorded by importer only',
@@ -95,9 +94,9 @@ export const custodyTexts = {
   flow_stage_earlier: 'Earlier re-export',
   flow_stage_later: 'Later re-export',
   flow_group: '{count} records',
-  flow_group_small: 'Smaller records in this column',
+  flow_group_small: 'Smaller records',
   flow_group_distant: 'More distant steps',
-  flow_group_flagged: 'Records with warnings: {count}',
+  flow_group_flagged: 'With warnings: {count}',
   flow_group_voucher: '{voucher}: {count}',
   flow_group_no_mine: 'No mine record: {count}',
   flow_group_full: 'The table lists these records.',

@@ -1,0 +1,179 @@
+// The page of a chain of custody. It shows the node's tables at once, and then checks them against the evidence file.
+import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {certificateId} from '../formats/codes';
+import {idsOf} from '../parts/border_check';
+import {namesByCode} from '../parts/check';
+import {verifiedMark} from '../parts/verification';
+import {Chain} from '../proof/chain';
+import {VerifiedEvidence} from '../proof/evidence';
+import {Child, h, link, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {icon} from '../ui/icons';
+import {backLink, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {carats, day, TextKey, translate} from '../words/words';
+
+import {chainSections} from './chain_view';
+import {isSameChain} from './comparison';
+import {loadChain} from './load_chain';
+import {whereText} from './step_texts';
+
+interface Evidence {
+  file: Uint8Array;
+  verified: VerifiedEvidence;
+}
+
+/// The functions of evidence/download.ts, which this folder may not import.
+export interface EvidenceFiles {
+  fetchEvidence: (ledger: Ledger, id: string) => Promise<Evidence>;
+  saveEvidence: (file: Uint8Array, id: string) => void;
+}
+
+/// A chain with more steps is verified only on request, because each step adds about a kilobyte to the download.
+const automaticStepsMax = 300;
+
+function whyRefused({key}: Ledger): TextKey {
+  if (key?.kind === 'trader') return 'custody_refused_trader';
+  return key?.kind === 'observer' ? 'custody_refused_observer' : 'custody_refused_anonymous';
+}
+
+class CustodyPage {
+  private readonly id: string;
+  private readonly lead = h('span');
+  private readonly button =
+      h('button', {type: 'button', class: 'primary', click: () => void this.download()}, icon('download'),
+        translate('custody_download'));
+  private readonly warning = h('div', {role: 'alert'});
+  private readonly notice = h('div', {role: 'status', class: 'noprint'});
+  private readonly sections = h('div', {class: 'stack'});
+  private readonly verification = h('div', {'aria-live': 'polite'});
+  private readonly aboutFile = h('span');
+  /// The running or successful verification. It resolves to undefined after a failure.
+  private evidence: Promise<Evidence|undefined>|undefined;
+  private failure = '';
+
+  constructor(
+      private readonly ledger: Ledger, private readonly files: EvidenceFiles, private chain: Chain,
+      private readonly names: Map<string, string>) {
+    this.id = chain.steps[0]?.name ?? '';
+  }
+
+  show(page: HTMLElement): void {
+    this.display(this.chain);
+    replace(
+        page, backLink(`/certificate/${this.id}`, translate('custody_back', {number: this.id})),
+        pageHead(translate('custody'), {lead: this.lead, actions: this.button}), this.warning, this.notice,
+        this.sections,
+        h('section', {class: 'card pad row custody-evidence'}, this.verification,
+          h('p', {class: 'soft noprint'}, translate('custody_file'), ' ', this.aboutFile, ' ',
+            link('/verify', translate('custody_verify_file')))));
+    if (this.chain.steps.length <= automaticStepsMax) return void this.verifyOnce();
+    replace(this.verification, h('p', {}, translate('custody_unverified')), this.verifyButton());
+  }
+
+  private verifyButton(): HTMLElement {
+    const click = () => void this.verifyOnce();
+    return h('button', {type: 'button', class: 'link noprint', click}, translate('custody_verify_now'));
+  }
+
+  private display(chain: Chain): void {
+    this.chain = chain;
+    replace(this.sections, chainSections(chain, {names: this.names, hasLinks: true}));
+    const [subject] = chain.steps;
+    if (!subject) return;
+    const issued = subject.issueDate ? translate('chain_issued', {date: day(subject.issueDate)}) : '';
+    const facts = [subject.name, carats(subject.weightCenticarats), whereText(subject, this.names), issued];
+    replace(this.lead, facts.filter(Boolean).map((fact, at) => [at > 0 ? ' · ' : '', h('bdi', {}, fact)]));
+  }
+
+  private verifyOnce(): Promise<Evidence|undefined> {
+    this.evidence ??= this.verify().catch((error: unknown) => {
+      this.evidence = undefined;
+      this.showFailure(error);
+      return undefined;
+    });
+    return this.evidence;
+  }
+
+  private async verify(): Promise<Evidence> {
+    replace(this.verification, h('p', {class: 'soft'}, translate('trust_checking')));
+    const evidence = await this.files.fetchEvidence(this.ledger, this.id);
+    const {verified} = evidence;
+    const {chain, omitsReexports, hasPrices, fingerprint} = verified;
+    if (!isSameChain(this.chain, chain, omitsReexports)) {
+      this.display(chain);
+      if (!await this.tablesCatchUpWith(verified)) {
+        const title = h('b', {}, translate('custody_differs_title'));
+        replace(this.warning, alertBox('blocked', title, h('p', {}, translate('custody_differs'))));
+      }
+    }
+    const hasUnverifiedSteps = omitsReexports && this.chain !== chain;
+    replace(
+        this.verification,
+        verifiedMark({...verified, height: BigInt(verified.height)}, fingerprint, 'custody_verified'),
+        hasUnverifiedSteps ? alertBox('attention', translate('custody_verified_sources')) : null);
+    replace(this.aboutFile, translate(hasPrices ? 'custody_prices' : 'custody_no_prices'));
+    return evidence;
+  }
+
+  /// The tables lag behind the ledger, and the ledger may have changed since the page was drawn, so a first difference
+  /// is no reason to warn.
+  private async tablesCatchUpWith({chain, omitsReexports}: VerifiedEvidence): Promise<boolean> {
+    await this.ledger.catchUp();
+    return isSameChain(await loadChain(this.ledger, this.id), chain, omitsReexports);
+  }
+
+  private showFailure(error: unknown): void {
+    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') {
+      this.button.hidden = true;
+      const why = [h('b', {}, translate('custody_refused_title')), h('p', {}, translate(whyRefused(this.ledger)))];
+      replace(this.notice, alertBox('progress', why));
+      return replace(this.verification, translate('trust_none', {why: translate(whyRefused(this.ledger))}));
+    }
+    this.failure = translate('trust_none', {why: messageOf(error)});
+    replace(this.verification, alertBox('attention', h('p', {}, this.failure), this.verifyButton()));
+  }
+
+  private async download(): Promise<void> {
+    replace(this.notice, alertBox('waiting', translate('trust_checking')));
+    const evidence = await this.verifyOnce();
+    if (!evidence) return this.button.hidden ? undefined : replace(this.notice, alertBox('attention', this.failure));
+    this.files.saveEvidence(evidence.file, this.id);
+    const saved = translate('custody_saved', {file: `${this.id}.kimberlite-evidence`});
+    const {hasPrices} = evidence.verified;
+    replace(
+        this.notice,
+        alertBox(
+            hasPrices ? 'attention' : 'done', saved, ' ',
+            translate(hasPrices ? 'custody_prices' : 'custody_no_prices')));
+  }
+}
+
+/// Explains why the node has no chain for `number`. Throws `refusal` again if it has another cause.
+async function whyNoChain(ledger: Ledger, number: string, refusal: Refusal): Promise<Child> {
+  if (refusal.reason === 'NOT_FOUND' && refusal.field === 'number')
+    return alertBox('attention', translate('certificate_not_found'));
+  // The local console may relay to a node of an older release, which has only the table `trace`.
+  if (refusal.reason === 'NOT_FOUND') {
+    const trace = link(tablePage('trace', {number}), translate('custody_view_trace'));
+    return alertBox('progress', translate('custody_unsupported'), ' ', trace);
+  }
+  const ids = refusal.reason === 'BAD_REQUEST' ? idsOf((await ledger.query('check', {number}))[0] ?? {}) : [];
+  if (ids.length < 2) throw refusal;
+  return alertBox(
+      'progress', h('p', {}, translate('records_several')),
+      h('ul', {}, ids.map((id) => h('li', {}, link(`/custody/${id}`, id)))));
+}
+
+/// Shows the chain of the certificate with this id or printed number. Throws Refusal.
+export async function showCustodyPage(
+    ledger: Ledger, page: HTMLElement, typed: string, files: EvidenceFiles): Promise<void> {
+  const number = certificateId(typed).number ?? typed;
+  try {
+    const [chain, participants] = await Promise.all([loadChain(ledger, number), ledger.query('participants')]);
+    new CustodyPage(ledger, files, chain, namesByCode(participants)).show(page);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    replace(page, pageHead(translate('custody'), {lead: number}), await whyNoChain(ledger, number, error));
+  }
+}

@@ -1,0 +1,64 @@
+// Loads a chain of custody from the node's tables `custody_links` and `shares`. Nothing here is verified.
+import {Ledger, Row} from '../api/ledger';
+import {Chain, Link, Share, Step} from '../proof/chain';
+
+const textIn = (row: Row, column: string) => row[column]?.toString() || undefined;
+const numberIn = (row: Row, column: string) => textIn(row, column) === undefined ? undefined : Number(row[column]);
+
+function stepIn(row: Row): Step {
+  return {
+    id: `${row['kind']}/${row['record']}`,
+    kind: row['kind'] as Step['kind'],
+    name: String(row['record']),
+    side: row['side'] as Step['side'],
+    shareCenticarats: Number(row['record_share_centicarats']),
+    weightCenticarats: numberIn(row, 'weight_centicarats'),
+    unlistedCenticarats: numberIn(row, 'unlisted_centicarats'),
+    origins: textIn(row, 'origins')?.split('; '),
+    vouchedBy: textIn(row, 'vouched_by'),
+    receiptVouchedBy: textIn(row, 'receipt_vouched_by'),
+    state: textIn(row, 'state'),
+    exporter: textIn(row, 'exporter'),
+    importer: textIn(row, 'importer'),
+    issueDate: textIn(row, 'issue_date'),
+    printedNumber: textIn(row, 'printed_number'),
+    isContested: Boolean(row['contested']),
+    isPresentedTwice: Boolean(row['presented_twice']),
+    participant: textIn(row, 'participant'),
+    zone: textIn(row, 'zone'),
+    licence: textIn(row, 'licence'),
+    licenceKind: textIn(row, 'licence_kind'),
+    holder: textIn(row, 'holder'),
+    minedDate: textIn(row, 'mined'),
+    isLicenceRevoked: Boolean(row['licence_revoked']),
+    isSignedByBuyer: Boolean(row['buyer_signed']),
+  };
+}
+
+function linkIn(row: Row): Link {
+  const [far, near] = [`${row['kind']}/${row['record']}`, `${row['linked_kind']}/${row['linked_record']}`];
+  return {
+    ...row['side'] === 'reexport' ? {from: near, to: far} : {from: far, to: near},
+    drawnCenticarats: numberIn(row, 'drawn_centicarats'),
+    shareCenticarats: Number(row['share_centicarats']),
+  };
+}
+
+/// Loads the shares of the certificate with this id or printed number. Throws Refusal.
+export async function loadShares(ledger: Ledger, number: string): Promise<Share[]> {
+  return (await ledger.query('shares', {number})).map((row) => ({
+                                                        kind: row['kind'] as Share['kind'],
+                                                        name: String(row['name']),
+                                                        centicarats: Number(row['centicarats']),
+                                                        basisPoints: Number(row['basis_points']),
+                                                      }));
+}
+
+/// Loads the chain of the certificate with this id or printed number. Throws Refusal, with the field "number" if no
+/// certificate or more than one has the number.
+export async function loadChain(ledger: Ledger, number: string): Promise<Chain> {
+  const [rows, shares] = await Promise.all([ledger.query('custody_links', {number}), loadShares(ledger, number)]);
+  // Each link's row repeats the facts of its step, and the subject's row comes first.
+  const steps = new Map(rows.map(stepIn).map((step) => [step.id, step]));
+  return {steps: [...steps.values()], links: rows.filter(({side}) => side !== 'subject').map(linkIn), shares};
+}
