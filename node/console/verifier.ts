@@ -1,2 +1,54 @@
-// Entry point of the standalone verifier.
-export {};
+// Entry point of the standalone verifier: one HTML file that verifies evidence files from a disk, without a node.
+import {VerifierView} from './evidence/verifier_view';
+import {h, replace} from './ui/dom';
+import {icon} from './ui/icons';
+import {custodyTexts} from './words/en/custody';
+import {evidenceTexts} from './words/en/evidence';
+import {publicEnglish} from './words/en/public';
+import * as evidenceAr from './words/evidence/ar.json';
+import * as evidenceFr from './words/evidence/fr.json';
+import * as evidencePt from './words/evidence/pt.json';
+import * as evidenceRu from './words/evidence/ru.json';
+import * as evidenceZh from './words/evidence/zh.json';
+import * as publicAr from './words/public/ar.json';
+import * as publicFr from './words/public/fr.json';
+import * as publicPt from './words/public/pt.json';
+import * as publicRu from './words/public/ru.json';
+import * as publicZh from './words/public/zh.json';
+import {language, languageChoices, selectLanguage, translate, useEnglish, useTranslations, Words} from './words/words';
+
+const translations: Record<string, Partial<Words>> = {
+  ar: {...publicAr, ...evidenceAr},
+  fr: {...publicFr, ...evidenceFr},
+  pt: {...publicPt, ...evidencePt},
+  ru: {...publicRu, ...evidenceRu},
+  zh: {...publicZh, ...evidenceZh},
+};
+
+const view = new VerifierView();
+const selector: HTMLSelectElement =
+    h('select', {change: changeLanguage},
+      languageChoices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));
+
+function draw(): void {
+  useTranslations(translations[language] ?? {});
+  document.documentElement.lang = language;
+  document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
+  document.title = `${translate('evidence_title')} – Kimberlite`;
+  selector.setAttribute('aria-label', translate('language'));
+  view.draw();
+}
+
+function changeLanguage(): void {
+  selectLanguage(selector.value);
+  draw();
+}
+
+useEnglish({...publicEnglish, ...custodyTexts, ...evidenceTexts});
+const logo = h('span', {class: 'logo'}, icon('logo'), 'Kimberlite');
+replace(
+    document.body,
+    h('header', {class: 'frame'},
+      h('div', {class: 'top'}, h('div', {class: 'wrap row'}, logo, h('div', {class: 'end'}, selector)))),
+    h('main', {class: 'wrap'}, view.element));
+draw();

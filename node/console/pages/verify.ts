@@ -1,4 +1,18 @@
-// Verifies an evidence file.
+// Verifies an evidence file, and offers the standalone verifier for download.
 import {Ledger} from '../api/ledger';
+import {VerifierView} from '../evidence/verifier_view';
+import {h, replace} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {card, padded} from '../ui/layout';
+import {translate} from '../words/words';
 
-export async function showVerify(_ledger: Ledger, _page: HTMLElement, _subject: string): Promise<void> {}
+export async function showVerify(ledger: Ledger, page: HTMLElement): Promise<void> {
+  const view = new VerifierView(ledger.status.chain_id);
+  view.draw();
+  const save =
+      h('a', {class: 'btn', href: '/verifier.html', download: 'kimberlite-verifier.html'}, icon('download'),
+        translate('evidence_offline_save'));
+  const offline =
+      card(translate('evidence_offline'), padded(h('p', {}, translate('evidence_offline_text')), h('p', {}, save)));
+  replace(page, view.element, h('div', {class: 'noprint'}, offline));
+}

@@ -147,6 +147,8 @@ function spread(vertices: Vertex[], centicarats: bigint, wholeOf: (vertex: Verte
       if (waiting.get(edge.far) === 0) complete.add(edge.far);
     }
   }
+  if (waiting.has(first) || complete.size < vertices.length)
+    throw new Rejection('damaged', 'a record is its own source');
 }
 
 const utf8 = new TextEncoder();

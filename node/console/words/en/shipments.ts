@@ -34,9 +34,6 @@ export const shipmentTexts = {
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',
-  trust_recovery:
-      'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +
-      '{who}',
   trust_fingerprint: 'Ledger ID: {digits}. Every participant’s website must show the same ID.',
   trust_network: 'This website now shows a different ledger than it did on your last visit.',
   trust_none: 'Not verified: {why}',

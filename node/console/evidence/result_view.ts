@@ -1,0 +1,137 @@
+// Shows a verified evidence file: the verdict, the network's fingerprint with its comparison, and the chain of custody.
+import {chainSections} from '../custody/chain_view';
+import {VerifiedEvidence} from '../proof/evidence';
+import {Child, h, replace} from '../ui/dom';
+import {field} from '../ui/fields';
+import {card, facts, padded} from '../ui/layout';
+import {alertBox, tag} from '../ui/status';
+import {count, moment, participantName, regionName, translate} from '../words/words';
+
+import {verdictBox} from './rejection_view';
+
+/// The fingerprints with which a file's fingerprint is compared.
+export interface Trust {
+  typed: string;  ///< the text in the field for a trusted fingerprint, which the view keeps up to date
+  own?: string;   ///< the chain id of the node that serves the page; undefined in the standalone verifier
+}
+
+type Comparison = 'empty'|'invalid'|'partial'|'same'|'different';
+
+const fingerprintDigits = 64;
+
+/// Removes the spaces and separators with which people write a fingerprint.
+const digitsOf = (typed: string) => typed.toLowerCase().replace(/[\s:\p{Pd}\p{Cf}]/gu, '');
+
+/// A prefix never counts as a match, because a forger can search for a network whose first digits are the same.
+function compare(typed: string, fingerprint: string): Comparison {
+  const digits = digitsOf(typed);
+  if (digits === '') return 'empty';
+  if (!/^[0-9a-f]+$/.test(digits) || digits.length > fingerprintDigits) return 'invalid';
+  if (!fingerprint.startsWith(digits)) return 'different';
+  return digits.length === fingerprintDigits ? 'same' : 'partial';
+}
+
+function comparisonNote(comparison: Comparison, typed: string): Child {
+  if (comparison === 'empty') return null;
+  if (comparison === 'same') return tag('done', translate('evidence_trusted_same'));
+  if (comparison === 'different') return tag('blocked', translate('evidence_trusted_different'));
+  return translate(
+      `evidence_trusted_${comparison}`, {all: count(fingerprintDigits), count: count(digitsOf(typed).length)});
+}
+
+const verdictColours = {
+  genuine: 'green',
+  own: 'green',
+  intact: 'amber',
+  foreign: 'amber',
+  mismatch: 'red',
+} as const;
+
+/// The user's own fingerprint takes precedence over the node's.
+function verdictOf(comparison: Comparison, fingerprint: string, own: string|undefined): keyof typeof verdictColours {
+  if (comparison === 'same') return 'genuine';
+  if (comparison === 'different') return 'mismatch';
+  if (own === undefined) return 'intact';
+  return own === fingerprint ? 'own' : 'foreign';
+}
+
+function namesOf(codes: string[], {names}: VerifiedEvidence): string {
+  return codes.map((code) => participantName(code, names.get(code) ?? regionName(code))).join(', ');
+}
+
+const momentAt = (timeMs: number) => moment(new Date(timeMs).toISOString());
+
+function factsCard(fileName: string, evidence: VerifiedEvidence): HTMLElement {
+  const {chain, networkName, height, time, signers, needed, recoveries, recordCount, hasPrices} = evidence;
+  const recoveryNotes = recoveries.map(
+      (recovery) =>
+          translate('trust_recovery', {time: momentAt(recovery.time), who: namesOf(recovery.signers, evidence)}));
+  const warnings = [...recoveryNotes, ...evidence.omitsReexports ? [translate('evidence_omits')] : []];
+  return card(translate('evidence_facts'), [
+    warnings.map((text) => alertBox('attention', text)),
+    facts([
+      [translate('evidence_certificate'), h('b', {}, h('bdi', {}, chain.steps[0]?.name))],
+      [translate('evidence_time'), translate('evidence_block', {time: momentAt(time), block: count(height)})],
+      [
+        translate('evidence_signers'),
+        [namesOf(signers, evidence), h('small', {}, translate('evidence_needed', {count: count(needed)}))]
+      ],
+      [translate('evidence_network'), h('bdi', {}, networkName)],
+      [translate('evidence_file'), h('bdi', {}, fileName)],
+      [translate('evidence_records'), count(recordCount)],
+      [translate('evidence_prices'), translate(hasPrices ? 'evidence_has_prices' : 'evidence_no_prices')],
+    ]),
+    h('footer', {}, h('p', {}, translate('evidence_later')), h('p', {}, translate('evidence_scope')),
+      h('p', {class: 'print-only'}, translate('evidence_printed'))),
+  ]);
+}
+
+/// Renders the fingerprint in groups of four digits, as the command line prints it.
+function fingerprintText(fingerprint: string): HTMLElement {
+  const groups = fingerprint.match(/.{4}/g) ?? [];
+  return h(
+      'p', {class: 'evidence-fingerprint', dir: 'ltr', translate: 'no'},
+      groups.map((group) => h('span', {}, `${group} `)));
+}
+
+/// Renders a verified file. The records are hidden while the typed fingerprint differs from the file's.
+export function resultView(fileName: string, evidence: VerifiedEvidence, trust: Trust): Child {
+  const {chain, fingerprint, names, isReplay} = evidence;
+  const verdict = h('div');
+  const note = h('p', {role: 'status'});
+  const records =
+      h('div', {class: 'stack evidence-records'}, factsCard(fileName, evidence),
+        chainSections(chain, {names, hasLinks: false}));
+  const update = () => {
+    trust.typed = input.value;
+    const comparison = compare(trust.typed, fingerprint);
+    const name = verdictOf(comparison, fingerprint, trust.own);
+    const text = translate(`evidence_${name}_text`, {number: chain.steps[0]?.name ?? ''});
+    replace(verdict, verdictBox(verdictColours[name], translate(`evidence_${name}`), h('p', {}, text)));
+    replace(note, comparisonNote(comparison, trust.typed));
+    records.hidden = name === 'mismatch';
+  };
+  const input: HTMLInputElement = h('input', {
+    id: 'trusted-fingerprint',
+    value: trust.typed,
+    dir: 'ltr',
+    autocomplete: 'off',
+    spellcheck: 'false',
+    input: update
+  });
+  update();
+  const print = h('button', {type: 'button', click: () => window.print()}, translate('evidence_print'));
+  return [
+    verdict,
+    isReplay ? alertBox('attention', translate('evidence_replay')) : null,
+    card(
+        translate('evidence_fingerprint'),
+        padded(
+            fingerprintText(fingerprint), h('p', {}, translate('evidence_fingerprint_text')),
+            h('div', {class: 'noprint'},
+              field(translate('evidence_trusted'), input, {hint: translate('evidence_trusted_hint')})),
+            note),
+        print),
+    records,
+  ];
+}
