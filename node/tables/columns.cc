@@ -79,6 +79,18 @@ Result<std::vector<std::string>> tables_of(Database& database, const Visibility&
   return more ? Result<std::vector<std::string>>(std::move(names)) : std::unexpected(more.error());
 }
 
+/// Returns the error for a table that does not exist or is not visible. It suggests visible tables with similar names.
+std::unexpected<Error> unknown_table(Database& database, const std::string& table, const Visibility& visibility) {
+  const auto tables = tables_of(database, visibility);
+  if (!tables) return std::unexpected(tables.error());
+  std::vector<std::string> alike;
+  std::ranges::copy_if(*tables, std::back_inserter(alike),
+                       [&](const std::string& name) { return name.find(table) != std::string::npos; });
+  return fail(Reason::NOT_FOUND, "table",
+              "there is no table " + quoted_excerpt(table) +
+                  ". Use one of these tables: " + listed(table.empty() || alike.empty() ? *tables : alike) + ".");
+}
+
 bool is_number(std::string_view text) {
   double number = 0;
   if (text.find_first_not_of("-.0123456789") != std::string_view::npos) return false;
@@ -117,39 +129,20 @@ bool has_parties(std::string_view column) {
 
 Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table,
                                             const Visibility& visibility) {
-  TRY_ASSIGN(const auto tables, tables_of(database, visibility));
-  if (std::ranges::find(tables, table) == tables.end()) {
-    std::vector<std::string> alike;
-    std::ranges::copy_if(tables, std::back_inserter(alike),
-                         [&](const std::string& name) { return name.find(table) != std::string::npos; });
-    return fail(Reason::NOT_FOUND, "table",
-                "there is no table " + quoted_excerpt(table) +
-                    ". Use one of these tables: " + listed(table.empty() || alike.empty() ? tables : alike) + ".");
-  }
-  // The name is safe to embed in SQL, because it matched an existing table above.
-  TRY_ASSIGN(const auto rows, database.prepare("SELECT * FROM \"" + table + "\""));
-  auto types = database.prepare("SELECT type FROM pragma_table_info(?)");
-  // Read the primary key from `main`, because a row filter replaces the table with a view, which has no key.
-  auto keys = database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main') WHERE pk > 0");
-  if (!types || !keys) return std::unexpected(types ? keys.error() : types.error());
-  types->bind(0, std::string_view(table));
-  keys->bind(0, std::string_view(table));
+  if (!visibility.has_table(table)) return unknown_table(database, table, visibility);
+  TRY_ASSIGN(const auto definitions, database.describe(table));
+  if (definitions.empty()) return unknown_table(database, table, visibility);
   std::vector<TableColumn> columns;
-  auto more = types->step();
-  for (int at = 0; more && *more; more = types->step(), ++at) {
-    TableColumn column{.name = rows.name(at), .typed = !types->text(0).empty()};
+  for (const ColumnDefinition& column : definitions) {
     if (visibility.column_access(table, column.name) == ColumnAccess::kAbsent) continue;
-    const FieldDescriptor* field = field_of(rows.source(at));
-    column.value_kind = value_kind_of(column.name, field, types->text(0));
-    column.enum_type = field == nullptr ? nullptr : field->enum_type();
-    columns.push_back(std::move(column));
+    const FieldDescriptor* field = field_of(column.source);
+    columns.push_back({.name = column.name,
+                       .value_kind = value_kind_of(column.name, field, column.type),
+                       .typed = !column.type.empty(),
+                       .key_position = column.key_position,
+                       .enum_type = field == nullptr ? nullptr : field->enum_type()});
   }
-  TRY(more);
-  for (more = keys->step(); more && *more; more = keys->step()) {
-    const auto column = std::ranges::find(columns, keys->text(0), &TableColumn::name);
-    if (column != columns.end()) column->key_position = static_cast<int>(keys->number(1));
-  }
-  return more ? Result<std::vector<TableColumn>>(std::move(columns)) : std::unexpected(more.error());
+  return columns;
 }
 
 Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns, const std::string& table,

@@ -1,6 +1,6 @@
 // A pool of read connections to the tables file. Opening a connection makes SQLite parse the whole schema, which takes
 // longer than most queries. Each connection is filtered for one reader, and is reused only for readers with the same
-// access. Thread-safe.
+// access, and only while the files and their schema are unchanged. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -17,7 +17,7 @@ namespace kimberlite::tables {
 
 /// The maximum number of idle connections, and the maximum age at which a connection is reused.
 inline constexpr std::size_t kIdleConnectionsMax = 8;
-inline constexpr std::chrono::seconds kConnectionAgeMax{10};
+inline constexpr std::chrono::minutes kConnectionAgeMax{10};
 
 class ConnectionPool {
  public:

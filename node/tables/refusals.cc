@@ -66,9 +66,9 @@ Result<void> Refusals::add(const std::vector<RefusedEvent>& refused) {
   return done;
 }
 
-Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
+Result<bool> add_refusals(Database& ledger, const std::filesystem::path& file) {
   std::error_code none;
-  if (!std::filesystem::exists(file, none)) return {};
+  if (!std::filesystem::exists(file, none)) return false;
   TRY(ledger.attach(file, "seen"));
   // The view `a24` or the table `refusals` may be missing, if the writer has not created it yet or an older release
   // wrote the file.
@@ -76,7 +76,7 @@ Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
                                       "seen.sqlite_schema WHERE name = "
                                       "'refusals')"));
   TRY_ASSIGN(const auto found, a24.step());
-  if (!found) return {};
+  if (!found) return false;
   constexpr std::string_view kCreate = "CREATE VIEW a24";
   // Make a copy of `a24` that reads the refusals, by replacing the table name in its SQL text. Shadowing
   // `incidents_reports` with a temporary view instead would hide that table from all other queries.
@@ -84,20 +84,8 @@ Result<void> add_refusals(Database& ledger, const std::filesystem::path& file) {
       "CREATE TEMP VIEW refusals_a24" +
       absl::StrReplaceAll(a24.text(0).substr(kCreate.size()),
                           {{"incidents_reports", "(SELECT party AS reporter, at FROM seen.refusals)"}});
-  return ledger.run(bursts + ";" + kOwnViews);
-}
-
-Result<void> remove_refusals(Database& ledger) {
-  std::string statements;
-  {
-    TRY_ASSIGN(auto made,
-               ledger.prepare("SELECT 'DROP VIEW temp.' || name FROM temp.sqlite_schema WHERE name LIKE 'refusals%' "
-                              "UNION ALL SELECT 'DETACH seen' FROM pragma_database_list WHERE name = 'seen'"));
-    auto more = made.step();
-    for (; more && *more; more = made.step()) statements += made.text(0) + ";";
-    TRY(more);
-  }
-  return ledger.run(statements);
+  TRY(ledger.run(bursts + ";" + kOwnViews));
+  return true;
 }
 
 }  // namespace kimberlite::tables

@@ -36,10 +36,8 @@ class Refusals {
   Database database_;
 };
 
-/// Attaches the refusals database to `ledger`, and creates the temporary views `refusals` and `refusals_odd`. Does
-/// nothing if that database does not exist.
-Result<void> add_refusals(Database& ledger, const std::filesystem::path& file);
-/// Undoes add_refusals(). REQUIRES: no statement is running on the connection.
-Result<void> remove_refusals(Database& ledger);
+/// Attaches the refusals database to `ledger`, and creates the temporary views `refusals` and `refusals_odd`. Returns
+/// false, and creates no views, if that database or its table does not exist yet. Call it once for each connection.
+Result<bool> add_refusals(Database& ledger, const std::filesystem::path& file);
 
 }  // namespace kimberlite::tables

@@ -358,7 +358,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   TRY_ASSIGN(auto found, sought == nullptr ? std::string() : numbers_found(database, *sought, names));
   SqlBuilder builder{query, columns, is_confidential, std::move(found)};
   TRY_ASSIGN(const auto text, statement_of(builder));
-  auto statement = database.prepare(text + " LIMIT ? OFFSET ?");
+  auto statement = database.prepare_cached(text + " LIMIT ? OFFSET ?");
   TRY(statement);
   int next = 0;
   for (const auto& value : builder.values) {

@@ -4,12 +4,54 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
+#include <map>
+#include <mutex>
 #include <shared_mutex>
 #include <system_error>
 #include <utility>
 
 namespace kimberlite::tables {
+
+struct SchemaCache {
+  struct IdleStatement {
+    std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> compiled;
+    std::size_t bytes{};
+  };
+
+  void put(sqlite3_stmt* statement) {
+    sqlite3_reset(statement);
+    sqlite3_clear_bindings(statement);
+    IdleStatement idle{{statement, sqlite3_finalize},
+                       static_cast<std::size_t>(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_MEMUSED, 0))};
+    if (idle.bytes > kCachedStatementBytesMax) return;
+    statement_bytes += idle.bytes;
+    statements.push_back(std::move(idle));
+    while (statements.size() > kCachedStatementsMax || statement_bytes > kCachedStatementBytesMax) {
+      statement_bytes -= statements.front().bytes;
+      statements.erase(statements.begin());
+    }
+  }
+
+  /// Removes the statement with this text from the cache and returns it. Returns null if there is none.
+  sqlite3_stmt* take(std::string_view text) {
+    const auto found = std::ranges::find_if(
+        statements, [&](const IdleStatement& idle) { return sqlite3_sql(idle.compiled.get()) == text; });
+    if (found == statements.end()) return nullptr;
+    sqlite3_stmt* const taken = found->compiled.release();
+    statement_bytes -= found->bytes;
+    statements.erase(found);
+    return taken;
+  }
+
+  std::pair<std::int64_t, std::int64_t> versions;  ///< The versions of the main and the temporary schema.
+  /// The results of describe(). Unknown names are left out, so there is at most one entry for each table or view.
+  std::map<std::string, std::vector<ColumnDefinition>> columns;
+  std::vector<IdleStatement> statements;  ///< Ordered by idle time, longest first.
+  std::size_t statement_bytes{};
+};
+
 namespace {
 
 /// How long a connection waits for a lock that another connection holds.
@@ -34,13 +76,48 @@ Error error_of(sqlite3* database, std::string_view where) {
   return {corrupt ? Reason::STORE_CORRUPT : Reason::STORE_IO, std::string(where), sqlite3_errmsg(database)};
 }
 
+/// Returns the counter that SQLite increments with each change to the schema of the database `name`.
+Result<std::int64_t> schema_version(Database& database, const std::string& name) {
+  TRY_ASSIGN(auto version, database.prepare("PRAGMA " + name + ".schema_version"));
+  TRY(version.step());
+  return version.number(0);
+}
+
+Result<std::vector<ColumnDefinition>> read_column_definitions(Database& database, std::string_view table) {
+  std::vector<ColumnDefinition> columns;
+  TRY_ASSIGN(auto kind, database.prepare("SELECT type FROM main.sqlite_schema WHERE name = ?1 "
+                                         "AND type IN ('table', 'view') AND name NOT LIKE 'sqlite%' "
+                                         "UNION ALL SELECT 'temporary' FROM temp.sqlite_schema WHERE name = ?1"));
+  TRY_ASSIGN(const bool exists, kind.bind(0, table).step());
+  if (!exists) return columns;
+  // The name is safe to embed in SQL, because it is the name of an existing table.
+  TRY_ASSIGN(const auto rows, database.prepare("SELECT * FROM \"" + std::string(table) + "\""));
+  TRY_ASSIGN(auto types, database.prepare("SELECT type FROM pragma_table_info(?)"));
+  auto more = types.bind(0, table).step();
+  for (int at = 0; more && *more; more = types.step(), ++at)
+    columns.push_back({.name = rows.name(at), .type = types.text(0), .source = rows.source(at)});
+  TRY(more);
+  if (kind.text(0) != "table") return columns;
+  TRY_ASSIGN(auto keys, database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main') WHERE pk > 0"));
+  for (more = keys.bind(0, table).step(); more && *more; more = keys.step()) {
+    const auto column = std::ranges::find(columns, keys.text(0), &ColumnDefinition::name);
+    if (column != columns.end()) column->key_position = static_cast<int>(keys.number(1));
+  }
+  TRY(more);
+  return columns;
+}
+
 }  // namespace
 
 void Statement::Finalize::operator()(sqlite3_stmt* statement) const {
-  sqlite3_finalize(statement);
+  if (const auto keeper = cache.lock())
+    keeper->put(statement);
+  else
+    sqlite3_finalize(statement);
 }
 
-Statement::Statement(sqlite3_stmt* statement) : statement_(statement) {}
+Statement::Statement(sqlite3_stmt* statement, std::weak_ptr<SchemaCache> cache)
+    : statement_(statement, Finalize{std::move(cache)}) {}
 
 Statement& Statement::bind(int parameter, std::int64_t number) {
   sqlite3_bind_int64(statement_.get(), parameter + 1, number);
@@ -173,12 +250,42 @@ Result<void> Database::run(const std::string& statements) {
   return std::unexpected(error_of(database_.get(), "sqlite"));
 }
 
-Result<Statement> Database::prepare(std::string_view statement) {
+Result<Statement> Database::compile(std::string_view statement, std::weak_ptr<SchemaCache> cache) {
   sqlite3_stmt* prepared = nullptr;
   const int code = sqlite3_prepare_v3(database_.get(), statement.data(), static_cast<int>(statement.size()),
                                       SQLITE_PREPARE_PERSISTENT, &prepared, nullptr);
-  if (code == SQLITE_OK) return Statement(prepared);
+  if (code == SQLITE_OK) return Statement(prepared, std::move(cache));
   return std::unexpected(error_of(database_.get(), "sqlite"));
+}
+
+Result<Statement> Database::prepare(std::string_view statement) {
+  return compile(statement, {});
+}
+
+Result<void> Database::validate_cache() {
+  TRY_ASSIGN(const auto main_version, schema_version(*this, "main"));
+  TRY_ASSIGN(const auto temporary_version, schema_version(*this, "temp"));
+  const std::pair versions{main_version, temporary_version};
+  if (cache_ && cache_->versions == versions) return {};
+  // SQLite rereads a schema that another connection has changed only when a statement reads a table.
+  TRY(run("SELECT 1 FROM main.sqlite_schema LIMIT 1"));
+  cache_ = std::make_shared<SchemaCache>();
+  cache_->versions = versions;
+  return {};
+}
+
+Result<Statement> Database::prepare_cached(std::string_view statement) {
+  TRY(validate_cache());
+  if (sqlite3_stmt* const compiled = cache_->take(statement)) return Statement(compiled, cache_);
+  return compile(statement, cache_);
+}
+
+Result<std::vector<ColumnDefinition>> Database::describe(const std::string& table) {
+  TRY(validate_cache());
+  if (const auto found = cache_->columns.find(table); found != cache_->columns.end()) return found->second;
+  TRY_ASSIGN(auto columns, read_column_definitions(*this, table));
+  if (!columns.empty()) cache_->columns.emplace(table, columns);
+  return columns;
 }
 
 bool is_inaccessible(const std::filesystem::path& file) {

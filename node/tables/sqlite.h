@@ -3,12 +3,14 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "proto/base/error.h"
 
@@ -17,10 +19,18 @@ struct sqlite3_stmt;
 
 namespace kimberlite::tables {
 
+/// The limits of one connection's cache of compiled statements. The least recently used statement is dropped first.
+inline constexpr std::size_t kCachedStatementsMax = 32;
+inline constexpr std::size_t kCachedStatementBytesMax = 4UL * 1024 * 1024;
+
+/// The work that a connection saves for later queries. It is valid for one version of the schema.
+struct SchemaCache;
+
 /// A prepared statement. Parameters and columns are numbered from 0.
 class Statement {
  public:
-  explicit Statement(sqlite3_stmt* statement);
+  /// If `cache` still exists when this object is destroyed, it receives the compiled statement.
+  explicit Statement(sqlite3_stmt* statement, std::weak_ptr<SchemaCache> cache = {});
 
   Statement& bind(int parameter, std::int64_t number);
   /// Binds a copy of `text`.
@@ -44,9 +54,18 @@ class Statement {
 
  private:
   struct Finalize {
+    std::weak_ptr<SchemaCache> cache;
     void operator()(sqlite3_stmt* statement) const;
   };
   std::unique_ptr<sqlite3_stmt, Finalize> statement_;
+};
+
+/// A column of a table or view, as SQLite describes it.
+struct ColumnDefinition {
+  std::string name;
+  std::string type;    ///< The declared type, or an empty string if there is none.
+  std::string source;  ///< See Statement::source().
+  int key_position{};  ///< The position in the primary key, starting at 1, or 0 if the column is not in the key.
 };
 
 class Database {
@@ -70,15 +89,28 @@ class Database {
   /// Runs statements that have no parameters and are separated by semicolons.
   Result<void> run(const std::string& statements);
   Result<Statement> prepare(std::string_view statement);
+  /// Like prepare(), but reuses a compiled statement with the same text, unless it is in use or the schema has changed.
+  /// Compiling a query on a large view takes longer than running it. Pass one statement, without trailing text.
+  Result<Statement> prepare_cached(std::string_view statement);
+
+  /// Returns the columns of the table or view with exactly this name, or an empty list if there is none. A temporary
+  /// view that shadows a table has that table's primary key. Describing a view compiles it, so the connection caches
+  /// the result until its schema changes. Fails like Statement::step().
+  Result<std::vector<ColumnDefinition>> describe(const std::string& table);
 
  private:
   struct Close {
     void operator()(sqlite3* database) const;
   };
   explicit Database(sqlite3* database) : database_(database) {}
+  /// Replaces the cache with an empty one if the schema has changed.
+  Result<void> validate_cache();
+  Result<Statement> compile(std::string_view statement, std::weak_ptr<SchemaCache> cache);
+
   std::unique_ptr<std::function<bool()>>
       should_cancel_;  // On the heap, so that SQLite's pointer to it survives a move.
   std::unique_ptr<sqlite3, Close> database_;
+  std::shared_ptr<SchemaCache> cache_;
 };
 
 /// Returns true if the database file, or its WAL or shared-memory file, exists but is unusable: it is not a regular

@@ -44,7 +44,7 @@ class LedgerWithTables {
 
   /// Runs an SQL query and returns its rows, with the cells separated by spaces.
   [[nodiscard]] std::vector<std::string> rows(const std::string& query) {
-    auto statement = reader_.prepare(query);
+    auto statement = reader_.prepare_cached(query);
     if (!statement) return {statement.error().to_string()};
     std::vector<std::string> all;
     auto more = statement->step();
