@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <atomic>
+#include <chrono>
 #include <filesystem>
+#include <functional>
 #include <iterator>
 #include <string>
 #include <thread>
@@ -136,6 +138,18 @@ TEST_F(Tables, RecordRefusalsPerNode) {
   expect_equal_to_audit("after a refusal");
 }
 
+/// Calls `cause` until `alerted` is set, because the watcher ignores whatever happened before its first poll. The pause
+/// leaves the CPU to the table writer and the watcher.
+void repeat_until_alerted(const std::atomic<bool>& alerted, const std::function<void()>& cause) {
+  constexpr std::chrono::milliseconds kPause{500};
+  wait_until(kWaitTimeoutMs, [&] {
+    if (alerted) return true;
+    cause();
+    std::this_thread::sleep_for(kPause);
+    return false;
+  });
+}
+
 TEST_F(Tables, AlertOnNewAnomalies) {
   commit(network_, "BW", 1);
   std::atomic<bool> alerted = false;
@@ -146,10 +160,7 @@ TEST_F(Tables, AlertOnNewAnomalies) {
   });
   // Each certificate skips a number, which is an anomaly.
   std::uint64_t number = 1;
-  wait_until(kWaitTimeoutMs, [&] {
-    if (!alerted) commit(network_, "BW", number += 2);
-    return alerted.load();
-  });
+  repeat_until_alerted(alerted, [&] { commit(network_, "BW", number += 2); });
   watcher.join();
   EXPECT_NE(alert.find(R"("indicator":"A10","subject":"BW")"), std::string::npos) << alert;
 }
@@ -162,11 +173,9 @@ TEST_F(Tables, AlertOnRootKeyUse) {
     alerted = true;
   });
   int motions = 0;
-  wait_until(kWaitTimeoutMs, [&] {
-    if (!alerted)
-      EXPECT_EQ(submit_for_outcome(network_, "IN", sign_motion_open(network_, "IN", "MO-" + std::to_string(++motions))),
-                "final");
-    return alerted.load();
+  repeat_until_alerted(alerted, [&] {
+    EXPECT_EQ(submit_for_outcome(network_, "IN", sign_motion_open(network_, "IN", "MO-" + std::to_string(++motions))),
+              "final");
   });
   watcher.join();
   EXPECT_NE(alert.find(R"("participant":"IN")"), std::string::npos) << alert;

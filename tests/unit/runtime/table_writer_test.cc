@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <fstream>
@@ -81,12 +82,14 @@ class CountedSnapshot final : public storage::Snapshot {
   storage::Tip tip_;
 };
 
-/// Polls until the condition holds. Returns false if the test times out.
+/// Polls until the condition holds. Returns false if the test times out. The pause grows, because a check may read the
+/// whole database, and frequent checks would starve the writer, which has the lowest priority.
 bool wait_until(const std::function<bool()>& holds) {
+  constexpr std::chrono::milliseconds kPauseMax{250};
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
-  while (!holds()) {
+  for (std::chrono::milliseconds pause{5}; !holds(); pause = std::min(2 * pause, kPauseMax)) {
     if (std::chrono::steady_clock::now() > deadline) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    std::this_thread::sleep_for(pause);
   }
   return true;
 }
