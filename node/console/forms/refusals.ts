@@ -2,6 +2,7 @@
 import {Refusal} from '../api/ledger';
 import {EventKind, Schema} from '../proof/wire';
 import {FieldError, messageOf} from '../ui/fields';
+import {optionalText} from '../words/words';
 
 /// Converts a refusal's field to a path of JSON names. The node uses the path in the envelope, so that
 /// "events[0].certificate_issue.hs_lines[0].weight_centicarats" becomes "hs[0].carats".
@@ -22,5 +23,7 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
   const [message = '', ...detail] = messageOf(error).split('\n');
   const path = error instanceof Refusal ? error.field : '';
   const control = controls[path] ?? controls[path.replace(/\..*/, '')] ?? controls[path.replace(/[[.].*/, '')];
-  return {control, message, detail: detail.join(' ')};
+  // The general advice for this reason speaks of a range, which does not fit a text with a fixed form.
+  const isOutOfRange = error instanceof Refusal && error.reason === 'FIELD_OUT_OF_RANGE';
+  return {control, message: (isOutOfRange && optionalText(`malformed_${path}`)) || message, detail: detail.join(' ')};
 }

@@ -11,7 +11,9 @@ import {translate} from '../words/words';
 /// The events that have a page of their own.
 const eventPages: Record<string, string> = {
   'cert.issue': '/new',
-  'cert.record': '/import?record'
+  'cert.record': '/import?record',
+  'contact.publish': '/contacts',
+  'contact.withdraw': '/contacts'
 };
 /// Where /events leads without an event, by kind of key. All other keys go to the page Decisions.
 const startPages: Record<string, string> = {

@@ -7,7 +7,7 @@ import {participantName, TextKey, translate} from '../words/words';
 import {foundId, recordButton, recordList} from './border_check';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
-import {showVerdict, verdictOf, worst} from './verdict';
+import {contactLine, showVerdict, verdictOf, worst} from './verdict';
 import {vouchingNotes} from './vouching';
 
 /// Returns the participants' localised names, by code.
@@ -69,8 +69,11 @@ export async function showChecked(
     };
     const id = foundId(result);
     const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
+    // A forged QR code replaces the node's instruction, and with it the office to call.
+    const contacts =
+        [verdict.name === result['verdict'] ? contactLine(result, 'call') : null, contactLine(result, 'issuer')];
     replace(
-        place, showVerdict(verdict, rescan, receiptHint(result), ...more),
+        place, showVerdict(verdict, rescan, contacts, receiptHint(result), ...more),
         vouchingNotes(result['vouched_by'], result['receipt_vouched_by']), recordButton(ledger, result),
         id && code.asksWeight ? weightForm(compare) : null, code.below, recordList(result) ?? history);
   };

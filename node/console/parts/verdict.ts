@@ -50,6 +50,26 @@ export function worst(schema: Schema, ...verdicts: Verdict[]): Verdict {
   return verdicts.reduce((one, other) => rank(other) > rank(one) ? other : one);
 }
 
+/// Renders a published address as a link, or returns null if there is none. The rules restrict these addresses, but a
+/// Byzantine node could send any text, so the link can have no other scheme, no service code and no mail header.
+export function contactLink(kind: 'phone'|'email'|'website', value: Row[string]): HTMLElement|null {
+  const text = String(value ?? '');
+  const href = {
+    phone: `tel:${text.replace(/[^+\d]/g, '')}`,
+    email: `mailto:${encodeURIComponent(text).replace('%40', '@')}`,
+    website: text.startsWith('https://') && text
+  }[kind];
+  return text ? h('a', {href, dir: 'ltr', rel: 'noreferrer'}, text) : null;
+}
+
+/// Renders the contact of a /v1/check row: that of the issuing authority, or of the office that the instruction names.
+/// Returns null if none is published.
+export function contactLine(row: Row, role: 'issuer'|'call'): HTMLElement|null {
+  const name = row[`${role}_name`];
+  const links = (['phone', 'email', 'website'] as const).map((kind) => contactLink(kind, row[`${role}_${kind}`]));
+  return name ? h('p', {class: 'contact'}, h('b', {}, translate(`contact_${role}`)), h('bdi', {}, name), links) : null;
+}
+
 /// Renders a verdict, followed by the elements in `more`.
 export function showVerdict(verdict: Verdict, ...more: Child[]): HTMLElement {
   const filled = (text: string) =>
