@@ -24,7 +24,7 @@ inline constexpr std::size_t kAllRows = std::numeric_limits<std::size_t>::max();
 enum class Format { kJson, kCsv, kSheet, kHtml, kAtom };
 /// Returns the row limit for a query that specifies none.
 constexpr std::size_t default_limit(Format format) {
-  return format == Format::kCsv || format == Format::kSheet ? kAllRows : kRowsDefault;
+  return format == Format::kJson || format == Format::kHtml ? kRowsDefault : kAllRows;
 }
 
 struct Condition {
