@@ -13,6 +13,10 @@ target_link_libraries(kimberlite_access
   PUBLIC kimberlite_proto kimberlite_ledger Boost::headers
   PRIVATE kimberlite_warnings OpenSSL::Crypto)
 
+file(GLOB custody_sources CONFIGURE_DEPENDS custody/*.cc)
+add_library(kimberlite_custody STATIC ${custody_sources})
+target_link_libraries(kimberlite_custody PUBLIC kimberlite_proto kimberlite_ledger PRIVATE kimberlite_warnings)
+
 # Embeds the SQL files that define the query views into the program.
 file(GLOB views CONFIGURE_DEPENDS tables/views/*.sql)
 set(view_texts "")
@@ -28,7 +32,8 @@ file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/views.cc" @ONLY CONTENT "${
 file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc tables/custody/*.cc tables/dollars/*.cc)
 add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/generated/views.cc")
 target_link_libraries(kimberlite_tables
-  PUBLIC kimberlite_proto kimberlite_access PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
+  PUBLIC kimberlite_proto kimberlite_access kimberlite_custody
+  PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
 
 file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc)
 add_library(kimberlite_office STATIC ${office_sources})

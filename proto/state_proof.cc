@@ -182,34 +182,33 @@ Result<BlockHeader> check_record(const v1::StateProof& proof, const EpochSets& k
   return header;
 }
 
-Result<void> check_map(const v1::StateProof& proof, const Digest& state_root) {
-  TRY_ASSIGN(std::vector<Digest> siblings, read_digests("map.siblings", proof.map().siblings()));
+}  // namespace
+
+Result<void> verify_map_proof(const Digest& state_root, std::string_view key, std::string_view value,
+                              const v1::MapProof& proof) {
+  TRY_ASSIGN(std::vector<Digest> siblings, read_digests("map.siblings", proof.siblings()));
   StateMapProof map{std::move(siblings), std::nullopt};
-  const std::string& other_path = proof.map().other_leaf_path();
-  const std::string& other_value = proof.map().other_leaf_value_digest();
+  const std::string& other_path = proof.other_leaf_path();
+  const std::string& other_value = proof.other_leaf_value_digest();
   if (!other_path.empty() || !other_value.empty()) {
     const std::optional<Digest> path = Digest::from_bytes(other_path);
-    const std::optional<Digest> value = Digest::from_bytes(other_value);
-    if (!path || !value) {
+    const std::optional<Digest> digest = Digest::from_bytes(other_value);
+    if (!path || !digest) {
       return fail(
           Reason::PROOF_TRUNCATED, "map.other_leaf_path",
           "the proof that the record does not exist is damaged: the two hashes of the neighbouring record have " +
               std::to_string(other_path.size()) + " and " + std::to_string(other_value.size()) +
               " bytes instead of 32 each");
     }
-    map.other_leaf = StateMapProof::OtherLeaf{*path, *value};
+    map.other_leaf = StateMapProof::OtherLeaf{*path, *digest};
   }
-  const std::optional<std::string_view> value =
-      proof.value().empty() ? std::nullopt : std::optional<std::string_view>(proof.value());
-  Result<void> holds = verify_state_map(state_root, proof.key(), value, map);
+  Result<void> holds = verify_state_map(state_root, key, value.empty() ? std::nullopt : std::optional(value), map);
   if (!holds) {
     return step_error("map", std::move(holds.error()),
                       "the key, the value or the path to the state root was altered, or belongs to another block");
   }
   return {};
 }
-
-}  // namespace
 
 // Verifies from the signatures down to the value. Each step is checked against what the previous step proved, so the
 // first step that fails is the faulty one.
@@ -221,12 +220,13 @@ Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocum
   TRY_ASSIGN(VerifiedCheckpoint checkpoint, check_checkpoint(proof, genesis, known.sets.back()));
   TRY(check_inclusion(proof, checkpoint.checkpoint));
   TRY_ASSIGN(const BlockHeader header, check_record(proof, known));
-  TRY(check_map(proof, header.state_root));
+  TRY(verify_map_proof(header.state_root, proof.key(), proof.value(), proof.map()));
   ProvenState proven;
   proven.key = proof.key();
   if (!proof.value().empty()) proven.value = proof.value();
   proven.height = header.height;
   proven.block_time_ms = header.time_ms;
+  proven.state_root = header.state_root;
   proven.checkpoint = std::move(checkpoint);
   proven.epoch = Epoch{known.sets.size()};
   proven.validators = std::move(known.sets.back());

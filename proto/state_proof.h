@@ -14,12 +14,17 @@
 
 namespace kimberlite {
 
+namespace v1 {
+class MapProof;
+}
+
 /// The facts that a valid proof file establishes.
 struct ProvenState {
   std::string key;
   std::optional<std::string> value;  ///< nullopt if the key is proven absent
   Height height;
   TimeMs block_time_ms;
+  Digest state_root;
   VerifiedCheckpoint checkpoint;
   Epoch epoch;                       ///< the epoch in which the checkpoint was signed
   ValidatorSet validators;           ///< validators of that epoch; the checkpoint's signers index into this set
@@ -34,5 +39,10 @@ struct ProvenState {
 /// UNKNOWN_FIELD or an error of verify_epoch_chain. The error's field names the step ("epochs", "checkpoint",
 /// "inclusion", "record" or "map"), and its message gives both mismatching values.
 Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocument& genesis);
+
+/// Verifies that `key` has `value` in the state with this root. An empty value means that the key is absent. Fails with
+/// PROOF_TRUNCATED or PROOF_INVALID.
+Result<void> verify_map_proof(const Digest& state_root, std::string_view key, std::string_view value,
+                              const v1::MapProof& proof);
 
 }  // namespace kimberlite

@@ -20,6 +20,7 @@
 #include "cli/home/access_key.h"
 #include "cli/home/home.h"
 #include "cli/home/viewing_keys.h"
+#include "cli/network/genesis_review.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
@@ -91,8 +92,7 @@ Result<GenesisDocument> fingerprinted_genesis(const Context& context, const Audi
   TRY_ASSIGN(const auto source, open_source(context, options));
   TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
   TRY_ASSIGN(const auto genesis, parse_genesis_file(bytes));
-  // `network check` prints the fingerprint in groups that are separated by spaces.
-  const std::string trusted = absl::AsciiStrToLower(absl::StrReplaceAll(options.fingerprint, {{" ", ""}}));
+  const std::string trusted = ungrouped_fingerprint(options.fingerprint);
   if (auto original = genesis_in_layout_of(genesis, trusted)) return *std::move(original);
   return fail(Reason::WRONG_NETWORK, source->name(),
               "the genesis document of this log has the fingerprint " + genesis.chain_id.hex() +

@@ -1,4 +1,5 @@
-// The commands `prove` and `verify`, which write and check an offline proof of one ledger record.
+// The commands `prove` and `verify`, which write and check an offline proof of one ledger record, or the
+// evidence for a chain of custody.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <filesystem>
@@ -7,6 +8,8 @@
 #include "cli/commands/certificate_display.h"
 #include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
+#include "cli/custody/evidence_file.h"
+#include "cli/custody/evidence_summary.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/offline_completion.h"
 #include "cli/event/value_display.h"
@@ -41,11 +44,13 @@ constexpr std::string_view kProvenRecordings = "recordings/";
 struct ProveOptions {
   std::string key;
   std::string out;
+  bool custody{};
 };
 
 struct VerifyOptions {
   std::string file;
   std::string genesis;
+  std::string fingerprint;
 };
 
 /// If the proof shows that a record is absent, but a genuine certificate with its number could exist on paper, returns
@@ -160,27 +165,62 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   if (assessment) print_history(context.out, record);
 }
 
+ExitCode report_invalid_proof(const Context& context, const std::string& file, const Error& error) {
+  if (context.options.json) {
+    context.out << json::object{{"verified", false},
+                                {"link", error.field},
+                                {"reason", reason_name(error.reason)},
+                                {"message", error.message}}
+                << '\n';
+  }
+  // Most general remedies are for the signer of an event, and do not help the holder of a proof.
+  const bool has_fix =
+      error.message.ends_with('.') || error.reason == Reason::PROOF_TRUNCATED || error.reason == Reason::UNKNOWN_FIELD;
+  return context.report(Error{error.reason, file + (error.field.empty() ? "" : " (field " + error.field + ")"),
+                              error.message + (has_fix ? "" : ". Do not trust this proof. Get a new one from a node.")},
+                        ExitCode::kVerificationFailed);
+}
+
+/// Prints the summary of an evidence file, if it is valid and for the trusted network.
+ExitCode report_evidence(const Context& context, const Result<custody::VerifiedEvidence>& evidence,
+                         const std::string& file, const TrustedNetwork& trusted) {
+  if (!evidence) return report_invalid_proof(context, file, evidence.error());
+  const auto trusted_by = compare_network(evidence->genesis, trusted);
+  if (!trusted_by && trusted_by.error().reason == Reason::WRONG_NETWORK)
+    return report_invalid_proof(context, file, trusted_by.error());
+  if (!trusted_by) return context.report(trusted_by.error(), ExitCode::kUsage);
+  if (context.options.json)
+    context.out << evidence_to_json(*evidence, *trusted_by) << '\n';
+  else
+    print_evidence_summary(context.out, *evidence, *trusted_by);
+  return ExitCode::kOk;
+}
+
+/// Returns the path of the home folder's genesis document, which need not exist.
+std::filesystem::path home_genesis_file(const Context& context) {
+  return std::filesystem::path(context.options.home) / "genesis.json";
+}
+
+/// Returns the network that the options name or, if they name none, that of the home folder, if it has one.
+TrustedNetwork trusted_network(const Context& context, const VerifyOptions& options) {
+  std::error_code ignored;
+  const bool uses_home = options.genesis.empty() && options.fingerprint.empty() &&
+                         std::filesystem::exists(home_genesis_file(context), ignored);
+  return {options.fingerprint, uses_home ? home_genesis_file(context).string() : options.genesis};
+}
+
+ExitCode write_proof(const Context& context, const std::string& file, const std::string& bytes) {
+  if (auto written = replace_file(file, bytes); !written) return context.report(written.error());
+  context.err << "Wrote " << file << " (" << format_count(bytes.size())
+              << " bytes). To check it offline, run `kimberlite verify " << file << "`.\n";
+  return ExitCode::kOk;
+}
+
 /// Verifies and prints a proof. The nodes in `config`, which may have none, are asked only to open confidential values.
 ExitCode check_proof(const Context& context, const Result<std::string>& bytes, const std::string& file,
                      const GenesisDocument& genesis, const ClientConfig& config) {
   const auto proven = bytes ? verify_state_proof(*bytes, genesis) : std::unexpected(bytes.error());
-  if (!proven) {
-    const Error& error = proven.error();
-    if (context.options.json) {
-      context.out << json::object{{"verified", false},
-                                  {"link", error.field},
-                                  {"reason", reason_name(error.reason)},
-                                  {"message", error.message}}
-                  << '\n';
-    }
-    // Most general remedies are for the signer of an event, and do not help the holder of a proof.
-    const bool has_fix = error.message.ends_with('.') || error.reason == Reason::PROOF_TRUNCATED ||
-                         error.reason == Reason::UNKNOWN_FIELD;
-    return context.report(
-        Error{error.reason, file + (error.field.empty() ? "" : " (field " + error.field + ")"),
-              error.message + (has_fix ? "" : ". Do not trust this proof. Get a new one from a node.")},
-        ExitCode::kVerificationFailed);
-  }
+  if (!proven) return report_invalid_proof(context, file, proven.error());
   auto values = ValueDisplay::create(context.options, config, &genesis);
   if (!values) return context.report(values.error(), ExitCode::kUsage);
   if (context.options.json)
@@ -238,18 +278,41 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
   if (const ExitCode checked = check_proof(context, bytes, file, *genesis, *config); checked != ExitCode::kOk)
     return checked;
-  if (auto written = replace_file(file, bytes); !written) return context.report(written.error());
-  context.err << "Wrote " << file << " (" << format_count(bytes.size())
-              << " bytes). To check it offline, run `kimberlite verify " << file << "`.\n";
-  return ExitCode::kOk;
+  return write_proof(context, file, bytes);
+}
+
+ExitCode prove_custody(const Context& context, const ProveOptions& options) {
+  const auto key = state_key_of(options.key);
+  if (!key || !key->starts_with(kProvenCertificate))
+    return context.report(Error{Reason::BAD_REQUEST, "NUMBER",
+                                "only a certificate has a chain of custody. Give its number, such as BW-0002601."},
+                          ExitCode::kUsage);
+  const std::string number = key->substr(kProvenCertificate.size());
+  const auto bytes = fetch_evidence(context, number);
+  if (!bytes) return context.report(bytes.error());
+  const auto evidence = custody::verify_evidence(*bytes);
+  const std::string id = evidence ? evidence->ancestry.front().goods.name : number;
+  if (id != number && printed_number_of(id) != number)
+    return context.report(Error{Reason::PROOF_INVALID, "key",
+                                "the node returned the evidence for " + id + " instead of " + number +
+                                    ". Do not trust this node. Choose another one with --node."});
+  const std::string file = options.out.empty() ? id + std::string(custody::kEvidenceExtension) : options.out;
+  const ExitCode checked = report_evidence(context, evidence, file, trusted_network(context, {}));
+  return checked == ExitCode::kOk ? write_proof(context, file, *bytes) : checked;
 }
 
 ExitCode verify(const Context& context, const VerifyOptions& options) {
   const auto bytes = read_file(options.file);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
-  const auto genesis =
-      load_genesis(options.genesis.empty() ? std::filesystem::path(context.options.home) / "genesis.json"
-                                           : std::filesystem::path(options.genesis));
+  if (custody::is_evidence_file(*bytes))
+    return report_evidence(context, custody::verify_evidence(*bytes), options.file, trusted_network(context, options));
+  if (!options.fingerprint.empty())
+    return context.report(
+        Error{Reason::BAD_REQUEST, "--fingerprint",
+              "only an evidence file contains the genesis document that a fingerprint identifies, and "
+              "this is not one. To verify the proof of a single record, use --genesis."},
+        ExitCode::kUsage);
+  const auto genesis = load_genesis(options.genesis.empty() ? home_genesis_file(context).string() : options.genesis);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   return check_proof(context, restore_binary_file(*bytes, ""), options.file, *genesis, {});
 }
@@ -269,16 +332,28 @@ void add_proof_commands(CLI::App& app, Context& context) {
       ->add_option("--out", prove_options->out,
                    "Proof file to write (default: named after the record, such as BW-0002601.kimberlite-proof)")
       ->type_name("FILE");
+  prove_command->add_flag("--custody", prove_options->custody,
+                          "Write one evidence file for the certificate's whole chain of custody, back to the mine and "
+                          "forward to every re-export, such as BW-0002601.kimberlite-evidence");
   prove_command->callback([&context, prove_options] {
-    context.action = [&context, prove_options] { return prove(context, *prove_options); };
+    context.action = [&context, prove_options] {
+      return (prove_options->custody ? prove_custody : prove)(context, *prove_options);
+    };
   });
-  auto* verify_command = app.add_subcommand("verify", "Verify a proof file offline, using only the genesis document");
+  auto* verify_command = app.add_subcommand("verify", "Verify a proof or an evidence file offline");
   const auto verify_options = std::make_shared<VerifyOptions>();
-  verify_command->add_option("FILE", verify_options->file, "Proof file written by `kimberlite prove`")->required();
+  verify_command
+      ->add_option("FILE", verify_options->file,
+                   "File written by `kimberlite prove`, or downloaded from the web console")
+      ->required();
   verify_command
       ->add_option("--genesis", verify_options->genesis,
                    "Genesis document to trust (default: genesis.json in the home folder)")
       ->type_name("FILE");
+  verify_command
+      ->add_option("--fingerprint", verify_options->fingerprint,
+                   "Fingerprint of the network to trust, for an evidence file, which has its own genesis document")
+      ->type_name("CHAIN_ID");
   verify_command->callback([&context, verify_options] {
     context.action = [&context, verify_options] { return verify(context, *verify_options); };
   });

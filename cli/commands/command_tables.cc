@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
-#include "cli/commands/trace_text.h"
+#include "cli/custody/trace_text.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"

@@ -5,8 +5,10 @@
 #include <string>
 #include <utility>
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 
 #include "cli/network/founding.h"
 #include "cli/network/network_template.h"
@@ -133,15 +135,6 @@ void print_marked_fields(const v1::Genesis& genesis, const std::vector<FieldDiff
   }
   out << "All fields of the genesis document (* marks a value that differs from the default):\n\n";
   fields.print(out);
-}
-
-/// Returns the chain id in groups of four digits, for reading aloud.
-std::string grouped_fingerprint(const Digest& chain_id) {
-  constexpr std::size_t kDigitsAtOnce = 4;
-  const std::string digits = chain_id.hex();
-  std::vector<std::string> text;
-  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce) text.push_back(digits.substr(at, kDigitsAtOnce));
-  return absl::StrJoin(text, " ");
 }
 
 void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
@@ -295,6 +288,18 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
   out << "\nfingerprint  " << grouped_fingerprint(document.chain_id)
       << "\nCompare this fingerprint with one that you get from another participant, for example by phone. The "
          "fingerprints match only if the documents are identical.\n";
+}
+
+std::string grouped_fingerprint(const Digest& chain_id) {
+  constexpr std::size_t kDigitsAtOnce = 4;
+  const std::string digits = chain_id.hex();
+  std::vector<std::string> text;
+  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce) text.push_back(digits.substr(at, kDigitsAtOnce));
+  return absl::StrJoin(text, " ");
+}
+
+std::string ungrouped_fingerprint(const std::string& text) {
+  return absl::AsciiStrToLower(absl::StrReplaceAll(text, {{" ", ""}}));
 }
 
 }  // namespace kimberlite::cli

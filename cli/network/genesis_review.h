@@ -44,4 +44,9 @@ void print_genesis(const GenesisDocument& document, std::ostream& out);
 /// Prints one line for each difference. `reference` names the source of the expected values, such as "template".
 void print_differences(const std::vector<FieldDifference>& differences, std::string_view reference, std::ostream& out);
 
+/// Returns the chain id in groups of four digits, for reading aloud.
+std::string grouped_fingerprint(const Digest& chain_id);
+/// Returns a typed fingerprint in lower case and without spaces. Does not validate it.
+std::string ungrouped_fingerprint(const std::string& text);
+
 }  // namespace kimberlite::cli

@@ -143,6 +143,10 @@ Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query
   return all;
 }
 
+Result<std::string> download_from_nodes(const Context& context, const std::string& target) {
+  return request_from_nodes<std::string>(context, {}, [&](HttpGet& http) { return http.get(target); });
+}
+
 Result<void> check_party(const Context& context, const std::string& code, const std::string& file) {
   for (const char* table : {"participants", "observers"}) {
     TRY_ASSIGN(const auto found,

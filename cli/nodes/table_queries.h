@@ -19,6 +19,8 @@ Result<tables::QueryResult> query_tables(const Context& context, const tables::Q
 Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query query, const std::string& file = "");
 /// Streams all rows of the result to standard output as CSV. The rows come from a single state of the ledger.
 Result<void> write_csv(const Context& context, tables::Query query, const std::string& file);
+/// Returns the body of a GET request for something that a node computes from its tables. Fails like query_tables().
+Result<std::string> download_from_nodes(const Context& context, const std::string& target);
 /// Fails with NOT_FOUND unless `code` belongs to a participant or an observer.
 Result<void> check_party(const Context& context, const std::string& code, const std::string& file = "");
 /// Returns whether the error means that the node is still building its tables.

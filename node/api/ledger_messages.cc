@@ -127,6 +127,17 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
   return response;
 }
 
+v1::MapProof map_proof(const storage::Snapshot& at, const std::string& key) {
+  v1::MapProof out;
+  const auto map = storage::prove_state(at, key);
+  for (const auto& sibling : map.siblings) out.add_siblings(std::string(sibling.view()));
+  if (map.other_leaf) {
+    out.set_other_leaf_path(std::string(map.other_leaf->path.view()));
+    out.set_other_leaf_value_digest(std::string(map.other_leaf->value_digest.view()));
+  }
+  return out;
+}
+
 Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::Snapshot& newest,
                                    const runtime::Checkpoints::Note& note, const std::string& key) {
   v1::StateProof out;
@@ -136,12 +147,7 @@ Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::S
   out.set_format(1);
   out.set_key(key);
   if (auto value = at.get(key)) out.set_value(*std::move(value));
-  const auto map = storage::prove_state(at, key);
-  for (const auto& sibling : map.siblings) out.mutable_map()->add_siblings(std::string(sibling.view()));
-  if (map.other_leaf) {
-    out.mutable_map()->set_other_leaf_path(std::string(map.other_leaf->path.view()));
-    out.mutable_map()->set_other_leaf_value_digest(std::string(map.other_leaf->value_digest.view()));
-  }
+  *out.mutable_map() = map_proof(at, key);
   const LogIndex index{at.tip().log_size.value - 1};
   TRY_ASSIGN(auto inclusion, inclusion_proof(index, note.size, [&](unsigned level, std::uint64_t position) {
                return newest.log_node(level, position);

@@ -27,6 +27,9 @@ v1::SubmitResponse service_error_response(const Digest& id, const Error& why);
 v1::GetEnvelopeResponse envelope_response(const runtime::SubmitResult& result);
 v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::NodeStatus& status);
 
+/// Returns the proof of `key`, or of its absence, against the state root of the snapshot `at`.
+v1::MapProof map_proof(const storage::Snapshot& at, const std::string& key);
+
 /// Builds a proof of the value of `key` in the snapshot `at`. The proof links the value to the state root, the root to
 /// a block record in the log, and the record to the signed checkpoint `note`. The checkpoint may be newer than the
 /// snapshot, so log hashes are read from the snapshot `newest`. Fails with STORE_CORRUPT.

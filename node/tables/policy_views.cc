@@ -148,6 +148,11 @@ constexpr TablePolicy kViewPolicies[] = {
      "drawn_since_centicarats printed_number origins vouched_by receipt_vouched_by contested "
      "presented_twice replaces continues"},
     {"shares", kDerivedView, "number kind name origins centicarats basis_points method"},
+    {"custody_links", kDerivedView,
+     "side kind record linked_kind linked_record drawn_centicarats share_centicarats record_share_centicarats "
+     "weight_centicarats unlisted_centicarats origins vouched_by receipt_vouched_by state exporter importer issue_date "
+     "printed_number contested presented_twice participant zone licence licence_kind holder mined licence_revoked "
+     "buyer_signed"},
     {"mining_trace", kDerivedView,
      "depth kind record drawn_by drawn_centicarats share_centicarats licence licence_kind holder zone mined "
      "licence_revoked"},

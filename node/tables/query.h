@@ -57,12 +57,14 @@ std::string to_target(const Query& query);
 /// direct and indirect sources have a negative `depth`, and the re-exports of its goods have a positive one.
 inline constexpr std::string_view kTrace = "trace";
 
-/// A virtual table that divides the weight of the certificate `number` in three ways, which the column `kind` names: by
-/// origin, by who vouches for the carats where they entered the ledger, and by mining zone. The shares are in
-/// proportion to weight, and those of each kind add up to the certificate's weight exactly.
+/// A virtual table that divides the weight of the certificate `number` in four ways, which the column `kind` names: by
+/// origin, by who vouches for the carats where they entered the ledger, by mining zone, and by how far back their
+/// records reach. The shares of each kind add up to the certificate's weight exactly.
 inline constexpr std::string_view kShares = "shares";
-/// The `name` of the share whose origin or zone is not recorded.
-inline constexpr std::string_view kUnknownShare = "unknown";
+
+/// A virtual table with the whole chain of custody of the certificate `number` as a graph: one row for the certificate,
+/// and one for each link, back to the mine and forward to every re-export.
+inline constexpr std::string_view kCustodyLinks = "custody_links";
 
 /// A virtual table that follows the production in the certificate `number` back through export notes and purchase notes
 /// to production notes and their licences. Each row's share is rounded on its own, to the nearest centicarat.

@@ -96,9 +96,7 @@ struct VirtualTable {
   Result<Statement> (*rows)(Database& database, const std::string& number);
 };
 constexpr VirtualTable kVirtualTables[] = {
-    {kTrace, trace_rows},
-    {kShares, share_rows},
-    {kMiningTrace, mining_rows},
+    {kTrace, trace_rows}, {kShares, share_rows}, {kMiningTrace, mining_rows}, {kCustodyLinks, custody_link_rows},
     {kCheck, check},
 };
 

@@ -40,9 +40,9 @@ if(TARGET unit_confidential)
   target_sources(unit_confidential PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc
     rules_4/partial_world.cc rules_4/rules_4_world.cc)
 endif()
-# Tests `trace`, both its tables and the command.
+# Tests the chain of custody: its tables, its evidence files and their commands.
 kimberlite_unit_test(custody 1 test_ledger kimberlite_cli)
-target_sources(unit_custody PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
+target_sources(unit_custody PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc proto/sample_proof.cc proto/samples.cc)
 kimberlite_unit_test(office 1 kimberlite_office test_ledger)
 kimberlite_unit_test(registers 1 kimberlite_registers test_world PkgConfig::zip)
 kimberlite_unit_test(net 3 kimberlite_net)

@@ -78,21 +78,20 @@ Result<v1::GetEnvelopeResponse> find(runtime::Node& node, const Digest& id) {
   return envelope_response(result);
 }
 
-Result<v1::StateProof> prove(runtime::Node& node, const std::string& key) {
-  const auto at = node.snapshot();
-  if (at->tip().height.value == 0)
+Result<v1::StateProof> prove(runtime::Node& node, const storage::Snapshot& at, const std::string& key) {
+  if (at.tip().height.value == 0)
     return fail(Reason::UNAVAILABLE, "checkpoint",
                 "no proof is available because the network has no final block yet. Try again after the first block.");
   bool waits = true;
   const auto note = wait_for<runtime::Checkpoints::Note>("checkpoint", [&](auto on_result) {
-    waits = node.checkpoints().when_covered(at->tip().log_size, std::move(on_result));
+    waits = node.checkpoints().when_covered(at.tip().log_size, std::move(on_result));
     if (!waits) return;
   });
   if (!waits)
     return fail(Reason::OVERLOADED, "checkpoint", "too many proof requests are waiting for a signed checkpoint");
   TRY(note);
   if (note->bytes.empty()) return fail(Reason::UNAVAILABLE, "node", "this node is shutting down");
-  return state_proof(*at, *node.snapshot(), *note, key);
+  return state_proof(at, *node.snapshot(), *note, key);
 }
 
 Result<v1::GetStatusResponse> status(runtime::Node& node) {
@@ -139,7 +138,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .submit = [&node](const std::string& signed_envelope) { return submit(node, signed_envelope); },
       .submit_many = [&node](const auto& signed_envelopes) { return submit_many(node, signed_envelopes); },
       .find = [&node](const Digest& id) { return find(node, id); },
-      .prove = [&node](const std::string& key) { return prove(node, key); }};
+      .prove = [&node](const storage::Snapshot& at, const std::string& key) { return prove(node, at, key); }};
 }
 
 }  // namespace kimberlite::api

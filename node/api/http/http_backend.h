@@ -96,8 +96,8 @@ struct HttpBackend {
   std::function<Result<std::vector<v1::SubmitResponse>>(const std::vector<std::string>& signed_envelopes)> submit_many;
   /// Returns the outcome of a submitted envelope.
   std::function<Result<v1::GetEnvelopeResponse>(const Digest& id)> find;
-  /// Returns a proof of the current value of a state key.
-  std::function<Result<v1::StateProof>(const std::string& key)> prove;
+  /// Returns a proof of the value of a state key in the snapshot `at`.
+  std::function<Result<v1::StateProof>(const storage::Snapshot& at, const std::string& key)> prove;
 };
 
 /// Returns a backend that calls `node`. The node must outlive the backend.

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/access/refusal.h"
 #include "node/api/http/http_completion.h"
+#include "node/api/http/http_custody.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_notes.h"
 #include "node/api/http/http_office.h"
@@ -76,12 +77,11 @@ ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request,
 }
 
 ApiResponse handle_proof(const HttpBackend& backend, const ApiRequest& request, const std::string& key) {
-  const auto check_access = [&](const access::Reader& reader) {
-    return may_read_record(reader, key, backend.snapshot()->get(key));
-  };
+  const auto at = backend.snapshot();
+  const auto check_access = [&](const access::Reader& reader) { return may_read_record(reader, key, at->get(key)); };
   if (const auto reader = backend.authorize(request.caller, check_access); !reader)
     return error_response(reader.error());
-  return respond_blocking([&] { return backend.prove(key); },
+  return respond_blocking([&] { return backend.prove(*at, key); },
                           [](const v1::StateProof& proof) {
                             return ApiResponse{200, "application/octet-stream", kCacheRevalidate, false,
                                                serialize_canonical(proof)};
@@ -237,6 +237,7 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
   if (path == kCompletePath && request.is_post) return handle_completion(backend, request);
   if (path == kRegisterPath && request.is_post) return handle_register(backend, request);
   if (path == kEnvelopesPath && request.is_post) return handle_envelopes(backend, request);
+  if (path.starts_with(kCustodyPrefix)) return handle_custody(backend, request, path.substr(kCustodyPrefix.size()));
   if (path == kTradeDraftPath) return handle_trade_draft(backend, request);
   if (path == kNotesPath) return handle_notes(backend, request);
   if (path.starts_with(kOfficePrefix)) return handle_office(backend, request);

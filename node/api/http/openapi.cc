@@ -48,6 +48,9 @@ constexpr std::array kOperations{
               "", "", "RecordAnswer"},
     Operation{"get", "/v1/proof/{kind}/{id}", "Get the proof of a ledger record, as a StateProof protobuf message", "",
               "", kAnyBytes},
+    Operation{"get", "/v1/custody/{number}",
+              "Get the evidence file for a certificate's chain of custody, as a CustodyEvidence protobuf message", "",
+              "", kAnyBytes},
     Operation{"get", "/v1/opening/{number}",
               "Get the decrypted values of a certificate and their seeds, on a network with confidential values; only "
               "for the node's own government, and for its traders whom the certificate names",

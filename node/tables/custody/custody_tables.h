@@ -1,5 +1,5 @@
-// Computes the virtual tables `trace`, `shares` and `mining_trace` (query.h) from the rows that the connection's reader
-// may see. Thread-safe, except for the database argument.
+// Computes the virtual tables `trace`, `shares`, `mining_trace` and `custody_links` (query.h) from the rows that the
+// connection's reader may see. Thread-safe, except for the database argument.
 #pragma once
 
 #include <string>
@@ -18,5 +18,6 @@ Result<std::string> certificate_id_of(Database& database, const std::string& num
 Result<Statement> trace_rows(Database& database, const std::string& number);
 Result<Statement> share_rows(Database& database, const std::string& number);
 Result<Statement> mining_rows(Database& database, const std::string& number);
+Result<Statement> custody_link_rows(Database& database, const std::string& number);
 
 }  // namespace kimberlite::tables

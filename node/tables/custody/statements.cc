@@ -2,6 +2,8 @@
 
 #include <absl/strings/str_replace.h>
 
+#include "node/custody/step.h"
+
 namespace kimberlite::tables {
 namespace {
 
@@ -34,6 +36,8 @@ constexpr const char* kStepOrigins = R"(
 constexpr const char* kStepVoucher = R"(
   CASE WHEN c.key IS NOT NULL THEN coalesce(c.vouched_by, 'exporter') WHEN l.key IS NOT NULL THEN 'opening_stock' END)";
 
+constexpr const char* kStepReceiptVoucher = "iif(c.received IS NULL, NULL, coalesce(c.receipt_vouched_by, 'importer'))";
+
 // UNION removes duplicates. With UNION ALL, the number of paths through mixed parcels would grow exponentially.
 // Negative depths are sources, and positive depths are re-exports. The steps are sorted before their records are read,
 // so that a page reads only its own. Without LIMIT, SQLite would ignore that ORDER BY.
@@ -61,19 +65,22 @@ SELECT CASE WHEN depth < 0 THEN 'came from' WHEN depth > 0 THEN 'went to' WHEN s
   depth, steps.number, steps.centicarats AS drawn_centicarats, c.state, c.exporter, c.importer, c.origin,
   c.weight_centicarats, c.received_centicarats, c.drawn_centicarats AS drawn_since_centicarats, c.printed_number,
   {origins} AS origins, {voucher} AS vouched_by,
-  iif(c.received IS NULL, NULL, coalesce(c.receipt_vouched_by, 'importer')) AS receipt_vouched_by,
+  {receipt_voucher} AS receipt_vouched_by,
   iif(c.key IS NULL, NULL, c.contest_at IS NOT NULL) AS contested, c.presented_twice, c.replaces,
   CASE depth WHEN -{depth} THEN EXISTS (SELECT 1 FROM draws WHERE draws.number = steps.number)
              WHEN {depth} THEN EXISTS (SELECT 1 FROM draws WHERE draws.source = steps.number) ELSE 0 END AS continues
 FROM steps {joins})";
 
-constexpr const char* kAncestorsTemplate = R"(
+constexpr const char* kGoodsTemplate = R"(
 WITH {records},
 steps(number) AS (SELECT value FROM json_each(?1))
 SELECT steps.number, iif(?2 OR c.basis IS NOT 'reexport', {origins}, NULL), {voucher},
-  c.weight_centicarats, c.basis, c.zone, c.replaces, c.replaced_by,
+  coalesce(c.weight_centicarats, l.weight_centicarats), coalesce(c.drawn_centicarats, l.drawn_centicarats),
+  c.basis, c.zone, c.replaces, c.replaced_by,
   (SELECT group_concat(s.number || ' ' || s.weight_centicarats, ' ') FROM certificates_sources s
-   WHERE s.key = steps.number)
+   WHERE s.key = steps.number),
+  l.holder, c.state, c.exporter, c.importer, c.issue_date, c.printed_number, {receipt_voucher},
+  c.contest_at IS NOT NULL, c.presented_twice
 FROM steps {joins})";
 
 std::string fill_template(Database& database, const char* sql) {
@@ -81,9 +88,10 @@ std::string fill_template(Database& database, const char* sql) {
   return absl::StrReplaceAll(sql, {{"{records}", has_origin_sets ? kRecordsWithOriginSets : kRecordsWithoutOriginSets},
                                    {"{origins}", kStepOrigins},
                                    {"{voucher}", kStepVoucher},
+                                   {"{receipt_voucher}", kStepReceiptVoucher},
                                    {"{joins}", kStepJoins},
                                    {"{depth}", std::to_string(kTraceDepthMax)},
-                                   {"{replacements}", std::to_string(kReplacementsMax)}});
+                                   {"{replacements}", std::to_string(custody::kReplacementsMax)}});
 }
 
 }  // namespace
@@ -92,8 +100,8 @@ std::string trace_sql(Database& database) {
   return fill_template(database, kTraceTemplate);
 }
 
-std::string ancestors_sql(Database& database) {
-  return fill_template(database, kAncestorsTemplate);
+std::string goods_sql(Database& database) {
+  return fill_template(database, kGoodsTemplate);
 }
 
 }  // namespace kimberlite::tables

@@ -11,8 +11,6 @@ namespace kimberlite::tables {
 
 /// The most re-exports in a row that the table `trace` lists in each direction.
 inline constexpr int kTraceDepthMax = 20;
-/// The most replacements in a row that are followed from a lost certificate to its successor, or back.
-inline constexpr int kReplacementsMax = 100;
 
 /// Selects the id and state of the certificate ?1, followed by those of the recorded certificates with that number.
 inline constexpr std::string_view kCertificatesOfNumberSql =
@@ -24,18 +22,21 @@ inline constexpr std::string_view kExportNoteSourcesSql =
     "SELECT note, weight_centicarats FROM export_notes_sources WHERE key = ?1";
 inline constexpr std::string_view kPurchaseSourcesSql =
     "SELECT note, weight_centicarats FROM trade_notes_sources WHERE key = ?1";
-/// Selects the production or purchase note ?1 with its licence.
+/// Selects the production or purchase note ?1 with its licence, in the order of the members of custody::Note.
 inline constexpr std::string_view kTradeNoteSql =
-    "SELECT n.kind, n.licence, l.kind, n.holder, l.area, n.mined_date, l.revoked "
-    "FROM trade_notes n LEFT JOIN licences l ON l.key = n.licence WHERE n.key = ?1";
+    "SELECT n.kind, n.participant, n.weight_centicarats, n.licence, l.kind, n.holder, l.area, n.mined_date, l.revoked, "
+    "n.signed FROM trade_notes n LEFT JOIN licences l ON l.key = n.licence WHERE n.key = ?1";
+/// Selects the first ?2 certificates that draw on a record in the JSON array ?1.
+inline constexpr std::string_view kReexportsSql =
+    "SELECT DISTINCT draws.number FROM json_each(?1) CROSS JOIN draws ON draws.source = json_each.value "
+    "ORDER BY 1 LIMIT ?2";
 
 /// Returns the statement of the table `trace` for the certificate ?1.
 std::string trace_sql(Database& database);
 
-/// Returns a statement with one row for each certificate or lot in the JSON array ?1. The columns are number, origins,
-/// vouched_by, weight_centicarats, basis, zone, replaces, replaced_by and sources, which is a list of the form "NUMBER
-/// CENTICARATS NUMBER CENTICARATS". `vouched_by` is NULL if the reader may not see the record. `origins` is NULL for a
-/// re-export, unless ?2 is true.
-std::string ancestors_sql(Database& database);
+/// Returns a statement with one row for each certificate or lot in the JSON array ?1. The columns are in the order of
+/// the members of custody::Goods. The sources are a list of the form "NUMBER CENTICARATS NUMBER CENTICARATS". The
+/// voucher is NULL if the reader may not see the record. The origins are NULL for a re-export, unless ?2 is true.
+std::string goods_sql(Database& database);
 
 }  // namespace kimberlite::tables

@@ -12,9 +12,10 @@
 #include <utility>
 #include <vector>
 
+#include "node/custody/ancestry.h"
 #include "node/ledger/lookups/amounts.h"
-#include "node/tables/custody/ancestry.h"
 #include "node/tables/custody/statements.h"
+#include "node/tables/custody/table_records.h"
 #include "tests/unit/custody/table_lines.h"
 #include "tests/unit/tables/handmade_tables.h"
 #include "tests/world/events.h"
@@ -190,18 +191,56 @@ TEST_F(SharesTest, DoNotWalkEveryPathAndGoDeeperThanTheSteps) {
 
 TEST_F(SharesTest, SourcesBeyondTheLimitsAreNotTraced) {
   const std::string last = insert_ladder(10);
-  for (const AncestryLimits& limits : {AncestryLimits{.records = 5}, AncestryLimits{.draws = 10}}) {
-    const Ancestry ancestry = read_ancestry(*database_, last, limits).value();
-    FineWeight total = 0;
-    for (const Ancestor& record : ancestry.records) {
-      if (!record.is_entry) continue;
-      EXPECT_EQ(record.vouched_by, kNotTraced);
-      EXPECT_EQ(record.origins, "BW; NA");
-      total += record.share;
+  for (const custody::ChainLimits& limits : {custody::ChainLimits{.records = 5}, custody::ChainLimits{.draws = 10}}) {
+    TableRecords records(*database_);
+    const custody::Ancestry ancestry = custody::read_ancestry(records, last, limits).value();
+    custody::FineWeight total = 0;
+    for (const custody::Step& step : ancestry) {
+      if (!step.is_entry) continue;
+      EXPECT_EQ(step.goods.vouched_by, custody::kNotTraced);
+      EXPECT_EQ(step.goods.origins, "BW; NA");
+      total += step.share;
     }
-    EXPECT_EQ(ancestry.records.size(), 7U);
-    EXPECT_EQ(nearest_centicarats(total), 300);
+    EXPECT_EQ(ancestry.size(), 7U);
+    EXPECT_EQ(custody::nearest_centicarats(total), 300);
   }
+}
+
+/// Follows every path forward from the node `at`, of whose goods the fraction `purity` is traced.
+void follow_every_reexport(const Graph& graph, std::size_t at, const Fraction& purity,
+                           std::map<std::string, Fraction>& exact) {
+  for (std::size_t next = at + 1; next < graph.size(); ++next) {
+    std::int64_t drawn_later = 0;
+    for (const GraphNode& later : graph)
+      for (const auto& [source, drawn] : later.draws) drawn_later += source == next ? drawn : 0;
+    for (const auto& [source, drawn] : graph[next].draws) {
+      if (source != at) continue;
+      exact[graph[next].number] += purity * drawn;
+      follow_every_reexport(graph, next, purity * drawn / std::max(graph[next].weight, drawn_later), exact);
+    }
+  }
+}
+
+TEST_F(SharesTest, OfReexportsMatchExactFractionsOnRandomGraphs) {
+  run("BEGIN");
+  std::size_t compared = 0;
+  // Every third seed has weights so large that their sums exceed what a certificate can have.
+  for (const std::uint64_t seed : {0, 1, 3, 4, 6, 7, 9, 10, 12, 13, 15, 16}) {
+    const Graph graph = insert_random_graph(seed);
+    run("UPDATE certificates SET drawn_centicarats = (SELECT sum(centicarats) FROM draws WHERE source = "
+        "certificates.key)");
+    std::map<std::string, Fraction> exact;
+    follow_every_reexport(graph, 0, 1, exact);
+    std::map<std::string, std::int64_t> listed;
+    for (const std::string& line :
+         lines("custody_links?number=" + graph[0].number, {"side", "record", "record_share_centicarats"}))
+      if (const Lines cells = absl::StrSplit(line, '|'); cells[0] == "reexport")
+        listed[cells[1]] = std::stoll(cells[2]);
+    ASSERT_EQ(listed.size(), exact.size()) << seed;
+    for (const auto& [number, share] : exact) EXPECT_TRUE(2 * abs(listed.at(number) - share) <= 1) << number;
+    compared += exact.size();
+  }
+  EXPECT_GT(compared, 30U);
 }
 
 TEST_F(SharesTest, RejectRecordsThatTheRulesCannotWrite) {
@@ -229,7 +268,8 @@ TEST_F(SharesTest, AFileOfAnOlderReleaseCanBeTraced) {
   insert("AE-0000001", 100, "unknown", {{"BW-0000001", 100}});
   run("UPDATE certificates SET origin = 'BW'; DROP TABLE certificates_origins; DROP TABLE lots_origins;"
       "CREATE TABLE older AS SELECT key, state, exporter, importer, basis, origin, weight_centicarats, received, "
-      "received_centicarats, drawn_centicarats, replaces, replaced_by, zone FROM certificates; DROP TABLE certificates;"
+      "received_centicarats, drawn_centicarats, replaces, replaced_by, zone, issue_date FROM certificates; DROP TABLE "
+      "certificates;"
       "PRAGMA legacy_alter_table = ON; ALTER TABLE older RENAME TO certificates");
   EXPECT_THAT(lines("trace?number=AE-0000001", {"number", "origins", "vouched_by", "contested"}),
               ElementsAre("BW-0000001|BW|exporter|0", "AE-0000001|BW|exporter|0"));
@@ -241,8 +281,9 @@ TEST_F(SharesTest, NoStatementScansAStoredTable) {
   for (const access::Reader& reader :
        {access::Reader{kEverything}, {kWithoutDollars, "WDC"}, {kOwnParcels, "BW", "T"}}) {
     Database database = open_as(folder_.path() / "tables.sqlite", reader);
-    Lines statements{trace_sql(database), ancestors_sql(database)};
-    for (const std::string_view sql : {kCertificatesOfNumberSql, kReplacedCertificateSql, kExportNoteSourcesSql})
+    Lines statements{trace_sql(database), goods_sql(database)};
+    for (const std::string_view sql :
+         {kCertificatesOfNumberSql, kReexportsSql, kReplacedCertificateSql, kExportNoteSourcesSql})
       statements.emplace_back(sql);
     // A trader sees no export notes, so its queries never reach the notes behind them.
     if (reader.scope != kOwnParcels)

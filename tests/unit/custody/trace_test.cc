@@ -8,14 +8,11 @@
 #include <vector>
 
 #include "cli/run.h"
-#include "tests/unit/custody/table_lines.h"
-#include "tests/unit/rules_4/partial_world.h"
-#include "tests/unit/tables/ledger_with_tables.h"
+#include "tests/unit/custody/custody_ledger.h"
 
 namespace kimberlite::tables {
 namespace {
 
-using ledger::confirm_alone;
 using ledger::record_printed;
 using test::office_key;
 using test::with;
@@ -23,86 +20,10 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-/// Adds the unconnected participants AO and NA, and a mixed lot, to the small genesis document under rules version 4.
-v1::Genesis custody_genesis(std::uint32_t rules) {
-  v1::Genesis genesis = test::small_genesis(rules);
-  genesis.set_genesis_time_ms(parse_time("2007-03-01T12:00:00Z")->value);
-  if (rules < 4) return genesis;
-  for (const char* code : {"AO", "NA"}) {
-    test::fill(*genesis.add_participants(),
-               {{"code", code}, {"name", code}, {"member_states", 1}, {"role", "producer"}, {"unconnected", true}});
-    test::fill(*genesis.add_prefixes(), {{"prefix", code}, {"participant", code}});
-  }
-  test::fill(*genesis.add_lots(), {{"lot", "OPEN-EC-MIXED"},
-                                   {"holder", "EC"},
-                                   {"origins", boost::json::array{"ZA"}},
-                                   {"unknown_origin", true},
-                                   {"carats", "1000.00"}});
-  return genesis;
-}
-
-class TraceTest : public testing::Test {
+class TraceTest : public CustodyLedgerTest {
  protected:
-  using Lines = std::vector<std::string>;
+  explicit TraceTest(std::uint32_t rules = 4) : CustodyLedgerTest(rules) {}
 
-  explicit TraceTest(std::uint32_t rules = 4) : ledger_(custody_genesis(rules)) {}
-
-  template <typename... Events>
-  void by(const std::string& party, const Events&... events) {
-    test::accept(world_, office_key(party), events...);
-  }
-  void receive(const std::string& number, const std::string& importer, std::int64_t weight) {
-    by(importer, test::arrive(number));
-    test::accept(world_, test::trader(importer), test::acknowledge(number, weight));
-    by(importer, confirm_alone(number, importer, weight));
-  }
-  void deliver(const v1::CertificateIssue& issue) {
-    by(issue.number().substr(0, 2), issue, test::ship(issue.number()));
-    receive(issue.number(), issue.importer(), issue.weight_centicarats());
-  }
-  /// EC re-exports its own import from BW, a recorded certificate of two origins, and opening stock.
-  void mix() {
-    deliver(test::production(world_, "BW-0000001", "EC"));
-    by("EC", with(record_printed(world_, "AO-0000123", "EC"), {{"origins", boost::json::array{"AO", "NA"}}}),
-       confirm_alone("AO-0000123-EC", "EC"));
-    deliver(test::reexport(
-        world_, "EC-0000001", "IN",
-        {{"BW-0000001", 50'000}, {"AO-0000123-EC", 30'000}, {"OPEN-EC-2007", 15'000}, {"OPEN-EC-MIXED", 5'000}}));
-    by("IN", test::reexport(world_, "IN-0000001", "AE", {{"EC-0000001", 10'000}}));
-  }
-  /// BW exports 400 ct, three quarters of them through two purchases. The export note is on a certificate that is lost.
-  void mine() {
-    const auto licence = [&](const char* id, const char* kind, const char* area) {
-      return with(R"({"action":"licence.grant"})",
-                  {{"id", id}, {"kind", kind}, {"holder", kind}, {"area", area}, {"until_day", world_.today() + 9}});
-    };
-    const auto mined = [&](const char* id, const char* of) {
-      return with(R"({"action":"production.note","carats":"900.00"})",
-                  {{"id", id}, {"licence", of}, {"mined_day", world_.today()}});
-    };
-    by("BW", licence("L-1", "mine", "BW-ORAPA"), licence("L-2", "digger", "BW-TULI"),
-       licence("L-3", "buyer", "BW-GABORONE"), mined("P-1", "L-1"), mined("P-2", "L-2"),
-       R"({"action":"purchase.note","id":"B-1","licence":"L-3",
-           "sources":[{"note":"P-1","carats":"200.00"},{"note":"P-2","carats":"400.00"}]})",
-       R"({"action":"purchase.note","id":"B-2","licence":"L-3","sources":[{"note":"B-1","carats":"300.00"}]})",
-       test::production(world_, "BW-0000001", "EC", 40'000),
-       R"({"action":"export.note","number":"BW-0000001",
-           "sources":[{"note":"P-1","carats":"100.00"},{"note":"B-2","carats":"300.00"}]})",
-       R"({"action":"licence.revoke","id":"L-2","cause":"TEST"})", test::ship("BW-0000001"), test::lost("BW-0000001"),
-       test::replace(world_, "BW-0000002", "BW-0000001", "EC", 40'000), test::lost("BW-0000002"),
-       test::replace(world_, "BW-0000003", "BW-0000002", "EC", 40'000));
-    receive("BW-0000003", "EC", 40'000);
-    by("EC", test::reexport(world_, "EC-0000001", "IN", {{"BW-0000003", 20'000}, {"OPEN-EC-ZA", 5'000}}));
-  }
-
-  Lines lines(const std::string& target, const Lines& columns,
-              const access::Reader& reader = {access::AccessScope::kEverything}) {
-    Database database = open_as(ledger_.file(), reader);
-    return table_lines(database, reader, target, columns);
-  }
-  Lines shares(const std::string& number, const access::Reader& reader = {access::AccessScope::kEverything}) {
-    return lines("shares?number=" + number, {"kind", "name", "centicarats"}, reader);
-  }
   /// Runs the command `trace`, and returns both of its outputs.
   std::string trace_command(Lines arguments) {
     arguments.insert(arguments.begin(), {"trace", "--tables", ledger_.file().string()});
@@ -110,16 +31,14 @@ class TraceTest : public testing::Test {
     cli::run(arguments, out, out);
     return out.str();
   }
-
-  LedgerWithTables ledger_;
-  test::World& world_ = ledger_.world;
 };
 
 TEST_F(TraceTest, DeclaredSetsStayGroups) {
   mix();
   const Lines expected{
       "origin|BW|5000",        "origin|AO or NA|3000",       "origin|unknown|1500",        "origin|ZA or unknown|500",
-      "voucher|exporter|5000", "voucher|importer_only|3000", "voucher|opening_stock|2000", "zone|unknown|10000"};
+      "voucher|exporter|5000", "voucher|importer_only|3000", "voucher|opening_stock|2000", "zone|unknown|10000",
+      "reach|country|8000",    "reach|unknown|2000"};
   EXPECT_EQ(shares("IN-0000001"), expected);
   EXPECT_EQ(shares("IN-0000001", {access::AccessScope::kWithoutDollars, "WDC"}), expected);
   EXPECT_THAT(lines("trace?number=IN-0000001", {"number", "origins", "vouched_by", "receipt_vouched_by"}),
@@ -141,6 +60,10 @@ vouched by     share ct  percent
 exporter          50.00    50.00
 importer only     30.00    30.00
 opening stock     20.00    20.00
+
+traced to  share ct  percent
+country       80.00    80.00
+unknown       20.00    20.00
 
 Origins that are joined by "or" were declared together, without their weights.
 )"));
@@ -218,7 +141,8 @@ TEST_F(TraceTest, FollowsProductionToTheMiningZone) {
   mine();
   EXPECT_THAT(shares("EC-0000001"),
               ElementsAre("origin|BW|20000", "origin|ZA|5000", "voucher|exporter|20000", "voucher|opening_stock|5000",
-                          "zone|BW-ORAPA|10000", "zone|BW-TULI|10000", "zone|unknown|5000"));
+                          "zone|BW-ORAPA|10000", "zone|BW-TULI|10000", "zone|unknown|5000", "reach|mine|20000",
+                          "reach|country|5000"));
   const std::string target = "mining_trace?number=EC-0000001";
   EXPECT_THAT(
       lines(target,
@@ -250,8 +174,34 @@ TEST_F(TraceTest, FollowsReplacementsAndCorrections) {
      test::ship("BW-0000004"));
   by("EC", test::arrive("BW-0000004"), test::hold("BW-0000004"));
   by("BW", test::correct("BW-0000004", 30'100));
-  EXPECT_THAT(shares("BW-0000004"),
-              ElementsAre("origin|BW|30100", "voucher|exporter|30100", "zone|BW-ORAPA|20067", "zone|BW-TULI|10033"));
+  EXPECT_THAT(shares("BW-0000004"), ElementsAre("origin|BW|30100", "voucher|exporter|30100", "zone|BW-ORAPA|20067",
+                                                "zone|BW-TULI|10033", "reach|mine|30100"));
+}
+
+TEST_F(TraceTest, LinksLeadBackToTheMineAndForwardToEveryReexport) {
+  mine();
+  by("EC", test::ship("EC-0000001"));
+  receive("EC-0000001", "IN", 25'000);
+  by("IN", test::reexport(world_, "IN-0000001", "AE", {{"EC-0000001", 10'000}}));
+  EXPECT_THAT(lines("custody_links?number=BW-0000002",
+                    {"side", "kind", "record", "linked_record", "drawn_centicarats", "share_centicarats", "licence"}),
+              ElementsAre("subject|certificate|BW-0000002|||40000|", "source|certificate|BW-0000003|BW-0000002||40000|",
+                          "source|production|P-1|BW-0000003|10000|10000|L-1",
+                          "source|purchase|B-2|BW-0000003|30000|30000|L-3", "source|purchase|B-1|B-2|30000|30000|L-3",
+                          "source|production|P-1|B-1|20000|10000|L-1", "source|production|P-2|B-1|40000|20000|L-2",
+                          "reexport|certificate|EC-0000001|BW-0000003|20000|20000|",
+                          "reexport|certificate|IN-0000001|EC-0000001|10000|8000|"));
+}
+
+TEST_F(TraceTest, LinksShowATraderOnlyItsOwnCertificates) {
+  mix();
+  const Lines columns{"side", "kind", "record", "unlisted_centicarats", "exporter"};
+  EXPECT_THAT(lines("custody_links?number=IN-0000001", columns,
+                    {access::AccessScope::kOwnParcels, "AE", test::default_trader("AE")}),
+              ElementsAre("subject|certificate|IN-0000001|0|IN", "source|not_traced|IN-0000001||"));
+  EXPECT_THAT(lines("custody_links?number=BW-0000001", columns,
+                    {access::AccessScope::kOwnParcels, "BW", test::default_trader("BW")}),
+              ElementsAre("subject|certificate|BW-0000001|50000|BW"));
 }
 
 class OlderRulesTraceTest : public TraceTest {
@@ -264,7 +214,7 @@ TEST_F(OlderRulesTraceTest, TracesMixedGoodsThatTheRulesCountAsUnknown) {
   by("EC", test::reexport(world_, "EC-0000001", "IN", {{"BW-0000001", 300}, {"OPEN-EC-ZA", 100}}));
   EXPECT_THAT(shares("EC-0000001"),
               ElementsAre("origin|BW|300", "origin|ZA|100", "origin|unknown|0", "voucher|exporter|300",
-                          "voucher|opening_stock|100", "zone|unknown|400"));
+                          "voucher|opening_stock|100", "zone|unknown|400", "reach|country|400"));
 }
 
 }  // namespace

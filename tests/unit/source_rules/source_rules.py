@@ -25,7 +25,8 @@ MAY_INCLUDE = {
     "node/ledger": PROTOCOL,
     "node/guidance": TEXTS | {"node/ledger"},
     "node/access": TEXTS | {"node/ledger"},
-    "node/tables": TEXTS | {"node/access", "node/ledger"},
+    "node/custody": PROTOCOL | {"node/ledger"},
+    "node/tables": TEXTS | {"node/access", "node/custody", "node/ledger"},
     "node/office": TEXTS | {"node/ledger", "node/tables"},
     "node/registers": TEXTS,
     "node/console": PROTOCOL,
@@ -67,6 +68,7 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "storage",
     "node/ledger",
     "node/guidance",
+    "node/custody",
     "node/net",
     "node/access",
     "node/tables",
@@ -97,7 +99,8 @@ add_layers(
         "cli/local_console": {"node/console", "node/ledger", "node/guidance", "node/registers"},
     },
     {"cli/event": {"node/ledger", "node/guidance"}, "cli/recovery": set()},
-    {"cli/commands": {"node/ledger", "node/guidance", "node/tables", "node/registers"}},
+    {"cli/custody": {"node/custody", "node/tables"}},
+    {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
 # These folders hold a main program. Each of their subfolders must be declared as a module above.
@@ -105,7 +108,7 @@ PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
 SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts", "forms"}
-TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "queue", "statistics", "trader"}
+TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "queue", "trader"}
 FEATURES = {"bulk", "charts", "confidential", "custody", "evidence"}
 MAY_IMPORT = {
     "words": {"words/en"},
@@ -121,7 +124,7 @@ MAY_IMPORT = {
     "charts": {"words", "formats", "ui", "api", "parts"},
     "confidential": {"words", "proof", "ui", "api", "parts"},
     "custody": {"words", "proof", "formats", "ui", "api", "parts"},
-    "evidence": {"words", "words/en", "words/evidence", "proof", "ui", "api", "parts", "custody"},
+    "evidence": {"words", "proof", "ui", "api", "parts", "custody"},
     "front": {"words", "formats", "ui", "api", "parts"},
     **{folder: SHARED_LAYERS | FEATURES for folder in TASK_FOLDERS},
     "pages": {"words", "proof", "ui", "api", "parts", "printing", "front"} | FEATURES | TASK_FOLDERS,
@@ -157,7 +160,7 @@ PURE_FORBIDDEN_WORDS = re.compile(
     r"\b(system_clock|steady_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device|mt19937(?:_64)?|"
     r"unordered_(?:multi)?(?:map|set)|rand|getenv)\b"
 )
-NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger"}
+NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger", "node/custody"}
 FLOAT_WORDS = re.compile(r"\b(double|float)\b")
 
 LINES_MAX = 600

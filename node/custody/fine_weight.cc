@@ -1,4 +1,4 @@
-#include "node/tables/custody/fine_weight.h"
+#include "node/custody/fine_weight.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -6,7 +6,7 @@
 
 #include "node/ledger/lookups/amounts.h"
 
-namespace kimberlite::tables {
+namespace kimberlite::custody {
 namespace {
 
 constexpr int kFinePlaces = 80;
@@ -54,4 +54,4 @@ std::vector<std::int64_t> round_to_total(const std::vector<FineWeight>& shares, 
   return rounded;
 }
 
-}  // namespace kimberlite::tables
+}  // namespace kimberlite::custody

@@ -1,4 +1,4 @@
-#include "cli/commands/trace_text.h"
+#include "cli/custody/trace_text.h"
 
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "cli/terminal/table.h"
-#include "node/tables/custody/ancestry.h"
+#include "node/custody/shares.h"
 #include "node/tables/query.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -103,7 +103,7 @@ QueryResult readable_mining_trace(QueryResult rows) {
 
 void print_shares(std::ostream& out, const QueryResult& shares) {
   constexpr std::pair<std::string_view, const char*> kSections[] = {
-      {"origin", "origin"}, {"voucher", "vouched by"}, {"zone", "mining zone"}};
+      {"origin", "origin"}, {"voucher", "vouched by"}, {"zone", "mining zone"}, {"reach", "traced to"}};
   if (shares.rows.empty()) return;
   out << "Shares of " << printable(trace_cell(shares, 0, "number")) << ", "
       << printable(trace_cell(shares, 0, "method")) << ". They are calculated, not measured.\n";
@@ -115,9 +115,9 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
     for (std::size_t row = 0; row < shares.rows.size(); ++row) {
       if (trace_cell(shares, row, "kind") != kind) continue;
       const std::string name = trace_cell(shares, row, "name");
-      is_shown = is_shown || kind != "zone" || name != tables::kUnknownShare;
+      is_shown = is_shown || kind != "zone" || name != custody::kUnknownShare;
       has_group = has_group || trace_cell(shares, row, "origins").contains(';');
-      is_incomplete = is_incomplete || (kind == "voucher" && name == tables::kNotTraced);
+      is_incomplete = is_incomplete || (kind == "voucher" && name == custody::kNotTraced);
       table.add({kind == "voucher" ? tables::readable_name(name) : name, trace_amount(shares, row, "centicarats"),
                  trace_amount(shares, row, "basis_points")});
     }

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace kimberlite::tables {
+namespace kimberlite::custody {
 
 /// An amount in centicarats with 80 binary places. A million divisions in a row lose less than 2^-60 centicarats.
 using FineWeight = absl::uint128;
@@ -26,4 +26,4 @@ std::int64_t nearest_centicarats(FineWeight weight);
 /// earlier share wins a tie. REQUIRES: `shares` add up to `total`, apart from the losses of fraction_of().
 std::vector<std::int64_t> round_to_total(const std::vector<FineWeight>& shares, std::int64_t total);
 
-}  // namespace kimberlite::tables
+}  // namespace kimberlite::custody

@@ -1,0 +1,177 @@
+#include "cli/custody/evidence_summary.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+
+#include <boost/json.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/custody/trace_text.h"
+#include "cli/network/genesis_review.h"
+#include "cli/recovery/recovery_report.h"
+#include "cli/terminal/table.h"
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/custody/chain_rows.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/base/printable.h"
+
+namespace kimberlite::cli {
+namespace {
+
+using custody::Step;
+
+bool is_unset_cell(const boost::json::value& cell) {
+  return cell.is_null() || (cell.is_string() && cell.get_string().empty());
+}
+
+/// Returns the rows as a node's JSON has them: one object for each, without the unset cells.
+boost::json::array chain_rows_to_json(const custody::ChainRows& table) {
+  boost::json::array objects;
+  for (const boost::json::value& row : table.rows) {
+    boost::json::object object;
+    for (std::size_t column = 0; column < table.columns.size(); ++column)
+      if (!is_unset_cell(row.at(column))) object[std::string(table.columns[column])] = row.at(column);
+    objects.push_back(std::move(object));
+  }
+  return objects;
+}
+
+tables::QueryResult as_query_result(const custody::ChainRows& table) {
+  tables::QueryResult result{.columns = {table.columns.begin(), table.columns.end()}};
+  for (const boost::json::value& row : table.rows) {
+    auto& cells = result.rows.emplace_back();
+    for (const boost::json::value& cell : row.get_array())
+      cells.push_back({cell.is_string() ? std::string(cell.get_string()) : boost::json::serialize(cell)});
+  }
+  return result;
+}
+
+std::vector<std::string> evidence_signers(const ProvenState& proven) {
+  std::vector<std::string> signers;
+  signers.reserve(proven.checkpoint.signers.size());
+  for (const std::size_t signer : proven.checkpoint.signers) signers.push_back(proven.validators[signer].participant);
+  return signers;
+}
+
+std::string carats_of_share(custody::FineWeight share) {
+  return format_hundredths_grouped(custody::nearest_centicarats(share));
+}
+
+std::string describe_step(const Step& step) {
+  const custody::Goods& goods = step.goods;
+  const custody::Note& note = step.note;
+  if (!note.kind.empty())
+    return absl::StrCat(note.kind, " under the ", note.licence_kind, " licence ", note.licence,
+                        goods.zone.empty() ? "" : " in ", goods.zone,
+                        note.licence_revoked.empty() ? "" : ", LICENCE REVOKED");
+  const std::string origin =
+      step.is_entry ? absl::StrCat(", origin ", absl::StrReplaceAll(goods.origins, {{"; ", " or "}})) : "";
+  if (goods.state.empty()) return absl::StrCat("opening stock of ", goods.holder, origin);
+  return absl::StrCat(goods.exporter, " to ", goods.importer, " on ", goods.issue_date, ", ",
+                      tables::readable_name(goods.state), origin, goods.is_contested ? ", CONTESTED" : "",
+                      goods.is_presented_twice ? ", PRESENTED TWICE" : "");
+}
+
+std::string voucher_of_step(const Step& step) {
+  return step.note.kind.empty() ? tables::readable_name(step.goods.vouched_by)
+                                : "authority of " + step.note.participant;
+}
+
+void print_sources(std::ostream& out, const custody::Ancestry& ancestry) {
+  Table table({"source", "went into", ">share ct", "vouched by", "record"});
+  for (const Step& step : ancestry)
+    for (const Step::Draw& draw : step.draws) {
+      const Step& source = ancestry[draw.source];
+      table.add({source.goods.name, step.goods.name, carats_of_share(draw.share), voucher_of_step(source),
+                 describe_step(source)});
+    }
+  if (table.empty()) {
+    out << "\nThe ledger has no earlier record of these goods.\n";
+    return;
+  }
+  out << "\nWhere the goods came from:\n\n";
+  table.print(out);
+}
+
+void print_reexports(std::ostream& out, const custody::VerifiedEvidence& evidence) {
+  const std::vector<Step>& steps = evidence.reexports.steps;
+  Table table({"re-export", "drew on", ">share ct", "vouched by", "record"});
+  for (const Step& step : steps)
+    for (const Step::Draw& draw : step.draws)
+      table.add({step.goods.name, steps[draw.source].goods.name, carats_of_share(draw.share), voucher_of_step(step),
+                 describe_step(step)});
+  if (evidence.omits_reexports) {
+    out << "\nRe-exports drew " << format_hundredths_grouped(steps.front().goods.drawn_centicarats)
+        << " ct from this certificate, but the file DOES NOT LIST them.\n";
+  } else if (table.empty()) {
+    out << "\nThe goods had not been re-exported.\n";
+  } else {
+    out << "\nWhere the goods went:\n\n";
+    table.print(out);
+  }
+}
+
+void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
+  const ProvenState& proven = evidence.certificate;
+  FieldList fields;
+  fields.add("network", evidence.genesis.genesis->network_name());
+  fields.add("fingerprint", grouped_fingerprint(evidence.genesis.chain_id));
+  fields.add("compared with", trusted_by.empty() ? "NOTHING" : trusted_by);
+  fields.add("as of", absl::StrCat("block ", proven.height.value, ", ", format_time(proven.block_time_ms)));
+  fields.add("signed by",
+             absl::StrCat(absl::StrJoin(evidence_signers(proven), ", "), " (", proven.validators.weak_quorum_size(),
+                          " of ", proven.validators.size(), " validators required)"));
+  for (const Recovery& recovery : proven.recoveries) fields.add("recovery", describe_recovery(recovery));
+  fields.add("records", format_count(evidence.record_count) + ", all unaltered; no source is omitted");
+  fields.add("prices", evidence.has_prices ? "the file contains prices in US dollars" : "the file reveals no price");
+  fields.print(out);
+  if (trusted_by.empty())
+    out << "\nAnyone can create a network with this name. Before you rely on this file, get the fingerprint of the "
+           "real\n"
+           "network from a source that you trust, and pass it with --fingerprint.\n";
+  if (evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY)
+    out << "\nThis is a replay network. Its clock shows simulated time, not the current time.\n";
+}
+
+}  // namespace
+
+void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
+  const Step& subject = evidence.ancestry.front();
+  out << "Chain of custody of " << printable(subject.goods.name) << ": "
+      << format_hundredths_grouped(subject.goods.weight_centicarats) << " ct, " << printable(describe_step(subject))
+      << "\n\n";
+  print_evidence_checks(out, evidence, trusted_by);
+  out << '\n';
+  print_shares(out, as_query_result(custody::share_rows(evidence.ancestry)));
+  print_sources(out, evidence.ancestry);
+  print_reexports(out, evidence);
+  out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n";
+}
+
+boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
+  const ProvenState& proven = evidence.certificate;
+  return {{"verified", true},
+          {"number", evidence.ancestry.front().goods.name},
+          {"network_name", evidence.genesis.genesis->network_name()},
+          {"chain_id", evidence.genesis.chain_id.hex()},
+          {"chain_id_compared", !trusted_by.empty()},
+          {"clock", evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY ? "replay" : "wall"},
+          {"height", proven.height.value},
+          {"block_time", format_time(proven.block_time_ms)},
+          {"epoch", proven.epoch.value},
+          {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
+          {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
+          {"signers", boost::json::value_from(evidence_signers(proven))},
+          {"recoveries", recoveries_to_json(proven.recoveries)},
+          {"records", evidence.record_count},
+          {"has_prices", evidence.has_prices},
+          {"omits_reexports", evidence.omits_reexports},
+          {"shares", chain_rows_to_json(custody::share_rows(evidence.ancestry))},
+          {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,61 @@
+#include "node/api/http/http_custody.h"
+
+#include <string>
+#include <utility>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/api/http/http_tables.h"
+#include "node/api/http/respond_blocking.h"
+#include "node/api/ledger_messages.h"
+#include "node/custody/evidence.h"
+#include "node/ledger/state_key.h"
+#include "node/tables/custody/custody_tables.h"
+#include "node/tables/custody/table_records.h"
+#include "proto/base/formats.h"
+#include "proto/strict.h"
+
+namespace kimberlite::api {
+namespace {
+
+/// Returns the certificate's id, and its evidence without proofs. Only the tables know a record's re-exports.
+Result<std::pair<std::string, v1::CustodyEvidence>> select_from_tables(const HttpBackend& backend,
+                                                                       const storage::Snapshot& at,
+                                                                       const std::string& number) {
+  TRY(wait_for_table_height(backend, {}, at.tip().height.value, kHttpWaitMs));
+  TRY_ASSIGN(const auto database,
+             backend.table_connections->borrow(backend.tables(), {}, {.scope = access::AccessScope::kEverything}));
+  TRY_ASSIGN(const std::string id, tables::certificate_id_of(*database, number));
+  if (!at.get(ledger::key_of<v1::CertificateRecord>(id)))
+    return fail(Reason::UNAVAILABLE, "number", "the certificate was issued during this request. Try again.");
+  tables::TableRecords records(*database);
+  const auto find = [&](const auto& names, std::size_t count_max) { return records.find_reexports(names, count_max); };
+  TRY_ASSIGN(auto evidence, custody::select_evidence(at, find, id));
+  return std::pair(id, std::move(evidence));
+}
+
+Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::string& number) {
+  const auto at = backend.snapshot();
+  TRY_ASSIGN(auto selected, select_from_tables(backend, *at, number));
+  auto& [id, evidence] = selected;
+  TRY_ASSIGN(*evidence.mutable_certificate(), backend.prove(*at, ledger::key_of<v1::CertificateRecord>(id)));
+  evidence.set_genesis(backend.genesis());
+  for (v1::ProvenRecord& record : *evidence.mutable_records()) *record.mutable_map() = map_proof(*at, record.key());
+  ApiResponse response{200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(evidence)};
+  response.headers = {
+      {"Content-Disposition", "attachment; filename=\"" + id + std::string(custody::kEvidenceExtension) + "\""}};
+  return response;
+}
+
+}  // namespace
+
+ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
+  if (const auto reader = backend.authorize(request.caller, access::may_read_log); !reader)
+    return error_response(reader.error());
+  if (!is_certificate_id(number))
+    return error_response(
+        {Reason::BAD_REQUEST, "number", "expected a certificate's number or id, as in /v1/custody/BW-0002601"});
+  return respond_blocking<kEvidenceRequestsMax>([&] { return evidence_response(backend, std::string(number)); },
+                                                [](const ApiResponse& response) { return response; });
+}
+
+}  // namespace kimberlite::api

@@ -1,0 +1,19 @@
+// Serves /v1/custody/NUMBER: the evidence file for a certificate's chain of custody (node/custody/README.md).
+// Thread-safe.
+#pragma once
+
+#include <string_view>
+
+#include "node/api/http/http_handler.h"
+
+namespace kimberlite::api {
+
+inline constexpr std::string_view kCustodyPrefix = "/v1/custody/";
+/// The most evidence files that a node builds at a time. The largest take seconds of processor time.
+inline constexpr int kEvidenceRequestsMax = 2;
+
+/// Responds with the file. `number` is an id or a printed number. The reader must be allowed to read the log, because
+/// the file holds whole records of other parties.
+ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
+
+}  // namespace kimberlite::api

@@ -1,0 +1,164 @@
+#include "node/custody/ancestry.h"
+
+#include <algorithm>
+#include <optional>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+#include "node/ledger/lookups/amounts.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::custody {
+namespace {
+
+class AncestryReader {
+ public:
+  AncestryReader(RecordSource& source, const ChainLimits& limits, bool reads_all_origins)
+      : source_(source), limits_(limits), reads_all_origins_(reads_all_origins) {}
+
+  Result<Ancestry> read(const std::string& id) {
+    TRY(read_certificates(id));
+    if (steps_.empty()) return impossible_chain(id);
+    link_certificates();
+    TRY(read_export_notes());
+    TRY(read_trade_notes());
+    return std::move(steps_);
+  }
+
+ private:
+  using Indexes = std::unordered_map<std::string, std::size_t>;
+
+  [[nodiscard]] bool is_full() const { return steps_.size() >= limits_.records || draw_count_ >= limits_.draws; }
+
+  // Each request covers a whole generation, because the tables compute a trader's row filter again for each request.
+  Result<void> read_certificates(const std::string& id) {
+    std::unordered_set<std::string> requested{id};
+    std::vector<std::string> next{id};
+    const auto add = [&](Goods goods) {
+      // A replacement takes over the sources of the lost certificate.
+      if (!goods.replaced_by.empty()) goods.sources = {{goods.replaced_by, 1}};
+      for (const auto& [name, centicarats] : goods.sources)
+        if (requested.insert(name).second) next.push_back(name);
+      draw_count_ += goods.sources.size();
+      certificates_.emplace(goods.name, steps_.size());
+      const bool is_entry = goods.sources.empty();
+      steps_.push_back({.goods = std::move(goods), .is_entry = is_entry});
+      return !is_full();
+    };
+    while (!next.empty() && !is_full())
+      TRY(source_.read_goods(std::exchange(next, {}), reads_all_origins_ || steps_.empty(), add));
+    return {};
+  }
+
+  void link_certificates() {
+    for (std::size_t index = 0, count = steps_.size(); index < count; ++index) {
+      std::optional<std::size_t> not_traced;
+      for (const auto& [name, centicarats] : std::exchange(steps_[index].goods.sources, {})) {
+        const auto found = certificates_.find(name);
+        if (found == certificates_.end() && !not_traced) {
+          not_traced = steps_.size();
+          Goods hidden{steps_[index].goods.name, steps_[index].goods.origins, std::string(kNotTraced)};
+          steps_.push_back({.goods = std::move(hidden), .is_entry = true});
+        }
+        steps_[index].draws.push_back({found == certificates_.end() ? *not_traced : found->second, centicarats});
+      }
+    }
+  }
+
+  /// Adds draws on notes to a step. Notes that are new to the ancestry are appended, and are read later.
+  void link_notes(std::size_t index, const NamedDraws& draws) {
+    for (const auto& [name, centicarats] : draws) {
+      const auto [note, is_new] = notes_.try_emplace(name, steps_.size());
+      if (is_new) steps_.push_back({.goods = {name}, .note_depth = steps_[index].note_depth + 1});
+      steps_[index].draws.push_back({note->second, centicarats});
+    }
+    draw_count_ += draws.size();
+  }
+
+  // The export note of a replacement is stored under the number of the first certificate.
+  Result<NamedDraws> read_export_note(const Goods& certificate) {
+    TRY_ASSIGN(NamedDraws draws, source_.read_export_note(certificate.name));
+    std::string lost = certificate.replaces;
+    for (int step = 0; draws.empty() && !lost.empty() && step < kReplacementsMax; ++step) {
+      TRY_ASSIGN(draws, source_.read_export_note(lost));
+      if (!draws.empty()) break;
+      TRY_ASSIGN(lost, source_.read_replaced(lost));
+    }
+    return draws;
+  }
+
+  Result<void> read_export_notes() {
+    first_note_ = steps_.size();
+    for (std::size_t index = 0; index < first_note_ && !is_full(); ++index) {
+      if (!steps_[index].is_entry || !steps_[index].goods.is_production) continue;
+      TRY_ASSIGN(const NamedDraws draws, read_export_note(steps_[index].goods));
+      link_notes(index, draws);
+    }
+    return {};
+  }
+
+  Result<void> read_trade_notes() {
+    for (std::size_t index = first_note_; index < steps_.size(); ++index) {
+      TRY_ASSIGN(std::optional<Note> note, source_.read_note(steps_[index].goods.name));
+      if (!note) continue;
+      // The area of a buyer's licence does not tell where the goods were mined.
+      if (note->kind == "production") steps_[index].goods.zone = note->area;
+      if (!is_full()) link_notes(index, note->sources);
+      steps_[index].note = *std::move(note);
+    }
+    return {};
+  }
+
+  RecordSource& source_;
+  ChainLimits limits_;
+  bool reads_all_origins_;
+  Ancestry steps_;
+  Indexes certificates_;  ///< Includes the lots. A note may have the same name as either.
+  Indexes notes_;
+  std::size_t first_note_{};
+  std::size_t draw_count_{};
+};
+
+/// Visits each step once, after all steps that draw on it, so that its share is complete when it is divided.
+Result<void> divide_among_sources(Ancestry& steps) {
+  std::vector<std::size_t> open_draws(steps.size());
+  for (const Step& step : steps)
+    for (const Step::Draw& draw : step.draws) ++open_draws[draw.source];
+  if (open_draws.front() != 0) return impossible_chain(steps.front().goods.name);
+  steps.front().share = fine_weight(steps.front().goods.weight_centicarats);
+  std::vector<std::size_t> ready{0};
+  for (std::size_t next = 0; next < ready.size(); ++next) {
+    Step& step = steps[ready[next]];
+    std::int64_t total = 0;
+    for (const Step::Draw& draw : step.draws) {
+      const std::optional<std::int64_t> sum = checked_add(total, draw.centicarats);
+      if (!sum || draw.centicarats <= 0) return impossible_chain(step.goods.name);
+      total = *sum;
+    }
+    for (Step::Draw& draw : step.draws) {
+      draw.share = fraction_of(step.share, draw.centicarats, total);
+      steps[draw.source].share += draw.share;
+      if (--open_draws[draw.source] == 0) ready.push_back(draw.source);
+    }
+  }
+  if (ready.size() != steps.size()) return impossible_chain(steps.front().goods.name);
+  return {};
+}
+
+}  // namespace
+
+Result<Ancestry> read_ancestry(RecordSource& source, const std::string& id, const ChainLimits& limits) {
+  Result<Ancestry> ancestry = AncestryReader(source, limits, /*reads_all_origins=*/false).read(id);
+  // The origins of re-exports are long lists, and are needed only for the sources that are not traced.
+  const auto lacks_origins = [](const Step& step) { return step.is_entry && step.goods.origins.empty(); };
+  if (ancestry && std::ranges::any_of(*ancestry, lacks_origins))
+    ancestry = AncestryReader(source, limits, /*reads_all_origins=*/true).read(id);
+  TRY(ancestry);
+  const std::int64_t weight = ancestry->front().goods.weight_centicarats;
+  if (weight <= 0 || weight > ledger::kWeightMaxCenticarats) return impossible_chain(id);
+  TRY(divide_among_sources(*ancestry));
+  return ancestry;
+}
+
+}  // namespace kimberlite::custody

@@ -1,0 +1,124 @@
+#include "node/custody/chain_rows.h"
+
+#include <boost/json.hpp>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "node/custody/shares.h"
+
+namespace kimberlite::custody {
+namespace {
+
+using boost::json::value;
+
+std::string kind_of_step(const Step& step) {
+  if (step.note_depth > 0) return step.note.kind;
+  if (step.goods.vouched_by == kNotTraced) return std::string(kNotTraced);
+  return step.goods.state.empty() ? "lot" : "certificate";
+}
+
+/// The cells of `custody_links` that describe a link and not its record.
+struct LinkCells {
+  const char* side;
+  const Step* linked = nullptr;
+  value drawn_centicarats = nullptr;
+  FineWeight share = 0;
+  value unlisted_centicarats = nullptr;
+};
+
+boost::json::array link_row(const Step& step, const LinkCells& link) {
+  const Goods& goods = step.goods;
+  const Note& note = step.note;
+  const std::string kind = kind_of_step(step);
+  const std::int64_t weight = step.note_depth > 0 ? note.weight_centicarats : goods.weight_centicarats;
+  const auto flag = [&](bool is_set) { return kind == "certificate" ? value(is_set ? 1 : 0) : value(); };
+  return {link.side,
+          kind,
+          goods.name,
+          link.linked != nullptr ? kind_of_step(*link.linked) : "",
+          link.linked != nullptr ? link.linked->goods.name : "",
+          link.drawn_centicarats,
+          nearest_centicarats(link.share),
+          nearest_centicarats(step.share),
+          weight > 0 ? value(weight) : value(),
+          link.unlisted_centicarats,
+          step.is_entry || link.linked == nullptr ? goods.origins : "",
+          goods.vouched_by,
+          goods.receipt_vouched_by,
+          goods.state,
+          goods.exporter,
+          goods.importer,
+          goods.issue_date,
+          goods.printed_number,
+          flag(goods.is_contested),
+          flag(goods.is_presented_twice),
+          step.note_depth > 0 ? note.participant : goods.holder,
+          goods.zone,
+          note.licence,
+          note.licence_kind,
+          note.holder,
+          note.mined,
+          note.licence_revoked,
+          note.buyer_signed};
+}
+
+}  // namespace
+
+ChainRows share_rows(const Ancestry& ancestry) {
+  ChainRows table{{"number", "kind", "name", "origins", "centicarats", "basis_points", "method"}};
+  for (const Share& share : shares_of(ancestry))
+    table.rows.push_back(boost::json::array{ancestry.front().goods.name, std::string(share.kind), share.name,
+                                            share.origins, share.centicarats, share.basis_points,
+                                            "in proportion to weight"});
+  return table;
+}
+
+ChainRows mining_rows(const Ancestry& ancestry) {
+  std::multimap<std::tuple<int, std::string_view, std::string_view>, boost::json::array> sorted;
+  const auto add = [&](int depth, const Step& step, std::string_view drawn_by, const value& drawn, FineWeight share) {
+    const Note& note = step.note;
+    sorted.emplace(
+        std::tuple(depth, drawn_by, std::string_view(step.goods.name)),
+        boost::json::array{depth, depth == 0 ? "certificate" : note.kind, step.goods.name, std::string(drawn_by), drawn,
+                           nearest_centicarats(share), note.licence, note.licence_kind, note.holder, step.goods.zone,
+                           note.mined, note.licence_revoked});
+  };
+  for (const Step& step : ancestry) {
+    const bool has_export_note = step.is_entry && !step.draws.empty();
+    if (has_export_note) add(0, step, "", nullptr, step.share);
+    if (!has_export_note && step.note.kind.empty()) continue;
+    for (const Step::Draw& draw : step.draws)
+      add(step.note_depth + 1, ancestry[draw.source], step.goods.name, draw.centicarats, draw.share);
+  }
+  ChainRows table{{"depth", "kind", "record", "drawn_by", "drawn_centicarats", "share_centicarats", "licence",
+                   "licence_kind", "holder", "zone", "mined", "licence_revoked"}};
+  for (auto& [order, row] : sorted) table.rows.push_back(std::move(row));
+  return table;
+}
+
+ChainRows link_rows(const Ancestry& ancestry, const Reexports& reexports) {
+  // clang-format off
+  ChainRows table{{"side", "kind", "record", "linked_kind", "linked_record", "drawn_centicarats", "share_centicarats",
+                   "record_share_centicarats", "weight_centicarats", "unlisted_centicarats", "origins", "vouched_by",
+                   "receipt_vouched_by", "state", "exporter", "importer", "issue_date", "printed_number", "contested",
+                   "presented_twice", "participant", "zone", "licence", "licence_kind", "holder", "mined",
+                   "licence_revoked", "buyer_signed"}};
+  // clang-format on
+  const Step& subject = ancestry.front();
+  table.rows.push_back(
+      link_row(subject, {"subject", nullptr, nullptr, subject.share, reexports.unlisted_centicarats.front()}));
+  for (const Step& step : ancestry)
+    for (const Step::Draw& draw : step.draws) {
+      const value drawn = step.goods.replaced_by.empty() ? value(draw.centicarats) : value();
+      table.rows.push_back(link_row(ancestry[draw.source], {"source", &step, drawn, draw.share}));
+    }
+  for (std::size_t index = 1; index < reexports.steps.size(); ++index)
+    for (const Step::Draw& draw : reexports.steps[index].draws)
+      table.rows.push_back(
+          link_row(reexports.steps[index], {"reexport", &reexports.steps[draw.source], draw.centicarats, draw.share,
+                                            reexports.unlisted_centicarats[index]}));
+  return table;
+}
+
+}  // namespace kimberlite::custody

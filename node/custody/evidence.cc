@@ -1,0 +1,220 @@
+#include "node/custody/evidence.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/decimal.h"
+#include "proto/base/printable.h"
+#include "proto/binary_file.h"
+#include "proto/strict.h"
+
+namespace kimberlite::custody {
+namespace {
+
+constexpr std::string_view kFormatFamily = "kimberlite/custody-evidence/";
+constexpr std::string_view kEvidenceFormat = "kimberlite/custody-evidence/1";
+/// The field `format` comes first, after its tag and its length.
+constexpr std::size_t kFormatOffset = 2;
+/// A file never has a source that is not traced. The limit on its records bounds the traversal instead.
+constexpr ChainLimits kWholeChain{std::numeric_limits<std::size_t>::max(), std::numeric_limits<std::size_t>::max()};
+
+/// State values by key. A key that is proven absent has no value.
+using ChainValues = std::map<std::string, std::optional<std::string>>;
+
+/// Returns the index of a step whose re-exports are not all listed, or nullopt if there is none.
+std::optional<std::size_t> first_incomplete(const Reexports& reexports) {
+  for (std::size_t index = 0; index < reexports.steps.size(); ++index)
+    if (reexports.unlisted_centicarats[index] != 0) return index;
+  return std::nullopt;
+}
+
+/// Returns `find` without the certificates that do not draw on anything in `state`.
+FindReexports restricted_to(const StateReader& state, const FindReexports& find, std::size_t records_max) {
+  return [&state, &find, records_max](const auto& names, std::size_t) -> Result<std::vector<std::string>> {
+    TRY_ASSIGN(auto found, find(names, records_max + 1));
+    std::erase_if(found, [&](const std::string& name) {
+      const auto value = state.get(ledger::key_of<v1::CertificateRecord>(name));
+      v1::CertificateRecord record;
+      return !value || !record.ParseFromString(*value) || !keeps_its_draws(record);
+    });
+    return found;
+  };
+}
+
+std::unexpected<Error> invalid_record(const std::string& key, std::string_view problem) {
+  return fail(Reason::PROOF_INVALID, printable(key), std::string(problem));
+}
+
+Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence) {
+  const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat.size());
+  if (format.starts_with(kFormatFamily) && format.size() == kEvidenceFormat.size() && format != kEvidenceFormat)
+    return fail(Reason::FIELD_OUT_OF_RANGE, "format",
+                "this release supports only format 1 of evidence files. Use a release that supports this file's "
+                "format, or fetch the evidence again.");
+  const StrictLimits limits{.text_bytes_max = kNoteBytesMax,
+                            .repeated_max = std::max<std::size_t>(kEvidenceRecordsMax, kEpochLinksMax)};
+  if (auto parsed = parse_strict(file, evidence, limits); !parsed) {
+    const std::string damage = describe_text_damage(file);
+    return fail(parsed.error().reason, parsed.error().field,
+                damage.empty() ? "the evidence file is damaged or incomplete: " + parsed.error().message : damage);
+  }
+  if (evidence.format() != kEvidenceFormat)
+    return fail(Reason::MALFORMED, "format", "this is not an evidence file for a chain of custody");
+  if (std::cmp_greater(evidence.records_size(), kEvidenceRecordsMax))
+    return fail(Reason::FIELD_OUT_OF_RANGE, "records",
+                absl::StrCat("an evidence file may have at most ", kEvidenceRecordsMax, " records"));
+  return {};
+}
+
+/// Verifies the proof of each record, and returns all values, including the certificate's.
+Result<ChainValues> proven_values(const v1::CustodyEvidence& evidence, const ProvenState& certificate) {
+  ChainValues values;
+  for (const v1::ProvenRecord& record : evidence.records()) {
+    if (!record.has_map()) return invalid_record(record.key(), "this record has no proof");
+    if (!verify_map_proof(certificate.state_root, record.key(), record.value(), record.map()))
+      return invalid_record(record.key(),
+                            "this record or its proof was altered, so it does not match the signed ledger");
+    if (record.key() == certificate.key || (!values.empty() && record.key() <= values.rbegin()->first))
+      return invalid_record(record.key(), "this record is repeated or out of order");
+    values.emplace_hint(values.end(), record.key(),
+                        record.value().empty() ? std::nullopt : std::optional(record.value()));
+  }
+  values.emplace(certificate.key, certificate.value);
+  return values;
+}
+
+/// What the certificates in a file say about each other.
+struct CertificateIndex {
+  std::multimap<std::string, std::string> reexports_by_source;
+  bool has_prices{};
+
+  explicit CertificateIndex(const ChainValues& values) {
+    const std::string prefix = ledger::key_of<v1::CertificateRecord>();
+    v1::CertificateRecord record;
+    for (const auto& [key, value] : values) {
+      if (!key.starts_with(prefix) || !value || !record.ParseFromString(*value)) continue;
+      has_prices = has_prices || record.value_cents() != 0 || record.received_value_cents() != 0;
+      if (!keeps_its_draws(record)) continue;
+      for (const v1::Source& source : record.sources())
+        reexports_by_source.emplace(source.number(), key.substr(prefix.size()));
+    }
+  }
+
+  [[nodiscard]] std::vector<std::string> reexports_of(const std::vector<std::string>& names) const {
+    std::set<std::string> found;
+    for (const std::string& name : names)
+      for (auto [at, end] = reexports_by_source.equal_range(name); at != end; ++at) found.insert(at->second);
+    return {found.begin(), found.end()};
+  }
+};
+
+Result<void> check_reexports(const VerifiedEvidence& verified) {
+  const std::optional<std::size_t> incomplete = first_incomplete(verified.reexports);
+  if (incomplete.has_value() == verified.omits_reexports) return {};
+  if (!incomplete)
+    return fail(Reason::PROOF_INVALID, "omits_reexports", "the file claims to omit re-exports, but there are none");
+  const std::string& name = verified.reexports.steps[*incomplete].goods.name;
+  return invalid_record(ledger::key_of<v1::CertificateRecord>(name),
+                        absl::StrCat("the file omits re-exports that drew ",
+                                     format_hundredths_grouped(verified.reexports.unlisted_centicarats[*incomplete]),
+                                     " ct from this certificate"));
+}
+
+/// Recomputes the chain, and checks that it consists of exactly these values.
+Result<void> recompute_chain(const ChainValues& values, const std::string& id, VerifiedEvidence& verified) {
+  std::set<std::string_view> used;
+  const auto read_value = [&](const std::string& key) -> Result<std::optional<std::string>> {
+    const auto found = values.find(key);
+    if (found == values.end())
+      return invalid_record(key, "the chain of custody needs this record, but the file omits it");
+    used.insert(found->first);
+    return found->second;
+  };
+  const CertificateIndex index(values);
+  StateRecords records(read_value, [&](const auto& names, std::size_t) -> Result<std::vector<std::string>> {
+    return verified.omits_reexports ? std::vector<std::string>() : index.reexports_of(names);
+  });
+  verified.has_prices = index.has_prices;
+  TRY_ASSIGN(verified.ancestry, read_ancestry(records, id, kWholeChain));
+  TRY_ASSIGN(verified.reexports, read_reexports(records, verified.ancestry, kWholeChain));
+  TRY(check_reexports(verified));
+  for (const auto& [key, value] : values)
+    if (!used.contains(key)) return invalid_record(key, "this record is not part of the chain of custody");
+  return {};
+}
+
+}  // namespace
+
+Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const FindReexports& find, const std::string& id,
+                                            std::size_t records_max) {
+  ChainValues values;
+  const auto is_over_limit = [&] { return values.size() > records_max + 1; };
+  const auto read_value = [&](const std::string& key) -> Result<std::optional<std::string>> {
+    const auto [entry, is_new] = values.try_emplace(key);
+    if (is_over_limit())
+      return fail(Reason::BAD_REQUEST, "number",
+                  absl::StrCat("the sources of ", id, " have more than ", records_max,
+                               " records, which is the limit of an evidence file. Request the evidence for each of "
+                               "its sources instead."));
+    if (is_new) entry->second = state.get(key);
+    return entry->second;
+  };
+  StateRecords records(read_value, restricted_to(state, find, records_max));
+  TRY_ASSIGN(const Ancestry ancestry, read_ancestry(records, id, kWholeChain));
+  ChainValues sources = values;
+  const Result<Reexports> reexports = read_reexports(records, ancestry, kWholeChain);
+  v1::CustodyEvidence evidence;
+  evidence.set_format(std::string(kEvidenceFormat));
+  evidence.set_omits_reexports(is_over_limit());
+  if (evidence.omits_reexports()) {
+    values = std::move(sources);
+  } else {
+    TRY(reexports);
+    if (first_incomplete(*reexports))
+      return fail(Reason::UNAVAILABLE, "number",
+                  "a re-export changed while the node collected the evidence. Try again.");
+  }
+  values.erase(ledger::key_of<v1::CertificateRecord>(id));
+  for (auto& [key, value] : values) {
+    v1::ProvenRecord& record = *evidence.add_records();
+    record.set_key(key);
+    record.set_value(std::move(value).value_or(""));
+  }
+  return evidence;
+}
+
+bool is_evidence_file(std::string_view file) {
+  // Either sign is enough, so that a file with a damaged start is still reported as a damaged evidence file.
+  constexpr char kTagAndLength[] = {'\n', static_cast<char>(kEvidenceFormat.size()), '\0'};
+  return file.starts_with(kTagAndLength) || file.substr(0, 2 * kEvidenceFormat.size()).contains(kFormatFamily);
+}
+
+Result<VerifiedEvidence> verify_evidence(std::string_view file) {
+  v1::CustodyEvidence evidence;
+  TRY(parse_evidence(file, evidence));
+  auto genesis = parse_genesis(evidence.genesis());
+  if (!genesis) return fail(genesis.error().reason, "genesis", "the genesis document in the file is damaged");
+  if (genesis->bytes != evidence.genesis())
+    return fail(Reason::MALFORMED, "genesis", "the genesis document in the file was saved as text");
+  TRY_ASSIGN(ProvenState certificate, verify_state_proof(serialize_canonical(evidence.certificate()), *genesis));
+  const std::string prefix = ledger::key_of<v1::CertificateRecord>();
+  if (!certificate.key.starts_with(prefix) || !certificate.value)
+    return invalid_record(certificate.key, "the file must begin with the proof of an existing certificate");
+  TRY_ASSIGN(const ChainValues values, proven_values(evidence, certificate));
+  const std::string id = certificate.key.substr(prefix.size());
+  VerifiedEvidence verified{.genesis = *std::move(genesis),
+                            .certificate = std::move(certificate),
+                            .record_count = values.size(),
+                            .omits_reexports = evidence.omits_reexports()};
+  TRY(recompute_chain(values, id, verified));
+  return verified;
+}
+
+}  // namespace kimberlite::custody

@@ -1,0 +1,50 @@
+// Selects the records of an evidence file (v1::CustodyEvidence), and verifies such a file offline. README.md specifies
+// both. Thread-safe, except for the arguments.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/custody.pb.h"
+#include "node/custody/reexports.h"
+#include "node/custody/state_records.h"
+#include "proto/genesis.h"
+#include "proto/state_proof.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::custody {
+
+/// The most records in a file, apart from the certificate itself. Such a file has about 25 MB.
+inline constexpr std::size_t kEvidenceRecordsMax = 20'000;
+inline constexpr std::string_view kEvidenceExtension = ".kimberlite-evidence";
+
+/// Returns the evidence for the certificate `id`, which must be in `state`, without the genesis document and without
+/// any proofs. `find` may list certificates that are newer than `state`. If the sources fit into `records_max` but the
+/// re-exports do not, the result omits the re-exports.
+///
+/// Fails with BAD_REQUEST if the sources do not fit, with UNAVAILABLE if `find` misses a re-export, or like `find`.
+Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const FindReexports& find, const std::string& id,
+                                            std::size_t records_max = kEvidenceRecordsMax);
+
+/// The facts that a valid evidence file establishes, for the network of its own genesis document.
+struct VerifiedEvidence {
+  GenesisDocument genesis;
+  ProvenState certificate;
+  Ancestry ancestry = {};
+  Reexports reexports = {};
+  std::size_t record_count{};  ///< Includes the certificate, and the proofs of absence.
+  bool omits_reexports{};
+  bool has_prices{};  ///< True if any certificate in the file has a plaintext value in dollars.
+};
+
+/// Returns true if the bytes begin like an evidence file of any format.
+bool is_evidence_file(std::string_view file);
+
+/// Verifies every byte of an evidence file, and recomputes its chain. The caller must still compare the chain id with
+/// one that it trusts. Fails like verify_state_proof() and parse_genesis(), or with PROOF_INVALID, whose field is the
+/// key of the record that is altered, missing or superfluous.
+Result<VerifiedEvidence> verify_evidence(std::string_view file);
+
+}  // namespace kimberlite::custody

@@ -1,0 +1,78 @@
+// The records of a chain of custody, and the interface through which they are read. Texts have the form that the query
+// tables use, and are empty if a field is unset.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "proto/base/error.h"
+
+namespace kimberlite::custody {
+
+/// The names of a record's sources, each with the centicarats drawn from it.
+using NamedDraws = std::vector<std::pair<std::string, std::int64_t>>;
+
+/// A certificate, or a lot of opening stock.
+struct Goods {
+  std::string name;
+  std::string origins = {};  ///< Such as "BW; NA; unknown".
+  std::string vouched_by = {};
+  std::int64_t weight_centicarats{};
+  std::int64_t drawn_centicarats{};  ///< What later re-exports have drawn from these goods.
+  bool is_production{};
+  std::string zone = {};
+  std::string replaces = {};
+  std::string replaced_by = {};
+  NamedDraws sources = {};
+  std::string holder = {};  ///< The participant that declared a lot. Empty for a certificate.
+  std::string state = {};
+  std::string exporter = {};
+  std::string importer = {};
+  std::string issue_date = {};
+  std::string printed_number = {};
+  std::string receipt_vouched_by = {};
+  bool is_contested{};
+  bool is_presented_twice{};
+};
+
+/// A production or purchase note, with its licence.
+struct Note {
+  std::string kind;  ///< "production" or "purchase".
+  std::string participant = {};
+  std::int64_t weight_centicarats{};
+  std::string licence = {};
+  std::string licence_kind = {};
+  std::string holder = {};
+  std::string area = {};
+  std::string mined = {};            ///< The last day of mining.
+  std::string licence_revoked = {};  ///< The time of revocation.
+  std::string buyer_signed = {};     ///< The time at which the buyer signed a purchase note.
+  NamedDraws sources = {};
+};
+
+/// Reads records for one traversal. A source skips the records that its reader may not see. Not thread-safe.
+class RecordSource {
+ public:
+  virtual ~RecordSource() = default;
+
+  /// Passes the named certificates and lots to `visit`, in order, until it returns false. The origins of a re-export
+  /// are a long list, and may be omitted unless `needs_origins` is true.
+  virtual Result<void> read_goods(const std::vector<std::string>& names, bool needs_origins,
+                                  const std::function<bool(Goods)>& visit) = 0;
+  /// Returns the certificates that draw on any of the named records and have not returned their draws, in order of
+  /// their names and without duplicates. Returns at most `count_max` names.
+  virtual Result<std::vector<std::string>> find_reexports(const std::vector<std::string>& names,
+                                                          std::size_t count_max) = 0;
+  /// Returns the sources of a certificate's export note, or nothing if it has no export note.
+  virtual Result<NamedDraws> read_export_note(const std::string& number) = 0;
+  /// Returns the lost certificate that `number` replaces, or "" if it replaces none.
+  virtual Result<std::string> read_replaced(const std::string& number) = 0;
+  virtual Result<std::optional<Note>> read_note(const std::string& id) = 0;
+};
+
+}  // namespace kimberlite::custody

@@ -1,0 +1,96 @@
+#include "node/custody/shares.h"
+
+#include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
+
+#include <map>
+#include <set>
+#include <utility>
+
+namespace kimberlite::custody {
+namespace {
+
+constexpr std::int64_t kWholeInBasisPoints = 10'000;
+
+struct ShareGroup {
+  FineWeight share = 0;
+  std::string origins = {};  ///< Empty unless the shares are by origin.
+};
+/// Ordered by name, which decides ties in rounding.
+using ShareGroups = std::map<std::string, ShareGroup>;
+
+// A declared set stays one group, such as "BW or NA", because the ledger does not record how it divides.
+ShareGroups shares_by_origin(const Ancestry& ancestry) {
+  ShareGroups groups;
+  for (const Step& step : ancestry) {
+    if (!step.is_entry) continue;
+    ShareGroup& group = groups[absl::StrReplaceAll(step.goods.origins, {{"; ", " or "}})];
+    group.share += step.share;
+    group.origins = step.goods.origins;
+  }
+  // The certificate's set can hold more than the entries do: it counts mixed goods of older rules versions as unknown.
+  std::set<std::string> missing = absl::StrSplit(ancestry.front().goods.origins, "; ");
+  for (const auto& [name, group] : groups)
+    for (const auto origin : absl::StrSplit(group.origins, "; ")) missing.erase(std::string(origin));
+  for (const std::string& origin : missing) groups[origin].origins = origin;
+  return groups;
+}
+
+ShareGroups shares_by_voucher(const Ancestry& ancestry) {
+  ShareGroups groups;
+  for (const Step& step : ancestry)
+    if (step.is_entry) groups[step.goods.vouched_by].share += step.share;
+  return groups;
+}
+
+ShareGroups shares_by_zone(const Ancestry& ancestry) {
+  ShareGroups groups;
+  for (const Step& step : ancestry)
+    if (step.draws.empty())
+      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : step.goods.zone].share += step.share;
+  return groups;
+}
+
+/// Groups the goods by how far back their records go.
+ShareGroups shares_by_reach(const Ancestry& ancestry) {
+  ShareGroups groups;
+  for (const Step& step : ancestry) {
+    if (!step.draws.empty()) continue;
+    const std::string_view reach = step.note.kind == "production"                ? "mine"
+                                   : step.goods.origins.ends_with(kUnknownShare) ? kUnknownShare
+                                                                                 : "country";
+    groups[std::string(reach)].share += step.share;
+  }
+  return groups;
+}
+
+void append_shares(std::vector<Share>& all, std::int64_t weight, std::string_view kind, const ShareGroups& groups) {
+  std::vector<FineWeight> shares;
+  shares.reserve(groups.size());
+  for (const auto& [name, group] : groups) shares.push_back(group.share);
+  const std::vector<std::int64_t> centicarats = round_to_total(shares, weight);
+  for (std::size_t index = 0; index < shares.size(); ++index)
+    shares[index] = fraction_of(fine_weight(kWholeInBasisPoints), centicarats[index], weight);
+  const std::vector<std::int64_t> basis_points = round_to_total(shares, kWholeInBasisPoints);
+
+  std::map<std::pair<std::int64_t, std::size_t>, Share> sorted;
+  for (const auto& [name, group] : groups) {
+    const std::size_t index = sorted.size();
+    sorted[{-centicarats[index], index}] = {kind, name, group.origins, centicarats[index], basis_points[index]};
+  }
+  for (auto& [order, share] : sorted) all.push_back(std::move(share));
+}
+
+}  // namespace
+
+std::vector<Share> shares_of(const Ancestry& ancestry) {
+  const std::int64_t weight = ancestry.front().goods.weight_centicarats;
+  std::vector<Share> all;
+  append_shares(all, weight, "origin", shares_by_origin(ancestry));
+  append_shares(all, weight, "voucher", shares_by_voucher(ancestry));
+  append_shares(all, weight, "zone", shares_by_zone(ancestry));
+  append_shares(all, weight, "reach", shares_by_reach(ancestry));
+  return all;
+}
+
+}  // namespace kimberlite::custody

@@ -1,0 +1,28 @@
+// Groups a certificate's weight by origin, voucher, mining zone and reach. Thread-safe: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/custody/ancestry.h"
+
+namespace kimberlite::custody {
+
+/// The name of the share whose origin or zone is not recorded.
+inline constexpr std::string_view kUnknownShare = "unknown";
+
+struct Share {
+  std::string_view kind;  ///< "origin", "voucher", "zone" or "reach".
+  std::string name;
+  std::string origins;  ///< Such as "BW; NA". Empty unless the share is by origin.
+  std::int64_t centicarats{};
+  std::int64_t basis_points{};
+};
+
+/// Returns the shares of each kind, largest first. Those of one kind add up exactly to the certificate's weight, and to
+/// 10,000 basis points.
+std::vector<Share> shares_of(const Ancestry& ancestry);
+
+}  // namespace kimberlite::custody

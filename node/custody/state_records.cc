@@ -1,0 +1,158 @@
+#include "node/custody/state_records.h"
+
+#include <absl/strings/str_join.h>
+
+#include <utility>
+
+#include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/custody/shares.h"
+#include "node/custody/step.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+#include "proto/schema.h"
+
+namespace kimberlite::custody {
+namespace {
+
+template <typename Record>
+Result<std::optional<Record>> find_record(const ReadValue& read_value, const std::string& id) {
+  TRY_ASSIGN(const auto value, read_value(ledger::key_of<Record>(id)));
+  if (!value) return std::optional<Record>();
+  Record record;
+  if (!record.ParseFromString(*value)) return impossible_chain(id);
+  return std::optional(std::move(record));
+}
+
+template <typename Record>
+Result<Record> load_record(const ReadValue& read_value, const std::string& id) {
+  TRY_ASSIGN(auto record, find_record<Record>(read_value, id));
+  if (!record) return impossible_chain(id);
+  return *std::move(record);
+}
+
+template <typename Record>
+std::string origins_text(const Record& record) {
+  const ledger::OriginSet origins = ledger::origins_of(record);
+  std::vector<std::string> all(origins.known.begin(), origins.known.end());
+  if (origins.has_unknown) all.emplace_back(kUnknownShare);
+  return absl::StrJoin(all, "; ");
+}
+
+/// Returns the name of an enum's value as in the tables, or its number if this release does not know it.
+template <typename Enum>
+std::string enum_text(Enum number) {
+  const auto* known = google::protobuf::GetEnumDescriptor<Enum>()->FindValueByNumber(number);
+  return known != nullptr ? value_name(*known) : std::to_string(number);
+}
+
+std::string voucher_text(v1::Voucher voucher, v1::Voucher if_absent) {
+  return enum_text(voucher == v1::VOUCHER_UNSPECIFIED ? if_absent : voucher);
+}
+
+std::string date_text(std::int32_t day) {
+  return day == 0 ? "" : format_date(day);
+}
+
+std::string time_text(std::int64_t time_ms) {
+  return time_ms == 0 ? "" : format_time(TimeMs{time_ms});
+}
+
+Goods goods_of(const std::string& name, const v1::CertificateRecord& record) {
+  Goods goods{.name = name,
+              .origins = origins_text(record),
+              .vouched_by = voucher_text(record.vouched_by(), v1::VOUCHER_EXPORTER),
+              .weight_centicarats = record.weight_centicarats(),
+              .drawn_centicarats = record.drawn_centicarats(),
+              .is_production = record.basis() == v1::BASIS_PRODUCTION,
+              .zone = record.zone(),
+              .replaces = record.replaces(),
+              .replaced_by = record.replaced_by(),
+              .state = enum_text(record.state()),
+              .exporter = record.exporter(),
+              .importer = record.importer(),
+              .issue_date = date_text(record.issue_day()),
+              .printed_number = record.printed_number(),
+              .is_contested = record.has_contest(),
+              .is_presented_twice = record.presented_twice()};
+  if (record.received_ms() != 0)
+    goods.receipt_vouched_by = voucher_text(record.receipt_vouched_by(), v1::VOUCHER_IMPORTER);
+  for (const v1::Source& source : record.sources())
+    goods.sources.emplace_back(source.number(), source.weight_centicarats());
+  return goods;
+}
+
+Goods goods_of(const std::string& name, const v1::LotRecord& record) {
+  return {.name = name,
+          .origins = origins_text(record),
+          .vouched_by = enum_text(v1::VOUCHER_OPENING_STOCK),
+          .weight_centicarats = record.weight_centicarats(),
+          .drawn_centicarats = record.drawn_centicarats(),
+          .holder = record.holder()};
+}
+
+NamedDraws draws_on_notes(const google::protobuf::RepeatedPtrField<v1::NoteDraw>& sources) {
+  NamedDraws draws;
+  for (const v1::NoteDraw& source : sources) draws.emplace_back(source.note(), source.weight_centicarats());
+  return draws;
+}
+
+}  // namespace
+
+bool keeps_its_draws(const v1::CertificateRecord& certificate) {
+  const v1::CertificateState state = certificate.state();
+  return state != v1::CERTIFICATE_STATE_VOIDED && state != v1::CERTIFICATE_STATE_EXPIRED &&
+         state != v1::CERTIFICATE_STATE_RETURNED && state != v1::CERTIFICATE_STATE_REPLACED;
+}
+
+StateRecords::StateRecords(ReadValue read_value, FindReexports find)
+    : read_value_(std::move(read_value)), find_(std::move(find)) {}
+
+Result<void> StateRecords::read_goods(const std::vector<std::string>& names, bool /*needs_origins*/,
+                                      const std::function<bool(Goods)>& visit) {
+  const auto read_one = [&](const std::string& name) -> Result<Goods> {
+    TRY_ASSIGN(const auto certificate, find_record<v1::CertificateRecord>(read_value_, name));
+    if (certificate) return goods_of(name, *certificate);
+    TRY_ASSIGN(const auto lot, load_record<v1::LotRecord>(read_value_, name));
+    return goods_of(name, lot);
+  };
+  for (const std::string& name : names) {
+    TRY_ASSIGN(Goods goods, read_one(name));
+    if (!visit(std::move(goods))) break;
+  }
+  return {};
+}
+
+Result<std::vector<std::string>> StateRecords::find_reexports(const std::vector<std::string>& names,
+                                                              std::size_t count_max) {
+  return find_(names, count_max);
+}
+
+Result<NamedDraws> StateRecords::read_export_note(const std::string& number) {
+  TRY_ASSIGN(const auto note, find_record<v1::ExportNoteRecord>(read_value_, number));
+  return note ? draws_on_notes(note->sources()) : NamedDraws();
+}
+
+Result<std::string> StateRecords::read_replaced(const std::string& number) {
+  TRY_ASSIGN(const auto certificate, load_record<v1::CertificateRecord>(read_value_, number));
+  return certificate.replaces();
+}
+
+Result<std::optional<Note>> StateRecords::read_note(const std::string& id) {
+  TRY_ASSIGN(const auto note, load_record<v1::TradeNoteRecord>(read_value_, id));
+  TRY_ASSIGN(const auto licence, load_record<v1::LicenceRecord>(read_value_, note.licence()));
+  return Note{.kind = note.kind(),
+              .participant = note.participant(),
+              .weight_centicarats = note.weight_centicarats(),
+              .licence = note.licence(),
+              .licence_kind = licence.kind(),
+              .holder = note.holder(),
+              .area = licence.area(),
+              .mined = date_text(note.mined_day()),
+              .licence_revoked = time_text(licence.revoked_ms()),
+              .buyer_signed = time_text(note.signed_ms()),
+              .sources = draws_on_notes(note.sources())};
+}
+
+}  // namespace kimberlite::custody

@@ -1,0 +1,44 @@
+// Reads a chain of custody from state records, such as a node's state or the records of an evidence file.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/custody/record_source.h"
+
+namespace kimberlite::v1 {
+class CertificateRecord;
+}
+
+namespace kimberlite::custody {
+
+/// Returns the value of a state key, or nullopt if it is absent. Its errors end the traversal.
+using ReadValue = std::function<Result<std::optional<std::string>>(const std::string& key)>;
+/// Has the contract of RecordSource::find_reexports(), which the state alone cannot answer.
+using FindReexports =
+    std::function<Result<std::vector<std::string>>(const std::vector<std::string>& names, std::size_t count_max)>;
+
+/// Returns false if the certificate has returned its carats to its sources, or has passed them to a replacement.
+bool keeps_its_draws(const v1::CertificateRecord& certificate);
+
+/// Fails with impossible_chain() if a record names another that is absent, or does not parse. Not thread-safe.
+class StateRecords final : public RecordSource {
+ public:
+  StateRecords(ReadValue read_value, FindReexports find);
+
+  Result<void> read_goods(const std::vector<std::string>& names, bool needs_origins,
+                          const std::function<bool(Goods)>& visit) override;
+  Result<std::vector<std::string>> find_reexports(const std::vector<std::string>& names,
+                                                  std::size_t count_max) override;
+  Result<NamedDraws> read_export_note(const std::string& number) override;
+  Result<std::string> read_replaced(const std::string& number) override;
+  Result<std::optional<Note>> read_note(const std::string& id) override;
+
+ private:
+  ReadValue read_value_;
+  FindReexports find_;
+};
+
+}  // namespace kimberlite::custody

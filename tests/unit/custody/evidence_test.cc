@@ -1,0 +1,230 @@
+// Tests evidence files and the command `verify` on ledgers that the real rules have written.
+#include <absl/strings/str_replace.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <sstream>
+
+#include "cli/run.h"
+#include "node/custody/chain_rows.h"
+#include "proto/strict.h"
+#include "tests/unit/custody/custody_ledger.h"
+#include "tests/unit/custody/sample_evidence.h"
+
+namespace kimberlite::tables {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+class EvidenceTest : public CustodyLedgerTest {
+ protected:
+  /// Continues mine() with a mixed re-export, a replaced one and a voided one.
+  void mine_and_trade() {
+    mine();
+    by("EC", test::ship("EC-0000001"));
+    receive("EC-0000001", "IN", 25'000);
+    by("IN", test::reexport(world_, "IN-0000001", "AE", {{"EC-0000001", 10'000}}), test::ship("IN-0000001"),
+       test::lost("IN-0000001"), test::replace(world_, "IN-0000002", "IN-0000001", "AE", 10'000),
+       test::reexport(world_, "IN-0000003", "AE", {{"EC-0000001", 700}}),
+       R"({"action":"cert.void","number":"IN-0000003","cause":"TEST"})",
+       test::reexport(world_, "IN-0000004", "EC", {{"EC-0000001", 333}}));
+  }
+
+  [[nodiscard]] test::StateValues state() const {
+    return {world_.state().records().begin(), world_.state().records().end()};
+  }
+  [[nodiscard]] v1::CustodyEvidence evidence_for(const std::string& id) const {
+    return test::make_evidence(state(), id).value();
+  }
+  static Lines keys_of(const v1::CustodyEvidence& evidence) {
+    Lines keys;
+    for (const v1::ProvenRecord& record : evidence.records()) keys.push_back(record.key());
+    return keys;
+  }
+  /// Returns the error, or "verified".
+  static std::string verdict_on(const v1::CustodyEvidence& evidence) {
+    const auto verified = custody::verify_evidence(serialize_canonical(evidence));
+    return verified ? "verified" : verified.error().to_string();
+  }
+
+  void expect_rows_of_table(const custody::ChainRows& rows, const std::string& target) {
+    Lines recomputed;
+    for (const boost::json::value& row : rows.rows) {
+      Lines cells;
+      for (const boost::json::value& cell : row.as_array())
+        cells.push_back(cell.is_null() ? "" : cell.is_string() ? std::string(cell.as_string()) : serialize(cell));
+      recomputed.push_back(absl::StrJoin(cells, "|"));
+    }
+    EXPECT_EQ(recomputed, lines(target, Lines(rows.columns.begin(), rows.columns.end()))) << target;
+  }
+  void expect_every_chain_to_match_the_tables() {
+    for (const v1::CertificateRecord& certificate : world_.state().certificates()) {
+      const std::string& id = certificate.number();
+      const auto verified = custody::verify_evidence(serialize_canonical(evidence_for(id)));
+      ASSERT_TRUE(verified) << id << ": " << verified.error().to_string();
+      expect_rows_of_table(custody::share_rows(verified->ancestry), "shares?number=" + id);
+      expect_rows_of_table(custody::link_rows(verified->ancestry, verified->reexports), "custody_links?number=" + id);
+    }
+  }
+
+  struct Printed {
+    int status;
+    std::string text;
+  };
+  /// Runs `kimberlite verify` in an empty home folder.
+  Printed verify_command(const std::string& bytes, const Lines& options = {}) {
+    const std::string file = (home_.path() / "file").string();
+    std::ofstream(file, std::ios::binary) << bytes;
+    Lines arguments{"--home", home_.path().string(), "verify", file};
+    arguments.insert(arguments.end(), options.begin(), options.end());
+    std::ostringstream out;
+    const int status = static_cast<int>(cli::run(arguments, out, out));
+    return {status, out.str()};
+  }
+
+  test::TemporaryFolder home_;
+};
+
+TEST_F(EvidenceTest, HoldsEveryRecordOnTheWay) {
+  mine_and_trade();
+  EXPECT_THAT(
+      keys_of(evidence_for("EC-0000001")),
+      ElementsAre("certificate/BW-0000002", "certificate/BW-0000003", "certificate/IN-0000002",
+                  "certificate/IN-0000004", "certificate/OPEN-EC-ZA", "export-note/BW-0000001",
+                  "export-note/BW-0000002", "export-note/BW-0000003", "licence/L-1", "licence/L-2", "licence/L-3",
+                  "lot/OPEN-EC-ZA", "trade-note/B-1", "trade-note/B-2", "trade-note/P-1", "trade-note/P-2"));
+  expect_every_chain_to_match_the_tables();
+}
+
+TEST_F(EvidenceTest, CoversRecordedCertificatesAndMixedLots) {
+  mix();
+  expect_every_chain_to_match_the_tables();
+}
+
+TEST_F(EvidenceTest, DetectsEveryOmittedRecord) {
+  mine_and_trade();
+  const v1::CustodyEvidence whole = evidence_for("EC-0000001");
+  for (int index = 0; index < whole.records_size(); ++index) {
+    v1::CustodyEvidence evidence = whole;
+    evidence.mutable_records()->DeleteSubrange(index, 1);
+    const std::string key = whole.records(index).key();
+    const std::string expected = key == "certificate/IN-0000002"   ? "omits re-exports that drew 100.00 ct"
+                                 : key == "certificate/IN-0000004" ? "omits re-exports that drew 3.33 ct"
+                                                                   : key + ": the chain of custody needs this record";
+    EXPECT_THAT(verdict_on(evidence), HasSubstr(expected));
+  }
+}
+
+TEST_F(EvidenceTest, DetectsAnAlteredWeightAndAFalseAbsence) {
+  mine_and_trade();
+  const v1::CustodyEvidence whole = evidence_for("EC-0000001");
+  v1::CustodyEvidence evidence = whole;
+  v1::CertificateRecord source = world_.state().certificate("BW-0000003");
+  source.set_weight_centicarats(source.weight_centicarats() + 1);
+  evidence.mutable_records(1)->set_value(serialize_canonical(source));
+  EXPECT_THAT(verdict_on(evidence), HasSubstr("certificate/BW-0000003: this record or its proof was altered"));
+
+  evidence = whole;
+  evidence.mutable_records(5)->clear_value();
+  EXPECT_THAT(verdict_on(evidence), HasSubstr("export-note/BW-0000001: this record or its proof was altered"));
+}
+
+TEST_F(EvidenceTest, RejectsARecordOfAnotherBlock) {
+  mine_and_trade();
+  v1::CustodyEvidence evidence = evidence_for("EC-0000001");
+  by("BW", R"({"action":"licence.revoke","id":"L-1","cause":"TEST"})");
+  *evidence.mutable_records(8) = evidence_for("EC-0000001").records(8);
+  EXPECT_THAT(verdict_on(evidence), HasSubstr("licence/L-1: this record or its proof was altered"));
+}
+
+TEST_F(EvidenceTest, RejectsGenuineRecordsThatDoNotBelong) {
+  mine_and_trade();
+  const v1::CustodyEvidence whole = evidence_for("EC-0000001");
+  v1::CustodyEvidence evidence = whole;
+  test::add_proven_record(evidence, state(), "trade-note/P-3");
+  EXPECT_THAT(verdict_on(evidence), HasSubstr("trade-note/P-3: this record is not part of the chain"));
+  evidence = whole;
+  test::add_proven_record(evidence, state(), "trade-note/P-2");
+  EXPECT_THAT(verdict_on(evidence), HasSubstr("repeated or out of order"));
+  for (const char* key : {"certificate/EC-0000009", "licence/L-1"}) {
+    evidence = whole;
+    *evidence.mutable_certificate() = test::make_proof_in(state(), key);
+    EXPECT_THAT(verdict_on(evidence), HasSubstr("the proof of an existing certificate"));
+  }
+}
+
+TEST_F(EvidenceTest, RejectsEveryChangedByteAndEveryTruncation) {
+  deliver(test::production(world_, "BW-0000001", "EC"));
+  by("EC", test::reexport(world_, "EC-0000001", "IN", {{"BW-0000001", 300}}));
+  const std::string file = serialize_canonical(evidence_for("BW-0000001"));
+  ASSERT_TRUE(custody::verify_evidence(file));
+  for (std::size_t at = 0; at < file.size(); ++at) {
+    std::string changed = file;
+    changed[at] = static_cast<char>(changed[at] ^ (1 << (at % 8)));
+    EXPECT_TRUE(custody::is_evidence_file(changed)) << at;
+    EXPECT_FALSE(custody::verify_evidence(changed)) << at;
+    EXPECT_FALSE(custody::verify_evidence(std::string_view(file).substr(0, at))) << at;
+  }
+}
+
+TEST_F(EvidenceTest, OmitsReexportsBeyondTheLimitAndSaysSo) {
+  mine_and_trade();
+  EXPECT_FALSE(test::make_evidence(state(), "EC-0000001", 16)->omits_reexports());
+  for (const std::size_t limit : {14U, 15U}) {
+    v1::CustodyEvidence evidence = test::make_evidence(state(), "EC-0000001", limit).value();
+    EXPECT_EQ(evidence.records_size(), 14);
+    EXPECT_THAT(verify_command(serialize_canonical(evidence)).text,
+                HasSubstr("Re-exports drew 103.33 ct from this certificate, but the file DOES NOT LIST them."));
+    evidence.set_omits_reexports(false);
+    EXPECT_THAT(verdict_on(evidence), HasSubstr("omits re-exports that drew 103.33 ct"));
+  }
+  EXPECT_THAT(test::make_evidence(state(), "EC-0000001", 13).error().message, HasSubstr("more than 13 records"));
+  v1::CustodyEvidence last = evidence_for("IN-0000004");
+  last.set_omits_reexports(true);
+  EXPECT_THAT(verdict_on(last), HasSubstr("claims to omit re-exports"));
+}
+
+TEST_F(EvidenceTest, ANodeWritesNoFileIfItsIndexMissesAReexport) {
+  mine_and_trade();
+  const auto finds_none = [](const Lines&, std::size_t) -> Result<Lines> { return Lines(); };
+  EXPECT_EQ(custody::select_evidence(world_.state(), finds_none, "EC-0000001").error().reason, Reason::UNAVAILABLE);
+}
+
+TEST_F(EvidenceTest, TheSummaryNamesEveryStep) {
+  mine_and_trade();
+  const Printed printed = verify_command(serialize_canonical(evidence_for("EC-0000001")));
+  EXPECT_EQ(printed.status, 0);
+  for (const char* line :
+       {"Chain of custody of EC-0000001: 250.00 ct, EC to IN on 2007-03-01, confirmed", "compared with +NOTHING",
+        "the file contains prices", "BW +200.00 +80.00", "mine +200.00 +80.00",
+        "P-2 +B-1 +100.00 +authority of BW +production under the digger licence L-2 in BW-TULI, LICENCE REVOKED",
+        "OPEN-EC-ZA +EC-0000001 +50.00 +opening stock +opening stock of EC, origin ZA",
+        "IN-0000004 +EC-0000001 +3.33 +exporter +IN to EC"})
+    EXPECT_THAT(printed.text, testing::ContainsRegex(line));
+}
+
+TEST_F(EvidenceTest, TheCommandComparesTheNetwork) {
+  mine();
+  const std::string file = serialize_canonical(evidence_for("EC-0000001"));
+  const std::string fingerprint = test::sample_network().chain_id.hex();
+  EXPECT_THAT(verify_command(file, {"--json"}).text, HasSubstr(R"("chain_id_compared":false)"));
+  EXPECT_THAT(verify_command(file, {"--json", "--fingerprint", fingerprint}).text,
+              HasSubstr(R"("chain_id_compared":true)"));
+  const Printed other = verify_command(file, {"--fingerprint", sha256("other").hex()});
+  EXPECT_THAT(other.text, testing::StartsWith("error: WRONG_NETWORK"));
+  EXPECT_THAT(verify_command(file, {"--fingerprint", fingerprint.substr(0, 8)}).text, HasSubstr("has 64 hexadecimal"));
+
+  const std::filesystem::path own = home_.path() / "genesis.json";
+  std::ofstream(own) << test::sample_network().bytes;
+  EXPECT_THAT(verify_command(file).text, testing::ContainsRegex("compared with +[^ ]*genesis.json"));
+  std::ofstream(own) << absl::StrReplaceAll(test::sample_network().bytes, {{"example/test", "example/other"}});
+  EXPECT_EQ(verify_command(file).status, other.status);
+  EXPECT_EQ(verify_command(file, {"--fingerprint", fingerprint}).status, 0);
+  EXPECT_EQ(verify_command(file.substr(0, file.size() - 1)).status, other.status);
+  EXPECT_THAT(verify_command(absl::StrReplaceAll(file, {{"\n", "\r\n"}})).text, HasSubstr("line ends were converted"));
+}
+
+}  // namespace
+}  // namespace kimberlite::tables
