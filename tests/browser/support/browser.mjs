@@ -232,9 +232,12 @@ export class Browser {
   }
   async typeOnce(selector, text) {
     const element = await this.find(selector);
-    const isFile = await this.run('return arguments[0].type === "file"', {[elementKey]: element});
-    if (await this.run('return arguments[0] !== document.activeElement', {[elementKey]: element})) ++this.clicks;
-    if (!isFile) await this.call('POST', `${this.session}/element/${element}/clear`, {});
+    const [needsClearing, hasFocus] = await this.run(
+        `const [field] = arguments;
+         return [field.type !== 'file' && (field.value !== '' || field.validity.badInput), field === document.activeElement];`,
+        {[elementKey]: element});
+    if (!hasFocus) ++this.clicks;
+    if (needsClearing) await this.call('POST', `${this.session}/element/${element}/clear`, {});
     await this.call('POST', `${this.session}/element/${element}/value`, {text});
   }
   text() {

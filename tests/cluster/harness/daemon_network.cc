@@ -173,11 +173,16 @@ TimeMs wall_now() {
 
 }  // namespace
 
+// Many conditions start a process or open connections, so a long wait checks less often and leaves the CPU to others.
 bool wait_until(std::int64_t timeout_ms, const std::function<bool()>& condition) {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout_ms);
+  using Clock = std::chrono::steady_clock;
+  constexpr Clock::duration kShortestPause = std::chrono::milliseconds(20);
+  constexpr Clock::duration kLongestPause = std::chrono::milliseconds(250);
+  const auto begin = Clock::now();
   while (!condition()) {
-    if (std::chrono::steady_clock::now() > deadline) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    const auto waited = Clock::now() - begin;
+    if (waited > std::chrono::milliseconds(timeout_ms)) return false;
+    std::this_thread::sleep_for(std::clamp(waited / 8, kShortestPause, kLongestPause));
   }
   return true;
 }
