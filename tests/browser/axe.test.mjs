@@ -38,16 +38,21 @@ before(async () => {
 });
 after(async () => browser?.close());
 
-const faults = () => browser.runAsync(`
-  const done = arguments[0];
-  axe.run().then(({violations}) => done(violations.map(({id, nodes}) => id + ': ' + nodes.map((one) => one.html.slice(0, 120)).join(' | '))));`);
+/// Contrast is the slowest rule, and does not depend on the words, so it runs in one language of each text direction.
+const contrastLanguages = ['en', 'ar'];
+
+/// Returns the violations of the page. With `resultTypes`, axe-core does not spend time on describing passed elements.
+const faults = (language = languages[0]) => browser.runAsync(
+    `const [options, done] = arguments;
+     axe.run(options).then(({violations}) => done(violations.map(({id, nodes}) => id + ': ' + nodes.map((one) => one.html.slice(0, 120)).join(' | '))));`,
+    {resultTypes: ['violations'], rules: {'color-contrast': {enabled: contrastLanguages.includes(language)}}});
 
 /// Checks the page as it is now. `where` names it in the findings.
 async function findingsHere(where, language) {
   const all = [];
   for (const width of widths) {
     await browser.setWidth(width);
-    const found = width === widths[0] || language === languages[0] ? await faults() : [];
+    const found = width === widths[0] || language === languages[0] ? await faults(language) : [];
     if (await browser.run('return document.documentElement.scrollWidth > innerWidth'))
       found.push('wider than the window');
     const [title, ...headings] = await browser.run(`return [document.title,
@@ -113,7 +118,7 @@ test('axe-core detects a planted violation', {skip: leftOut}, async () => {
   await browser.go(`http://${nodes.AE}/`);
   await browser.find('#number');
   assert.deepEqual(await faults(), []);
-  await browser.run('document.querySelector("main h1").style.color = "#ddd"; document.documentElement.lang = "";');
+  await browser.run('document.querySelector("main label").style.color = "#ddd"; document.documentElement.lang = "";');
   assert.deepEqual((await faults()).map((fault) => fault.split(':')[0]).sort(), ['color-contrast', 'html-has-lang']);
 });
 

@@ -68,12 +68,16 @@ add_executable(proof_oracle ../browser/support/proof_oracle.cc "${samples}/sampl
 target_include_directories(proof_oracle PRIVATE "${samples}")
 target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)
 
-# The browser tests take longest, so they run in shards, and the high COST makes ctest start them first.
-set(browser_shards 3)
+# The browser tests take longest, so they run in shards, and the high COST makes ctest start them first. The last shard
+# has no COST, so that it keeps a core busy later, next to tests that mostly wait.
+set(browser_shards 4)
 foreach(shard RANGE 1 ${browser_shards})
   add_test(NAME browser.${shard} COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
-  set_tests_properties(browser.${shard} PROPERTIES LABELS cluster TIMEOUT 2400 COST 900
+  set_tests_properties(browser.${shard} PROPERTIES LABELS cluster TIMEOUT 2400
                        ENVIRONMENT "BROWSER_SHARD=${shard}/${browser_shards}")
+  if(shard LESS browser_shards)
+    set_tests_properties(browser.${shard} PROPERTIES COST 900)
+  endif()
 endforeach()
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
