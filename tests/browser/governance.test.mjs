@@ -1,4 +1,4 @@
-// Tests the pages of decisions, reports, measures, participants and the network. The events come from the schema, so a
+// Tests the pages of decisions, reports, measures and participants. The events come from the schema, so a
 // new event fails these tests until it has a label and a page.
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
@@ -8,7 +8,6 @@ import {after, before, test} from 'node:test';
 import {promisify} from 'node:util';
 
 import {Browser} from './support/browser.mjs';
-import {FaultProxy} from './support/fault_proxy.mjs';
 import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
 
 const node = nodes.EC;
@@ -38,7 +37,7 @@ async function sign() {
   await browser.see('Signed and recorded');
 }
 
-const governancePath = /^\/(scheme|reports|measures|participants|participant\/\w+|node)(\?list=\w+)?$/;
+const governancePath = /^\/(scheme|reports|measures|participants|participant\/\w+|explorer)(\?list=\w+)?$/;
 
 /// Follows the navigation, the related links and the tabs, as a user can. Returns the events that these pages offer,
 /// and the kinds of record that they list.
@@ -53,7 +52,7 @@ async function explore() {
          history.pushState(null, '', arguments[0]);
          dispatchEvent(new PopStateEvent('popstate'));`,
         path);
-    await browser.find(path === '/node' ? '#page #evidence' : '#page .card');
+    await browser.find(path === '/explorer' ? '#page #evidence' : '#page .card');
     assert.deepEqual(await all('main .records .alert', 'one.innerText'), [], path);
     for (const event of await all('main [data-event]', 'one.dataset.event')) offered.add(event);
     for (const record of await all('main [data-record]', 'one.dataset.record')) listed.add(record);
@@ -199,23 +198,4 @@ test('a visitor sees names and plain words, and no zero for a missing figure', a
   await browser.see('Production and trade by year');
   assert.deepEqual(await all('td[data-label=Production]', 'one.innerText'), ['Not reported']);
   assert.match(await textOf('td[data-label=Exports]'), /^[\d,]+\.\d\d ct/);
-});
-
-test('the network is healthy only while every validator is online', async (context) => {
-  const proxy = await FaultProxy.open(node);
-  context.after(() => proxy.stop());
-  const statusWith = async (change) => {
-    const changed = (content) => JSON.stringify({...JSON.parse(content), ...change});
-    proxy.change = (path, content) => path === '/v1/status' ? changed(content) : undefined;
-    await browser.go(`${proxy.address}/node`);
-    await browser.find('main .stats');
-    return textOf('main');
-  };
-  await open('/node');
-  await browser.see('The network is working normally: 4 of 4 servers are online');
-  const oneOffline = await statusWith({away: ['IN']});
-  assert.match(oneOffline, /Only 3 of the network’s 4 servers are online[^]*India\s+Offline/);
-  const stopped = await statusWith({away: ['IN', 'AE'], progressing: false, why: 'no quorum'});
-  assert.match(stopped, /not receiving new records\. Servers online: 2 of 4\s+no quorum/);
-  assert.doesNotMatch(oneOffline + stopped, /working normally/);
 });

@@ -1,4 +1,5 @@
-// Tests that the web console reports the disaster recovery on which a proof depends, and its signers.
+// Tests that the web console reports the disaster recovery on which a proof depends, and its signers, and that the
+// explorer shows it.
 import {execFileSync} from 'node:child_process';
 import {copyFileSync, realpathSync, rmSync} from 'node:fs';
 import {join} from 'node:path';
@@ -46,3 +47,15 @@ for (const path of ['certificate/BW-0000001', 'record/participant/BW']) {
     await browser.see('These participants approved the restoration: AE, BW, IN');
   });
 }
+
+test('the explorer shows the recovery, its block, and the validator that it replaced', async () => {
+  await browser.go(`http://${network.nodes.BW}/explorer`);
+  await browser.see('Approved by: United Arab Emirates · Botswana · India');
+  await browser.see('There has been 1 recovery');
+  await browser.press('A disaster recovery ended epoch 1');
+  await browser.see('Next epoch');
+  await browser.click('.facts > :nth-child(2) a');
+  await browser.see('The participants created this block in a disaster recovery');
+  await browser.go(`http://${network.nodes.BW}/epoch/2`);
+  await browser.until('the new key', async () => /United Arab Emirates\s+New key/.test(await browser.text()));
+});

@@ -31,7 +31,7 @@ const sharedPlaces: Place[] = [
   ...tabPlaces('/reports', 'nav_reports', reportTabs, showReportLists),
   ...tabPlaces('/participants', 'nav_participants', membershipTabs, showMembership),
   {address: '/measures', title: 'nav_measures', lists: measureLists, show: showMeasureLists},
-  {address: '/node', title: 'nav_node', lists: networkLists, show: showNetwork},
+  {address: '/explorer', title: 'nav_explorer', lists: networkLists, show: showNetwork},
 ];
 
 /// Returns the place that lists this kind of record, such as "motion".

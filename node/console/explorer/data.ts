@@ -1,0 +1,124 @@
+// Requests the blocks, epochs, evidence and events that the explorer shows. Every request reads a bounded range of a
+// primary key, so its cost does not grow with the ledger.
+import {Ledger, Refusal, Row} from '../api/ledger';
+
+export interface Block {
+  height: number;
+  digest: string;
+  parent: string;
+  time: string;  ///< by the validators' clocks, also on a network with a simulated date
+  epoch: number;
+  view: number;
+  proposer?: string;
+  first_index: number;  ///< the log index of the block's first envelope
+  envelopes: number;
+  state_root: string;
+  events_root: string;
+  ends_epoch: boolean;
+  recovery: boolean;
+}
+
+/// The fields from `last_height` on are set once the epoch has ended.
+export interface Epoch {
+  epoch: number;
+  validators: {participant: string, node_key: string}[];
+  first_height: number;
+  last_height?: number;
+  ended?: string;
+  recovery?: boolean;  ///< true if root keys ended the epoch in a disaster recovery
+  signers?: string[];
+}
+
+/// Two contradictory messages that one validator signed. The last three fields are set if it is on the ledger.
+export interface Contradiction {
+  participant: string;
+  kind: 'votes'|'checkpoints';
+  epoch?: number;
+  view?: number;
+  log_size?: number;
+  reported_by?: string;
+  at?: string;
+  envelope_id?: string;
+}
+
+export interface Evidence {
+  evidence: Contradiction[];
+  recovery_conflicts: number;
+  more: boolean;
+}
+
+/// Why there is nothing to show. "missing" also results from a path that a node of an older release lacks.
+export type Absence = 'forbidden'|'missing';
+
+export function isAbsent(result: unknown): result is Absence {
+  return result === 'forbidden' || result === 'missing';
+}
+
+/// Returns the result of `request`, or the reason for its absence. Throws all other errors.
+export function orAbsence<T>(request: Promise<T>): Promise<T|Absence> {
+  return request.catch((error: unknown) => {
+    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return 'forbidden';
+    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return 'missing';
+    throw error;
+  });
+}
+
+function get<T>(ledger: Ledger, path: string): Promise<T|Absence> {
+  return orAbsence(ledger.request(path) as Promise<unknown>as Promise<T>);
+}
+
+function pageQuery(limit: number, before: number|undefined): string {
+  return before === undefined ? `limit=${limit}` : `limit=${limit}&before=${before}`;
+}
+
+/// Returns the newest blocks below the height `before`, newest first.
+export async function loadBlocks(ledger: Ledger, limit: number, before?: number): Promise<Block[]|Absence> {
+  const response = await get<{blocks: Block[]}>(ledger, `/v1/blocks?${pageQuery(limit, before)}`);
+  return isAbsent(response) ? response : response.blocks;
+}
+
+export function loadBlock(ledger: Ledger, heightOrDigest: string): Promise<Block|Absence> {
+  return get(ledger, `/v1/block/${heightOrDigest}`);
+}
+
+/// Returns the newest epochs below the number `before`, newest first.
+export async function loadEpochs(ledger: Ledger, limit: number, before?: number): Promise<Epoch[]|Absence> {
+  const response = await get<{epochs: Epoch[]}>(ledger, `/v1/epochs?${pageQuery(limit, before)}`);
+  return isAbsent(response) ? response : response.epochs;
+}
+
+export function loadEpoch(ledger: Ledger, epoch: number): Promise<Epoch|Absence> {
+  return get(ledger, `/v1/epoch/${epoch}`);
+}
+
+/// Returns the evidence that the node has detected, and the reports on the ledger if the reader may see them.
+export function loadEvidence(ledger: Ledger): Promise<Evidence|Absence> {
+  return get(ledger, '/v1/misbehaviour');
+}
+
+/// A place in the list of events, which runs from the newest to the oldest. An envelope's events can span pages.
+export interface EventCursor {
+  to: number;    ///< the log index of the newest envelope to include
+  skip: number;  ///< the number of that envelope's events that earlier pages showed
+}
+
+export interface EventPage {
+  rows: Row[];
+  older: EventCursor|undefined;
+}
+
+/// Returns up to `limit` rows of the table `events`, newest first, from `cursor` down to the log index `from`. Waits
+/// until the tables include the block `height`.
+export async function loadEvents(
+    ledger: Ledger, limit: number, {to, skip}: EventCursor,
+    {from = 0, height}: {from?: number, height?: number} = {}): Promise<EventPage|Absence> {
+  // The table's own cursor, `after`, would make the node read all newer rows first.
+  const range = {'log_index.from': from, 'log_index.to': to, order: '-log_index', offset: skip, limit: limit + 1};
+  const all = await orAbsence(ledger.query('events', {...range, ...height ? {wait_for: height} : {}}));
+  if (isAbsent(all)) return all;
+  const [rows, next] = [all.slice(0, limit), all[limit]];
+  if (!next) return {rows, older: undefined};
+  const index = Number(next['log_index']);
+  const shown = rows.filter((row) => row['log_index'] === index).length;
+  return {rows, older: {to: index, skip: shown + (index === to ? skip : 0)}};
+}

@@ -1,0 +1,227 @@
+// Tests the explorer on a members-only network with plaintext values that trusts no IP address. Its observers cannot
+// stream the log and must not see prices. The browser connects through a proxy, which counts and alters responses.
+import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import {readFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {after, afterEach, before, test} from 'node:test';
+
+import {Browser} from '../support/browser.mjs';
+import {FaultProxy} from '../support/fault_proxy.mjs';
+import {startNetwork} from '../support/own_network.mjs';
+
+const membersOnly = 'only the participants’ authorities and observers can view blocks and events';
+const licences = Array.from({length: 27}, (_, at) => `LIC-${at + 1}`);
+let browser, network, office, proxy, issued, granted;
+
+/// Signs the events in one envelope with the console's own code, because the command line signs one event at a time.
+/// Returns the response of the node of Botswana.
+async function submit(events) {
+  const bundle = join(network.home, 'signing.mjs');
+  const input = `export * from './node/console/keys/keys'; export * from './node/console/keys/key_file';
+                 export {encodeEnvelope} from './node/console/proof/wire';`;
+  execFileSync('esbuild', ['--bundle', '--format=esm', '--log-level=error', `--outfile=${bundle}`], {input});
+  globalThis.localStorage ??= {getItem: () => null};
+  globalThis.navigator ??= {languages: ['en']};
+  const {encodeEnvelope, readKeyFile, signEnvelope, signWith} = await import(bundle);
+  const call = async (path, request) => (await fetch(`http://${network.nodes.BW}/v1/${path}`, request)).json();
+  const {publicKey, secret} = await readKeyFile(readFileSync(office.keyFile('BW', 'body-BW-AUTHORITY'), 'utf8'));
+  const payload = encodeEnvelope(await call('schema'), {
+    chainId: (await call('status')).chain_id,
+    participant: 'BW',
+    notAfterMs: Date.now() + 3_600_000,
+    nonce: crypto.getRandomValues(new Uint8Array(16)),
+    events
+  });
+  const body = await signEnvelope({publicKey, sign: (message) => signWith(secret, message)}, payload);
+  return {...await call('envelope', {method: 'POST', body}), publicKey};
+}
+
+before(async () => {
+  network = startNetwork(
+      (template) =>
+          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
+      '\n[access]\nreaders = []\n');
+  office = await import('../support/office.mjs');
+  office.issue('BW-0000001', 'IN');
+  const licence = {action: 'licence.grant', kind: 'mine', holder: 'MINE-1', area: 'ORAPA', until_date: '2099-01-01'};
+  granted = await submit(licences.map((id) => ({...licence, id})));
+  assert.equal(granted.outcome, 'final');
+  proxy = await FaultProxy.open(network.nodes.BW);
+  browser = await Browser.open();
+});
+afterEach(() => {
+  proxy.change = () => undefined;
+});
+after(async () => {
+  await browser?.close();
+  await proxy?.stop();
+  network?.bash('stop_network "$1"');
+});
+
+const signIn = (party, key) => browser.signIn(proxy.address.slice('http://'.length), office.keyFile(party, key));
+const textOf = (selector) => browser.run('return document.querySelector(arguments[0]).innerText', selector);
+const texts = (selector) =>
+    browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText)', selector);
+const seeIn = (selector, pattern) =>
+    browser.until(`${pattern} in ${selector}`, async () => pattern.test(await textOf(selector)));
+
+/// Opens a page without a reload, as a link does, and waits for `text`.
+async function open(path, text) {
+  await browser.run(
+      `history.pushState(null, '', arguments[0]);
+       dispatchEvent(new PopStateEvent('popstate'));`,
+      path);
+  await browser.see(text);
+}
+
+/// Makes the proxy merge `changes[path]` into the JSON response for each path.
+function alter(changes) {
+  proxy.change = (path, content) => changes[path] && JSON.stringify({...JSON.parse(content), ...changes[path]});
+}
+
+async function search(text, box = '#ledger-search') {
+  await open('/explorer/search', 'Search results');
+  await browser.type(box, `${text}\uE007`);
+}
+const seePath = (path) => browser.until(path, () => browser.run('return location.pathname === arguments[0]', path));
+
+test('an anonymous visitor sees the validators and epochs, and why the rest is missing', async () => {
+  await browser.go(`${proxy.address}/node`);
+  await browser.see('The network is working normally: 4 of 4 servers are online');
+  await browser.see('This ledger has never been restarted');
+  assert.match(await textOf('#validators'), /Botswana\s+This server\s+Online\s+2\s+Up to date\s+kimberlited \d/);
+  assert.match(await textOf('#incidents'), /This server has detected no case\. Only the participants’/);
+  for (const list of ['#blocks', '#events']) assert.ok((await textOf(list)).includes(membersOnly));
+  await browser.press('Epoch 1');
+  await seeIn('main', /Epoch 1\s+Current[^]*United Arab Emirates\s+[\da-f]{64}/);
+  for (const path of ['/block/1', '/explorer/blocks', '/explorer/events']) await open(path, membersOnly);
+  await open(`/envelope/${granted.envelope_id}`, membersOnly);
+  assert.match(await textOf('main'), /On the ledger/);
+  await search('LIC-1');
+  await browser.see('The search left out records');
+  await search('bw 0000001');
+  await seePath('/certificate/BW-0000001');
+});
+
+test('a trader does not get its own events in place of the ledger’s', async () => {
+  await signIn('BW', 'trader-BW-TRADER-01');
+  for (const path of ['/explorer', '/explorer/events']) {
+    await open(path, membersOnly);
+    assert.doesNotMatch(await textOf('main'), /BW-0000001/);
+  }
+});
+
+test('an observer goes from a block to an event and its record, and sees no price', async () => {
+  await signIn('WDC', 'observer');
+  await open('/explorer/blocks?before=2', 'Newer');
+  assert.deepEqual(await texts('tbody td:first-child a'), ['1']);
+  await browser.click('tbody a');
+  await browser.press('Issued');
+  await browser.see('The value in US dollars is confidential');
+  issued = await browser.run('return location.pathname');
+  const text = await textOf('main');
+  assert.match(text, /Signed by\s+Botswana\s+Office key: BW-AUTHORITY[^]*India[^]*1,500\.00 ct[^]*999\.50 ct/);
+  assert.doesNotMatch(text, /US\$|88,000/);
+  await browser.press('Certificate BW-0000001');
+  await seePath('/certificate/BW-0000001');
+});
+
+test('the pages of a list show each event once, also within one envelope', async () => {
+  await open('/explorer/events', 'Older');
+  assert.equal((await texts('tbody tr')).length, 25);
+  await browser.press('Older');
+  await browser.see('Newest');
+  assert.deepEqual((await texts('tbody td:nth-child(3)')), ['2', '2', '1']);
+  await open(issued, 'Related records');
+  await browser.press('Next envelope');
+  await browser.see('Licence LIC-1');
+  const first = await texts('main footer a');
+  await browser.press('Next page');
+  await browser.see('Licence LIC-27');
+  assert.deepEqual([...first, ...await texts('main footer a')], licences.map((id) => `Licence ${id}`));
+});
+
+test('new blocks appear without moving the focus, and an idle ledger costs only the status', async () => {
+  await open('/explorer', 'no case has been reported on the ledger');
+  await browser.find('#evidence');
+  const requested = [];
+  proxy.change = (path) => void requested.push(path.split('?')[0]);
+  await browser.type('#ledger-search', 'half typed');
+  office.send('BW', {action: 'cert.ship', number: 'BW-0000001', seals: ['S-1']});
+  await seeIn('#events tbody tr', /Shipped\s+Signed by: Botswana\s+BW-0000001\s+3/);
+  assert.equal(await browser.run('return document.activeElement.value'), 'half typed');
+  assert.doesNotMatch((await texts('main [role=status], main [aria-live]')).join(), /Shipped|Block/);
+  assert.deepEqual(requested.filter((path) => /blocks|events|epochs|log/.test(path)), ['/v1/blocks', '/v1/events']);
+
+  await browser.run('document.querySelector("#blocks tbody a").focus()');
+  office.issue('BW-0000002', 'EC');
+  await seeIn('#events', /BW-0000002/);
+  assert.equal(await browser.run('return document.activeElement.getAttribute("href")'), '/block/3');
+  requested.length = 0;
+  await browser.run('document.activeElement.blur()');
+  await seeIn('#blocks tbody a', /^4$/);
+  assert.deepEqual(requested.filter((path) => /blocks|events|epochs/.test(path)), []);
+});
+
+test('one box finds blocks, envelopes, records, keys and participants', async () => {
+  await open('/block/2', 'Digital fingerprints');
+  const [digest] = await texts('main dd code');
+  for (const [text, path] of [
+           ['٢', '/block/2'], [digest.toUpperCase(), `/block/${digest}`],
+           [granted.envelope_id, `/envelope/${granted.envelope_id}`], ['lic-7', '/record/licence/LIC-7'],
+           [granted.publicKey, `/record/key/${granted.publicKey}`], ['emirates', '/participant/AE']]) {
+    await search(text);
+    await seePath(path);
+  }
+  for (const [text, path] of [['#1', '/block/1'], ['3', '/block/3'], [issued.split('/')[2], issued]]) {
+    await search(text, '.nav input');
+    await seePath(path);
+  }
+  await search('BW-2');
+  await seeIn('main', /Similar certificate numbers\s+BW-0000002/);
+  await search('<b>99</b>');
+  await browser.see('Nothing matches “<b>99</b>”');
+  await open('/block/99', 'The number of its latest block is 4');
+});
+
+test('an officer sees the price, and the outcome of an envelope that is not on the ledger', async () => {
+  await signIn('BW', 'body-BW-AUTHORITY');
+  await open(issued, 'US$88,000.00');
+  const refused = await submit([{action: 'cert.void', number: 'BW-0000009', cause: 'misprint'}]);
+  await open(`/envelope/${refused.envelope_id}`, 'This server refused the envelope');
+  await browser.see(refused.refusal.message);
+  await open(`/envelope/${'0'.repeat(64)}`, 'This server has no envelope with this ID');
+  await open('/envelope/12', 'has 64 characters');
+  alter({[`/v1${issued}`]: {outcome: 'pending'}});
+  await open(issued, 'have not yet added it to a block');
+  alter({});
+  await browser.see('US$88,000.00');
+});
+
+test('evidence comes first, simulated times are labelled, and a halted server is not healthy', async () => {
+  const evidence = [{participant: 'IN', kind: 'votes', epoch: 1, view: 7}];
+  alter({
+    '/v1/misbehaviour': {evidence, recovery_conflicts: 1},
+    '/v1/status': {clock: 'replay', progressing: false, why: 'no quorum', away: ['IN', 'AE']}
+  });
+  await open(
+      '/explorer', 'India: Its server cast contradictory votes in round 7 of epoch 1. This has not been reported');
+  const text = await textOf('main');
+  assert.match(text, /Servers online: 2 of 4\s+no quorum\s+There is evidence[^]*A disaster recovery contradicts/);
+  assert.doesNotMatch(text, /working normally|detected no case/);
+  assert.match(await textOf('#blocks thead'), /Time \(real\)/);
+  assert.match(await textOf('#events thead'), /Time \(simulated\)/);
+});
+
+test('a stopped validator is shown as offline, with its lag', async () => {
+  await open('/explorer', 'The network is working normally');
+  await browser.until('India is up to date', async () => /India[^]*?Online\s+4\s/.test(await textOf('#validators')));
+  network.bash('signal_node "$1" IN KILL');
+  office.issue('BW-0000003', 'EC');
+  await browser.see('Only 3 of the network’s 4 servers are online');
+  await browser.see('it will stop if one more validator goes offline');
+  await seeIn('#validators', /India\s+\S+\s+Offline\s+\w.*\s+4\s+1 block behind/);
+  await proxy.stop();
+  await browser.until('the last report is hidden', async () => !/Online|are online/.test(await textOf('main')));
+});
