@@ -43,6 +43,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"issuing_keys", kPublic, "participant body public_key from to revoked"},
     {"key_status", kMembersAndObservers,
      "public_key participant kind holder status revoked recovery_key recovery_from"},
+    {"latest_totals", kAssessment,
+     "year issued issued_centicarats in_transit in_transit_centicarats imports imported_centicarats"},
     {"matters", kGovernmentView, "record id participant state due text given needed"},
     {"papers", kDerivedView, "number exporter issued features digest used_from"},
     {"parameters_now", kPublic,
@@ -56,6 +58,8 @@ constexpr TablePolicy kViewPolicies[] = {
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
+    {"public_recommendations", kPublic, "id review meeting owner state due_date updated"},
+    {"public_reviews", kPublic, "id participant kind round state from_date to_date leader published"},
     {"published", kPublic,
      "year participant mined_centicarats mined_cents exports exported_centicarats exported_cents imports "
      "imported_centicarats imported_cents periods mined_status exported_status imported_status exported_part_cents "
@@ -87,7 +91,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "participant period version since until exported_certificates exported_centicarats imported_certificates "
      "imported_centicarats produced_centicarats cause log_index exported_status imported_status produced_status",
      "exported_cents imported_cents produced_cents"},
-    {"visits", kAssessment, "participant name visited planned round outstanding connected"},
+    {"visits", kPublic, "participant name visited planned round outstanding connected"},
     {"work_queue", kDerivedView,
      "participant duty about due partner record event days_late next remarks number state exporter importer "
      "exporter_trader importer_trader weight_centicarats parcels seals origin basis issuing_body issued expiry_date "

@@ -1,6 +1,6 @@
 -- Every version of each statistical report. A version was current from `since` to `until`. The status of a dollar
 -- figure is 'proven' if it equals the quarter's proven total, 'held_back' if the report leaves it out, and otherwise
--- 'reported'.
+-- 'reported'. A report of production may omit its value, which the event stores as 0 and this view as unknown.
 CREATE VIEW vintages AS
 SELECT participant, period, row_number() OVER versions AS version, at AS since,
        lead(at, 1, '9999-01-01') OVER versions AS until, exported_certificates, exported_centicarats, exported_cents,
@@ -15,7 +15,7 @@ SELECT participant, period, row_number() OVER versions AS version, at AS since,
             WHEN imported_cents = (SELECT proven_cents FROM proven_quarters p
                                    WHERE p.key = r.participant || '-import-' || r.period) THEN 'proven'
             ELSE 'reported' END AS imported_status,
-       iif(produced_centicarats IS NULL, NULL, 'reported') AS produced_status
+       iif(produced_cents IS NULL, NULL, 'reported') AS produced_status
 FROM value_privacy, (
   SELECT e.party AS participant, t.period, e.at, t.exports_certs AS exported_certificates,
          t.exports_weight_centicarats AS exported_centicarats, t.exports_value_cents AS exported_cents,
@@ -24,8 +24,8 @@ FROM value_privacy, (
          position
   FROM event_stats_trade t CROSS JOIN events e USING (log_index, position)
   UNION ALL
-  SELECT e.party, p.period, e.at, NULL, NULL, NULL, NULL, NULL, NULL, p.weight_centicarats, p.value_cents, p.cause, log_index,
-         position
+  SELECT e.party, p.period, e.at, NULL, NULL, NULL, NULL, NULL, NULL, p.weight_centicarats,
+         iif(p.weight_centicarats > 0, nullif(p.value_cents, 0), p.value_cents), p.cause, log_index, position
   FROM event_stats_production p CROSS JOIN events e USING (log_index, position)
 ) r
 WINDOW versions AS (PARTITION BY participant, period ORDER BY log_index, position);
@@ -54,7 +54,8 @@ WITH due AS (
   FROM public_reports r, value_privacy
 ), years AS (
   SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
-         sum(min(produced_cents, most)) AS mined_cents, sum(min(exported_certificates, most)) AS exports,
+         iif(count(produced_cents) = count(produced_centicarats), sum(min(produced_cents, most)), NULL) AS mined_cents,
+         sum(min(exported_certificates, most)) AS exports,
          sum(min(exported_centicarats, most)) AS exported_centicarats, sum(min(exported_cents, most)) AS exported_cents,
          sum(min(imported_certificates, most)) AS imports, sum(min(imported_centicarats, most)) AS imported_centicarats,
          sum(min(imported_cents, most)) AS imported_cents, group_concat(period, ' ') AS periods,

@@ -43,6 +43,23 @@ CREATE TABLE sums (what TEXT, participant TEXT, partner TEXT, period TEXT, kind 
                    cents INTEGER, unknown_values INTEGER, known_cents INTEGER,
                    PRIMARY KEY (what, participant, partner, period, kind)) WITHOUT ROWID;
 
+-- The network's headline figures, in one row. It reads only `sums`, so its cost does not depend on the number of
+-- certificates. The `year` is the latest one with an issue or an import, so that January does not start with zeros. A
+-- replaced certificate counts only once. The goods in transit are those that await confirmation now, whatever their
+-- year of issue. Certificates that were recorded from paper count only as imports.
+CREATE VIEW latest_totals AS
+WITH latest(year) AS MATERIALIZED (
+  SELECT substr(coalesce(max(period), (SELECT clock FROM tables)), 1, 4)
+  FROM sums WHERE what IN ('issued', 'import') AND certificates > 0
+)
+SELECT * FROM latest,
+  (SELECT coalesce(sum(certificates), 0) AS issued, coalesce(sum(centicarats), 0) AS issued_centicarats
+   FROM sums WHERE what = 'issued' AND period = (SELECT year FROM latest) AND kind <> 'replaced'),
+  (SELECT coalesce(sum(certificates), 0) AS in_transit, coalesce(sum(centicarats), 0) AS in_transit_centicarats
+   FROM sums WHERE what = 'issued' AND kind IN ('shipped', 'arrived', 'held')),
+  (SELECT coalesce(sum(certificates), 0) AS imports, coalesce(sum(centicarats), 0) AS imported_centicarats
+   FROM sums WHERE what = 'import' AND period > (SELECT year FROM latest));
+
 -- These triggers update the totals by kind of goods when a certificate's HS lines (its breakdown by customs tariff
 -- code) change. The triggers for the certificate's other fields are in anomaly_counters.sql.
 CREATE VIEW odd_goods AS SELECT key AS number, entry, 1 AS times FROM certificates_hs;

@@ -128,7 +128,8 @@ GROUP BY exporter, importer, quarter;
 
 -- The known figures of each participant and year, with the number of half-years and quarters that come from reports.
 -- Reports supply all production, and the trade of quarters before the participant was on the ledger. Reported amounts
--- are capped at ten trillion carats or dollars, so that a wrong report cannot overflow a total.
+-- are capped at ten trillion carats or dollars, so that a wrong report cannot overflow a total. The value of production
+-- is unknown if a report omits it, as in the view `vintages`.
 CREATE VIEW known_figures AS
 WITH reports AS (
   SELECT *, 1000000000000000 AS most FROM statistics WHERE version > 0
@@ -136,7 +137,7 @@ WITH reports AS (
   SELECT * FROM reports JOIN first_days USING (participant) WHERE period LIKE '%Q%' AND period < first_quarter
 ), lines(year, participant, halves, quarters, mined_centicarats, mined_cents, flow, certificates, centicarats, cents) AS (
   SELECT substr(period, 1, 4), participant, iif(period LIKE '%H%', 1, 2), 0, min(produced_centicarats, most),
-         min(produced_value_cents, most), NULL, NULL, NULL, NULL
+         min(iif(produced_centicarats > 0, nullif(produced_value_cents, 0), produced_value_cents), most), NULL, NULL, NULL, NULL
   FROM reports WHERE period NOT LIKE '%Q%'
   UNION ALL
   SELECT substr(period, 1, 4), participant, 0, 1, NULL, NULL, 'export', exported_certificates,
@@ -151,7 +152,8 @@ WITH reports AS (
   FROM flows WHERE participant || '-' || quarter NOT IN (SELECT key FROM earlier)
 )
 SELECT year, participant, sum(halves) AS reported_halves, sum(quarters) AS reported_quarters,
-       sum(mined_centicarats) AS mined_centicarats, sum(mined_cents) AS mined_cents,
+       sum(mined_centicarats) AS mined_centicarats,
+       iif(count(mined_cents) = count(mined_centicarats), sum(mined_cents), NULL) AS mined_cents,
        sum(certificates) FILTER (WHERE flow = 'export') AS exports,
        sum(centicarats) FILTER (WHERE flow = 'export') AS exported_centicarats,
        iif(max(flow = 'export' AND cents IS NULL), NULL, sum(cents) FILTER (WHERE flow = 'export')) AS exported_cents,
@@ -163,7 +165,7 @@ FROM lines GROUP BY year, participant;
 -- Each participant's yearly totals as the Kimberley Process publishes them, plus a row 'all' with the sum of the known
 -- figures. Production without a report is unknown, unless the participant has no mines. Trade without certificates or
 -- a report is unknown if the participant was not yet on the ledger. Partial totals are never 0. Dollars are unknown,
--- also in the row 'all', if they would include a confidential value.
+-- also in the row 'all', if they would include a confidential or unreported value.
 --
 -- The column `incomplete` names the figures that miss a part of the year. In the row 'all', it also considers that
 -- year's members without any figures.
@@ -190,7 +192,7 @@ WITH known AS (
   FROM (SELECT *, lacks_trade AND participant IN (SELECT code FROM partial_coverage) AS is_partial FROM gaps)
 ), totals AS (
   SELECT year, participant, coalesce(mined_centicarats, no_production) AS mined_centicarats,
-         coalesce(mined_cents, no_production) AS mined_cents, coalesce(exports, no_trade) AS exports,
+         iif(mined_centicarats IS NULL, no_production, mined_cents) AS mined_cents, coalesce(exports, no_trade) AS exports,
          coalesce(exported_centicarats, no_trade) AS exported_centicarats,
          iif(exports IS NULL, no_trade, exported_cents) AS exported_cents, coalesce(imports, no_trade) AS imports,
          coalesce(imported_centicarats, no_trade) AS imported_centicarats,
@@ -198,7 +200,8 @@ WITH known AS (
   FROM defaults WHERE is_listed
   UNION ALL
   SELECT year, 'all', coalesce(sum(mined_centicarats), iif(max(lacks_production), NULL, 0)),
-         coalesce(sum(mined_cents), iif(max(lacks_production), NULL, 0)),
+         iif(count(mined_cents) < count(mined_centicarats), NULL,
+             coalesce(sum(mined_cents), iif(max(lacks_production), NULL, 0))),
          coalesce(sum(exports), iif(max(lacks_trade), NULL, 0)),
          coalesce(sum(exported_centicarats), iif(max(lacks_trade), NULL, 0)),
          iif(count(exported_cents) < count(exports), NULL, coalesce(sum(exported_cents), iif(max(lacks_trade), NULL, 0))),

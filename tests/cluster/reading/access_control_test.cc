@@ -69,6 +69,7 @@ const std::map<std::string, Audience>& named_tables() {
       std::istringstream words(names);
       for (std::string name; words >> name;) all.emplace(name, readers);
     };
+    add(Audience::kEverybody, "public_recommendations public_reviews visits");
     add(Audience::kEverybody, "check decisions duties indicators issuing_keys parameters_now published review_terms");
     add(Audience::kCertificates,
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
@@ -79,9 +80,9 @@ const std::map<std::string, Audience>& named_tables() {
         "vintages work_queue "
         "yearbook");
     add(Audience::kMembers,
-        "anomalies anomalies_without_values usual visits a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
+        "anomalies anomalies_without_values usual a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
         "a19 a20 "
-        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 key_status");
+        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 key_status latest_totals");
     return all;
   }();
   return kTables;

@@ -107,6 +107,34 @@ TEST_F(StatisticsTest, ProductionWithoutAReportIsUnknownUnlessThereAreNoMines) {
       << "LR has not reported";
 }
 
+TEST_F(StatisticsTest, ProductionWithoutAValueHasNoDollars) {
+  for (const char* period : {"2007H1", "2007H2"}) report_production("BW", period);
+  report_production("LR", "2007");
+  run("UPDATE statistics SET produced_value_cents = 0 WHERE key = 'BW-2007H2';"
+      "INSERT INTO events (log_index, position, at, party) SELECT row_number() OVER (ORDER BY key), 0, '2008-02-01', "
+      "participant FROM statistics;"
+      "INSERT INTO event_stats_production (log_index, position, period, weight_centicarats, value_cents) "
+      "SELECT row_number() OVER (ORDER BY key), 0, period, produced_centicarats, produced_value_cents FROM statistics");
+  EXPECT_THAT(table("SELECT participant, mined_centicarats, mined_cents FROM summary"),
+              ElementsAre("BW,1000,", "LR,500,5000", "all,1500,"));
+  EXPECT_THAT(table("SELECT participant, mined_centicarats, mined_cents, mined_status FROM published"),
+              ElementsAre("BW,1000,,", "LR,500,5000,reported"));
+}
+
+TEST_F(StatisticsTest, LatestTotalsCoverTheLatestYearAndAllGoodsInTransit) {
+  const std::string query = "SELECT * FROM latest_totals";
+  EXPECT_THAT(table(query), ElementsAre("2009,0,0,0,0,0,0"));
+  receipt(shipment("", "2007-03-01"), "2007-03-05", "2007-03-05");
+  const std::string late = shipment("", "2007-12-28");
+  shipment("", "2007-12-29");
+  EXPECT_THAT(table(query), ElementsAre("2007,3,300,2,200,1,100"));
+  receipt(late, "2008-01-03", "2008-01-03");
+  EXPECT_THAT(table(query), ElementsAre("2008,0,0,1,100,1,100"));
+  run("UPDATE certificates SET state = 'replaced' WHERE key = '" + shipment("", "2008-02-01") + "'");
+  shipment("", "2008-02-02");
+  EXPECT_THAT(table(query), ElementsAre("2008,1,100,2,200,1,100"));
+}
+
 TEST_F(StatisticsTest, ReportsSupplyTheTradeBeforeTheLedger) {
   run("UPDATE network SET began = '2007-07-01T00:00:00Z'");
   shipment("2007-06-20", "2007-07-02");

@@ -119,6 +119,48 @@ TEST_F(TablePolicyTest, HidesUndeclaredColumns) {
               testing::HasSubstr("issued,BW"));
 }
 
+/// Adds a review of GH in every state, and recommendations. Everything that must not be public contains "SECRET".
+constexpr const char* kReviewRecords = R"(
+INSERT INTO participants (key, code, name) VALUES ('GH', 'GH', 'Ghana');
+WITH r(id, kind, state) AS (VALUES
+  ('V-INVITED', 'visit', 'invited'), ('V-REPORTED', 'visit', 'reported'), ('M-PUBLISHED', 'mission', 'published'),
+  ('SECRET-1', 'visit', 'unconfirmed'), ('SECRET-2', 'visit', 'declined'), ('SECRET-3', 'mission', 'called'),
+  ('SECRET-4', 'mission', 'declined'), ('SECRET-5', 'monitoring', 'team_named'), ('SECRET-6', 'experts', 'reported'))
+INSERT INTO reviews (key, id, participant, kind, state, indication, cause, terms)
+SELECT id, id, 'GH', kind, state, 'SECRET', 'SECRET', 'SECRET' FROM r;
+INSERT INTO reviews_findings (key, entry, text) SELECT key, 0, 'SECRET' FROM reviews;
+WITH r(id, review) AS (VALUES
+  ('R-OF-REVIEW', 'M-PUBLISHED'), ('R-OF-MEETING', 'SECRET occasion'), ('R-TOO-EARLY', 'V-REPORTED'),
+  ('SECRET-7', 'V-REPORTED'), ('SECRET-8', 'SECRET occasion'))
+INSERT INTO recommendations (key, id, review, text, owner, state) SELECT id, id, review, 'SECRET', 'GH', 'done' FROM r;
+INSERT INTO recommendations_progress (key, entry, text, at) SELECT key, 0, 'SECRET', '2008-01-02' FROM recommendations;
+INSERT INTO meetings (key, id) VALUES ('PLENARY', 'PLENARY');
+INSERT INTO meetings_stock (key, entry, recommendation) VALUES ('PLENARY', 0, 'R-OF-MEETING'), ('PLENARY', 1, 'R-TOO-EARLY');
+)";
+
+TEST_F(TablePolicyTest, EveryReaderSeesThePublishedPartsOfPeerReview) {
+  run(kReviewRecords);
+  for (const Reader& reader : readers_) {
+    EXPECT_THAT(query_as(reader, "public_reviews?sums=id&order=id"),
+                testing::MatchesRegex("id,rows\\s+M-PUBLISHED,1\\s+V-INVITED,1\\s+V-REPORTED,1\\s+"));
+    EXPECT_THAT(query_as(reader, "public_recommendations?order=id"),
+                testing::MatchesRegex("[a-z_,]+\\s+R-OF-MEETING,,PLENARY,GH,done,,2008-01-02\\s+"
+                                      "R-OF-REVIEW,M-PUBLISHED,,GH,done,,2008-01-02\\s+"));
+    EXPECT_THAT(query_as(reader, "visits"), testing::HasSubstr("GH,Ghana"));
+  }
+}
+
+TEST_F(TablePolicyTest, NoPublicTableDisclosesTheRestOfPeerReviewOrAShipment) {
+  run(kReviewRecords);
+  const auto confidential = testing::ContainsRegex("SECRET|BW-0000001");
+  for (const char* table : {"reviews", "recommendations", "certificates"})
+    EXPECT_THAT(query_as(readers_.front(), table), confidential) << "members read " << table;
+  for (const SchemaObject& object : expected_schema())
+    if (may_query({}, {.table = object.name})) EXPECT_THAT(query_as({}, object.name), testing::Not(confidential));
+  for (const Reader& reader : {readers_[2], readers_[3], readers_[4]})
+    EXPECT_FALSE(may_query(reader, {.table = "latest_totals"})) << "live totals would disclose single shipments";
+}
+
 // The same records are served as tables and as protobuf messages, and both ways must hide the same data.
 TEST(TablePolicies, AgreeWithTheAccessRulesForRecords) {
   const Visibility observer(AccessScope::kWithoutDollars);
