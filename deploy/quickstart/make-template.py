@@ -21,6 +21,8 @@ IMPORTER_FIRST = {"IN"}
 ADMITTED_BY_EVENT = {"LR"}  # Liberia was admitted on 4 May 2007, after its embargo was lifted.
 OBSERVERS_AT = "2007-01-01"
 TRADERS_MIN = 12
+# The member states of the European Community in 2007.
+COMMUNITY_STATES = "AT BE BG CY CZ DE DK EE ES FI FR GB GR HU IE IT LT LU LV MT NL PL PT RO SE SI SK".split()
 
 
 def quote(text):
@@ -123,6 +125,13 @@ def genesis_state(scenario, connected):
     return lines
 
 
+def territories():
+    lines = []
+    for code in COMMUNITY_STATES:
+        lines += ["[[territories]]", f"territory = {quote(code)}", 'participant = "EC"', ""]
+    return lines
+
+
 def observers():
     lines = []
     for row in read_csv("observers.csv"):
@@ -164,7 +173,7 @@ def write_template(name, description, scenario, rows, connected):
     out += genesis_state(scenario, connected)
     for row in rows:
         out += participant(row, offices, traders, connected) + [""]
-    out += observers()
+    out += territories() + observers()
     (HERE / name).write_text("\n".join(out).rstrip("\n") + "\n", encoding="utf-8")
     print(f"wrote {name} with {len(rows)} participants, {len(connected)} of them connected")
 
