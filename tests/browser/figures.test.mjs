@@ -66,7 +66,8 @@ test('the URL keeps the selection, and Back restores the previous one', async ()
   await browser.back();
   await browser.see(`India · ${year}`);
   await browser.go(`${page}?year=2007`);
-  await browser.see('Exported: 0 carats');
+  await browser.see('No export figures reported');
+  assert.doesNotMatch(await browser.text(), /: 0 carats/);
 });
 
 test('the CSV download has the selected rows, in carats', async () => {
@@ -78,6 +79,16 @@ test('the CSV download has the selected rows, in carats', async () => {
       (await browser.until('it is saved', () => browser.run('return window.saved'))).trim().split('\r\n');
   assert.match(head, /^participant,.*,carats,/);
   assert.ok(lines.length > 0 && lines.every((line) => line.startsWith('IN,export,')), lines.join('\n'));
+});
+
+test('on a public network, a visitor reaches the published figures and the reviews', async () => {
+  await browser.go(`${page}?participant=GH`);
+  await browser.press('Published statistics');
+  await browser.see('Not reported. No figures have been published');
+  assert.equal(await search(), '?list=published&participant=GH');
+  await browser.press('Review visits');
+  await browser.find('#visits td');
+  assert.doesNotMatch(await browser.text(), /only participants and observers|Only members/);
 });
 
 test('anomalies are shown as sentences, with units and a link', async () => {

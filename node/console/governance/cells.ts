@@ -3,7 +3,7 @@ import {Row} from '../api/ledger';
 import {Child, h, link} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
 import {Column} from '../ui/table';
-import {capitalized, carats, count, day, optionalText, periodName, translateName} from '../words/words';
+import {capitalized, carats, count, day, optionalText, periodName, translate, translateName} from '../words/words';
 
 import {Context} from './context';
 
@@ -43,6 +43,18 @@ const tones: [Tone, string[]][] = [
 
 export function statusTag(state: string): HTMLElement {
   return tag(tones.find(([, states]) => states.includes(state))?.[0] ?? 'waiting', translateName(state));
+}
+
+/// Renders a due date, as a warning if it has passed.
+export function deadline(due: string, {ledger}: Context): Child {
+  const isOverdue = due < ledger.status.ledger_time.slice(0, due.length);
+  return isOverdue ? tag('blocked', translate('overdue', {day: day(due)})) : day(due);
+}
+
+/// Renders a row of headline figures. Pairs without a value are omitted.
+export function headlineFigures(pairs: [string, Child][]): HTMLElement {
+  const figure = ([label, value]: [string, Child]) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
+  return h('dl', {class: 'card stats'}, pairs.filter(([, value]) => value).map(figure));
 }
 
 /// Renders a party's name, as a link if it has a page.

@@ -12,7 +12,8 @@ export interface Context {
   signer: Signer;
   participants: Row[];
   observers: Row[];
-  /// Returns the name of a participant, an observer or another country or organ. Returns any other code unchanged.
+  /// Returns the name of a participant, an observer, a working group or another country or organ. Returns any other
+  /// code unchanged.
   nameOf: (code: string) => string;
   /// Returns true if the code belongs to a participant or an observer, which has a page.
   isParty: (code: string) => boolean;
@@ -21,19 +22,40 @@ export interface Context {
 }
 
 export async function contextOf(ledger: Ledger, afterSigning: () => void = redraw): Promise<Context> {
-  const [signer, participants, observers] =
-      await Promise.all([Signer.of(ledger), ledger.query('participants'), ledger.query('observers')]);
+  const [signer, participants, observers, groups] = await Promise.all(
+      [Signer.of(ledger), ledger.query('participants'), ledger.query('observers'), ledger.query('groups')]);
   const names = namesByCode(participants);
   for (const {code, name} of observers) names.set(String(code), String(name));
   const done = () => {
     showNotice(translate('sent'));
     afterSigning();
   };
-  const nameOf = (code: string) => names.get(code) ?? optionalText(`party_${code}`) ?? regionName(code);
+  const groupName = (code: string) => groups.find(({key}) => key === code)?.['name']?.toString();
+  const nameOf = (code: string) =>
+      names.get(code) ?? groupName(code) ?? optionalText(`party_${code}`) ?? regionName(code);
   return {ledger, signer, participants, observers, nameOf, isParty: (code) => names.has(code), done};
 }
 
 /// Returns true if the node refused a request because the reader may not see the data.
 export function isForbidden(error: unknown): error is Refusal {
   return error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
+}
+
+/// Returns the result of a request, or undefined if the reader may not see it or the node is too old to have it.
+export function unlessForbidden<T>(request: Promise<T>): Promise<T|undefined> {
+  return request.catch((error: unknown) => {
+    if (isForbidden(error) || (error instanceof Refusal && error.reason === 'NOT_FOUND')) return undefined;
+    throw error;
+  });
+}
+
+/// Returns the explanation for data that the reader may not see.
+export function deniedText({ledger}: Context): string {
+  return translate(ledger.key ? 'members_other' : 'members_only');
+}
+
+/// Returns true for a trader on a members-only network. The node computes such a reader's totals from its own
+/// certificates, so they must not pass for the trade of a participant.
+export async function seesOnlyOwnTrade({ledger}: Context): Promise<boolean> {
+  return ledger.key?.kind === 'trader' && (await ledger.query('network'))[0]?.['log_readers'] !== 'public';
 }

@@ -7,6 +7,7 @@ import {Context} from './context';
 import {decisionTabs, measureLists} from './decision_lists';
 import {proposeButton} from './event_forms';
 import {listCards, relatedPages, tabBar, tabOf} from './lists';
+import {membershipOverview} from './membership_overview';
 import {membershipTabs} from './participant_lists';
 import {reportTabs} from './report_lists';
 
@@ -40,8 +41,12 @@ export async function showMeasureLists(context: Context, page: HTMLElement): Pro
 
 export async function showMembership(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
   const tab = tabOf(membershipTabs, tabId);
+  const content = await Promise.all(
+      [tab.id === 'participants' ? membershipOverview(context) : null, listCards(context, tab.lists)]);
   replace(
-      page, pageHead(translate('nav_participants'), {lead: translate('participants_lead')}),
-      relatedPages(context, 'participants'), tabBar('/participants', membershipTabs, tab),
-      await listCards(context, tab.lists));
+      page, pageHead(translate('nav_participants'), {
+        lead: translate('participants_lead'),
+        actions: h('a', {href: '/contacts', class: 'btn'}, translate('nav_contacts'))
+      }),
+      relatedPages(context, 'participants'), tabBar('/participants', membershipTabs, tab), content);
 }

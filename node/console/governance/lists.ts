@@ -1,6 +1,7 @@
 // Pages that consist of lists of records. Each list carries the buttons that create its records.
 import {Query, Row, Table, tablePage} from '../api/ledger';
 import {navigationOf} from '../parts/navigation';
+import {csvButton} from '../parts/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card, emptyState, tabs} from '../ui/layout';
@@ -10,8 +11,9 @@ import {Column, dataTable} from '../ui/table';
 import {TextKey, translate} from '../words/words';
 
 import {ListColumn} from './cells';
-import {Context, isForbidden} from './context';
+import {Context, deniedText, isForbidden} from './context';
 import {draftChooser, eventButtons} from './event_forms';
+import {withSelection} from './selection';
 
 type WithEmptyText<Key> = Key extends `list_${infer Name}_empty` ? Name : never;
 
@@ -20,9 +22,10 @@ export interface List {
   table: string;
   columns: ListColumn[];
   query?: Query;
-  record?: string;       ///< the kind of record in each row, as in its state key
-  events?: string[];     ///< the events that the list offers; the most common one comes first
-  partyColumn?: string;  ///< limits the list to the page's party, if the page has one
+  record?: string;           ///< the kind of record in each row, as in its state key
+  events?: string[];         ///< the events that the list offers; the most common one comes first
+  partyColumn?: string;      ///< limits the list to the page's party, if the page has one
+  isDownloadable?: boolean;  ///< offers the list's rows as a CSV file
   /// Filters and sorts the rows in the browser. The list then loads all rows, and shows them on one page.
   arrange?: (rows: Row[], context: Context) => Row[];
 }
@@ -74,8 +77,8 @@ class ListCard {
     try {
       replace(this.body, this.content(await this.fetch(offset), offset));
     } catch (error) {
-      const denied = translate(this.context.ledger.key ? 'members_other' : 'members_only');
-      replace(this.body, isForbidden(error) ? emptyState(denied) : alertBox('blocked', messageOf(error)));
+      replace(
+          this.body, isForbidden(error) ? emptyState(deniedText(this.context)) : alertBox('blocked', messageOf(error)));
     }
   }
 
@@ -83,7 +86,7 @@ class ListCard {
     if (rows.length === 0) return emptyState(translate(`list_${this.list.name}_empty`));
     const isUsed = ({cell}: Column<Row>) => rows.some((row) => cell(row) !== null);
     const columns = this.list.columns.map((column) => column(this.context)).filter(isUsed);
-    const {table, record} = this.list;
+    const {table, record, isDownloadable} = this.list;
     const turn = (text: TextKey, first: number) => {
       const click = () => void this.showPage(first).then(() => this.body.focus());
       return h('button', {type: 'button', click}, translate(text));
@@ -92,7 +95,8 @@ class ListCard {
         h('footer', {class: 'row noprint'}, offset > 0 ? turn('table_earlier', offset - rowsPerPage) : null,
           more ? turn('table_more', offset + rowsPerPage) : null,
           record && (more || offset > 0) ? recordFinder(record) : null,
-          h('a', {href: tablePage(table, this.query), class: 'end'}, translate('all_columns')));
+          h('a', {href: tablePage(table, this.query), class: 'end'}, translate('all_columns')),
+          isDownloadable ? csvButton(this.context.ledger, table, this.query) : null);
     return [dataTable(columns, rows), footer];
   }
 }
@@ -107,16 +111,20 @@ export function tabOf(all: ListTab[], id = new URLSearchParams(location.search).
   return all.find((tab) => tab.id === id) ?? all[0] as ListTab;
 }
 
-/// Renders the links to the tabs of the page at `path`.
-export function tabBar(path: string, all: ListTab[], current: ListTab): HTMLElement {
-  const links =
-      all.map(({id, title}) => ({address: `${path}?list=${id}`, text: translate(title), isCurrent: id === current.id}));
+/// Renders the links to the tabs of the page at `path`. The links keep the `selection`.
+export function tabBar(path: string, all: ListTab[], current: ListTab, selection: Query = {}): HTMLElement {
+  const links = all.map(({id, title}) => ({
+                          address: withSelection(path, {list: id, ...selection}),
+                          text: translate(title),
+                          isCurrent: id === current.id
+                        }));
   return h('div', {class: 'page-tabs noprint'}, tabs(translate('page_sections'), links));
 }
 
 const governancePages: [string, TextKey][] = [
   ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ['measures', 'nav_measures'],
-  ['participants', 'nav_participants'], ['figures', 'nav_figures'], ['indicators', 'nav_indicators']
+  ['participants', 'nav_participants'], ['reviews', 'nav_reviews'], ['figures', 'nav_figures'],
+  ['indicators', 'nav_indicators']
 ];
 
 /// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`. A key that signs

@@ -3,7 +3,7 @@ import {Row} from '../api/ledger';
 import {isUnconnected} from '../parts/connection';
 import {Child, h, link} from '../ui/dom';
 import {tag} from '../ui/status';
-import {capitalized, language, optionalText, translate, translateName} from '../words/words';
+import {capitalized, count, language, optionalText, translate, translateName} from '../words/words';
 
 import {choiceColumn, column, countColumn, dayColumn, endColumn, partyColumn, recordColumn, statusColumn, textColumn} from './cells';
 import {Context} from './context';
@@ -15,6 +15,11 @@ export function membershipTag(participant: Row, {ledger}: Context): HTMLElement 
   if (participant['withdrawn']) return tag('attention', translate('membership_leaving'));
   return isUnconnected(participant) ? tag('waiting', translate('membership_unconnected'), 'info') :
                                       tag('done', translate('membership_connected'));
+}
+
+/// Returns the number of countries that a participant represents. A genesis document may omit it for a single country.
+export function countriesOf({member_states: states}: Row): number {
+  return Number(states) || 1;
 }
 
 export function roleName(role: Row[string]): string|undefined {
@@ -31,8 +36,10 @@ const participants: List = {
   table: 'participants',
   events: ['participant.admit', 'participant.add_unconnected', 'key.assign'],
   arrange: byName,
+  isDownloadable: true,
   columns: [
     partyColumn('code', 'participant'), textColumn('code'), column('role', 'role', roleName),
+    () => ({label: translate('countries_represented'), isNumber: true, cell: (row) => count(countriesOf(row))}),
     column('code', 'state', (_, context, row) => membershipTag(row, context)), dayColumn('admitted')
   ]
 };

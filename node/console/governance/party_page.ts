@@ -1,83 +1,112 @@
 // The page of a participant or an observer: its membership, measures and yearly figures, and its keys and settings.
 import {Row, tablePage} from '../api/ledger';
+import {notReported} from '../charts/chart';
 import {isConfidential} from '../parts/confidentiality';
 import {hasPartialTotals, isUnconnected} from '../parts/connection';
+import {csvButton} from '../parts/table_view';
 import {Child, h, link, replace} from '../ui/dom';
-import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
+import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {capitalized, carats, count, day, translate, translateCount, translateName} from '../words/words';
+import {capitalized, carats, day, translate, translateCount, translateName} from '../words/words';
 
 import {labelOf, partyLink} from './cells';
-import {Context, isForbidden} from './context';
+import {Context, seesOnlyOwnTrade, unlessForbidden} from './context';
 import {liftedMeasures, measuresInForce} from './decision_lists';
 import {eventButtons} from './event_forms';
+import {certificatesBehind, Direction, reportsBehind} from './figure_records';
 import {List, listCards, ListTab, tabBar, tabOf} from './lists';
+import {currentTerritories, representedCountries} from './membership_overview';
 import {leavingEvents, membershipTag, partyTabs, roleName} from './participant_lists';
+import {PublishedCharts} from './published_charts';
+import {visitDate, visitTag} from './review_lists';
+import {withSelection} from './selection';
 
 type Statistic = 'production'|'trade';
 
 /// Renders a year's weight from the column `weight`, and the number of certificates from the column `certificates`.
 /// The figure is marked if the year's statistics of this `kind` are incomplete, or if the ledger has only a part of the
 /// participant's trade. A zero with such a mark is not a result, and reads "Not reported".
-function figure(year: Row, kind: Statistic, weight: string, certificates = ''): Child {
+function figure(year: Row, kind: Statistic, records: string, weight: string, certificates = ''): Child {
   const isPartial = kind === 'trade' && year['coverage'] === 'partial';
   const isIncomplete = String(year['incomplete'] ?? '').includes(kind);
   const mark = isPartial ? translate('name_partial') : isIncomplete ? translate('name_incomplete') : '';
-  if (year[weight] === undefined || (mark && year[weight] === 0))
-    return h('span', {class: 'soft'}, translate('not_reported'));
+  if (year[weight] === undefined || (mark && year[weight] === 0)) return notReported();
   const counted =
       year[certificates] === undefined ? '' : translateCount('year_certificates', Number(year[certificates]));
-  return [carats(year[weight]), h('small', {}, [counted, mark].filter(Boolean).join(' · '))];
+  return [link(records, carats(year[weight])), h('small', {}, [counted, mark].filter(Boolean).join(' · '))];
 }
 
-function yearColumns({code = '', role}: Row, hasYearbook: boolean): Column<Row>[] {
-  const yearCell = ({year = ''}: Row) =>
-      hasYearbook ? link(tablePage('yearbook', {participant: code, year, limit: 1000}), year) : year;
-  const amounts = (label: string, kind: Statistic, weight: string, certificates?: string): Column<Row> =>
-      ({label: labelOf(label), isNumber: true, cell: (year) => figure(year, kind, weight, certificates)});
-  const mined = amounts('produced_carats', 'production', 'mined_centicarats');
-  const production = (year: Row) =>
-      role === 'trader' && !year['mined_centicarats'] ? translate('no_mines') : mined.cell(year);
+/// Returns the columns for rows of the table `summary`. `tradeYears` are the years in which the participant has
+/// certificates on the ledger. The trade of other years comes from its reports.
+function yearColumns({code = '', role}: Row, tradeYears: Row[string][]): Column<Row>[] {
+  const yearCell = ({year = ''}: Row) => link(tablePage('yearbook', {participant: code, year, limit: 1000}), year);
+  const reports = ({year}: Row) => reportsBehind(String(code), String(year));
+  const production = (row: Row) => role === 'trader' && !row['mined_centicarats'] ?
+      translate('no_mines') :
+      figure(row, 'production', reports(row), 'mined_centicarats');
+  const trade = (direction: Direction) => (row: Row) => {
+    const {year = ''} = row;
+    const records = tradeYears.includes(year) ? certificatesBehind(direction, {participant: code, year}) : reports(row);
+    return figure(row, 'trade', records, `${direction}ed_centicarats`, `${direction}s`);
+  };
   return [
-    {label: labelOf('year'), cell: yearCell}, {...mined, cell: production},
-    amounts('exported_carats', 'trade', 'exported_centicarats', 'exports'),
-    amounts('imported_carats', 'trade', 'imported_centicarats', 'imports')
+    {label: labelOf('year'), cell: yearCell}, {label: labelOf('produced_carats'), isNumber: true, cell: production},
+    {label: labelOf('exported_carats'), isNumber: true, cell: trade('export')},
+    {label: labelOf('imported_carats'), isNumber: true, cell: trade('import')}
   ];
 }
 
 /// Renders the yearly figures. A reader who may not see the ledger's totals gets the published statistics.
-async function yearsCard({ledger}: Context, participant: Row): Promise<HTMLElement> {
-  const code = String(participant['code']);
-  const query = {participant: code, order: '-year'};
-  const summary = await ledger.query('summary', query).catch((error: unknown) => {
-    if (!isForbidden(error)) throw error;
-  });
-  const years = summary ?? await ledger.query('published', query);
+async function yearsCard(context: Context, participant: Row): Promise<HTMLElement> {
+  const {ledger} = context;
+  const selection = {participant: String(participant['code'])};
+  const totals = await seesOnlyOwnTrade(context) ? undefined : await unlessForbidden(Promise.all([
+    ledger.query('summary', {...selection, order: '-year'}), ledger.query('flows', {...selection, sums: 'year'})
+  ]));
   const links = [
-    summary ? link(`/figures?participant=${code}`, translate('view_charts')) : null,
-    isConfidential(ledger) ? link(tablePage('totals', {participant: code}), translate('table_totals')) : null
+    link(withSelection('/figures', totals ? selection : {list: 'published', ...selection}), translate('view_charts')),
+    totals && isConfidential(ledger) ? link(tablePage('totals', selection), translate('table_totals')) : null
   ];
+  if (!totals) {
+    const published = new PublishedCharts(context, await ledger.query('published', selection), selection, false);
+    return card(translate('yearly_figures'), published.table(), links);
+  }
+  const [years, flows] = totals;
   const content = [
     hasPartialTotals(participant) ? alertBox('progress', translate('partial_totals')) : null,
     years.length === 0 ? emptyState(translate('no_yearly_figures')) :
-                         dataTable(yearColumns(participant, summary !== undefined), years),
-    summary?.length ? h('footer', {}, h('small', {}, translate('participant_book'))) : null
+                         [
+                           dataTable(yearColumns(participant, flows.map(({year}) => year)), years),
+                           h('footer', {class: 'row'}, h('small', {}, translate('participant_book')),
+                             h('span', {class: 'end'}, csvButton(ledger, 'summary', selection)))
+                         ]
   ];
   return card(translate('yearly_figures'), content, links);
 }
 
-function membershipFacts(context: Context, party: Row): HTMLElement {
-  const {code, role, kind, admitted, connected, withdrawn, left, successor, member_states: states} = party;
+/// Renders the state of the participant's review visit, or null if the table `visits` has no row for it.
+function visitCard(visit: Row|undefined): HTMLElement|null {
+  if (!visit) return null;
+  const content = facts([
+    [labelOf('state'), visitTag(visit)],
+    [translate('visit_last'), visitDate(visit, 'visited')],
+    [translate('visit_next'), visitDate(visit, 'planned')],
+  ]);
+  return card(
+      translate('nav_reviews'), content,
+      link(`/reviews?participant=${visit['participant']}`, translate('reviews_view')));
+}
+
+/// `more` holds further pairs of a label and a value.
+function membershipFacts(context: Context, party: Row, more: [string, Child][] = []): HTMLElement {
+  const {code, role, kind, admitted, connected, withdrawn, left, successor} = party;
   return card(labelOf('membership'), facts([
-                [labelOf('code'), code],
-                [labelOf('role'), roleName(role)],
+                [labelOf('code'), code], [labelOf('role'), roleName(role)],
                 [labelOf('kind'), kind && capitalized(translateName(String(kind)))],
-                [labelOf('member_states'), Number(states) > 1 ? count(states) : null],
-                [labelOf('admitted'), day(admitted)],
-                [labelOf('connected'), day(connected)],
+                [labelOf('admitted'), day(admitted)], [labelOf('connected'), day(connected)],
                 [labelOf('left'), context.ledger.hasPassed(withdrawn ?? left) ? day(withdrawn ?? left) : null],
-                [labelOf('successor'), successor && partyLink(context, String(successor))],
+                [labelOf('successor'), successor && partyLink(context, String(successor))], ...more
               ]));
 }
 
@@ -86,14 +115,20 @@ const withoutEvents = (list: List): List => ({...list, events: []});
 async function participantOverview(context: Context, participant: Row): Promise<Child> {
   const {ledger} = context;
   const {code = '', withdrawn} = participant;
-  const [measures, years] =
-      await Promise.all([ledger.query('measures', {target: code}), yearsCard(context, participant)]);
+  const [measures, years, territories, [chair = {}], visits] = await Promise.all([
+    ledger.query('measures', {target: code}), yearsCard(context, participant), currentTerritories(context),
+    ledger.query('chair'), unlessForbidden(ledger.query('visits', {participant: code}))
+  ]);
+  const office = ['chair', 'vice_chair', 'next_vice_chair'].find((one) => chair[one] === code);
+  const countries = representedCountries(participant, territories);
   const lists = [measuresInForce, liftedMeasures].filter(({arrange}) => arrange?.(measures, context).length);
   const isLeaving = withdrawn && !ledger.hasPassed(withdrawn);
   return [
     isLeaving ? alertBox('attention', translate('participant_leaving', {day: day(withdrawn)})) : null,
     isUnconnected(participant) ? alertBox('progress', translate('participant_unconnected')) : null,
-    membershipFacts(context, participant), await listCards(context, lists.map(withoutEvents), String(code)), years
+    membershipFacts(context, participant, [[translate('participant_office'), office && labelOf(office)]]),
+    countries ? card(translate('countries_represented'), padded(h('p', {}, countries))) : null,
+    await listCards(context, lists.map(withoutEvents), String(code)), years, visitCard(visits?.[0])
   ];
 }
 

@@ -2,13 +2,13 @@
 import {Row} from '../api/ledger';
 import {certificateLink} from '../parts/certificate_link';
 import {Child, h} from '../ui/dom';
-import {tag} from '../ui/status';
-import {actionLabel, capitalized, carats, day, optionalText, periodName, translate} from '../words/words';
+import {actionLabel, capitalized, carats, optionalText, periodName, translate} from '../words/words';
 
-import {choiceColumn, column, countColumn, dayColumn, endColumn, labelOf, ListColumn, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
+import {choiceColumn, column, countColumn, dayColumn, deadline, endColumn, labelOf, ListColumn, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
 import {Context} from './context';
 import {openFormAbout} from './event_forms';
 import {List, ListTab} from './lists';
+import {recommendations, reviews} from './review_lists';
 
 /// The event that fulfils each duty in the view `report_duties`.
 const reportEvents: Record<string, string> = {
@@ -23,11 +23,6 @@ function submitButton({duty, about}: Row, context: Context): Child {
   const click = () => void openFormAbout(context, kind, String(about));
   const name = `${actionLabel(kind.name)}: ${periodName(String(about))}`;
   return h('button', {type: 'button', title: name, click}, translate('submit_report'));
-}
-
-function deadline(due: string, {ledger}: Context): Child {
-  const isOverdue = due < ledger.status.ledger_time.slice(0, due.length);
-  return isOverdue ? tag('blocked', translate('overdue', {day: day(due)})) : day(due);
 }
 
 const reportsDue: List = {
@@ -94,27 +89,6 @@ const annualReports: List = {
   columns: [
     recordColumn('annual-report', 'participant', 'participant', (code, {nameOf}) => nameOf(code)), textColumn('year'),
     countColumn('infringements'), dayColumn('reported')
-  ]
-};
-
-const reviews: List = {
-  name: 'reviews',
-  table: 'reviews',
-  record: 'review',
-  query: {order: '-from_date'},
-  events: ['review.invite', 'review.record', 'review.call', 'review.open_round'],
-  columns:
-      [recordColumn('review'), partyColumn('participant'), choiceColumn('kind'), statusColumn(), dayColumn('from_date')]
-};
-
-const recommendations: List = {
-  name: 'recommendations',
-  table: 'recommendations',
-  record: 'recommendation',
-  events: ['recommendation.make'],
-  columns: [
-    recordColumn('recommendation'), textColumn('text', 'recommendation'), partyColumn('owner'), statusColumn(),
-    dayColumn('due_date')
   ]
 };
 

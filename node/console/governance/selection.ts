@@ -1,4 +1,4 @@
-// The selection of a participant and a year, which the pages Statistics and Indicators keep in their URL.
+// The selection of a participant and a year, which the pages Statistics, Indicators and Reviews keep in their URL.
 import {Query} from '../api/ledger';
 import {h} from '../ui/dom';
 import {field} from '../ui/fields';
@@ -25,6 +25,13 @@ export function withSelection(path: string, selection: Query): string {
   return `${path}${conditions.toString() ? '?' : ''}${conditions}`;
 }
 
+/// Returns the selection in words, such as "India · 2007".
+export function selectionName({nameOf}: Context, {participant, year}: Query): string {
+  return [
+    participant ? nameOf(String(participant)) : translate('all_participants'), year ?? translate('all_years')
+  ].join(' · ');
+}
+
 /// Returns the years in which the ledger has trade, newest first.
 export async function tradeYears({ledger}: Context): Promise<string[]> {
   return (await ledger.query('flows', {sums: 'year', order: '-year'})).map(({year}) => String(year));
@@ -36,19 +43,25 @@ function selector(name: string, options: Option[]): HTMLElement {
   return field(labelOf(name), h('select', {id: name, name}, options.map(option)));
 }
 
-/// Renders the selectors. A change calls only `draw`, so that the keyboard focus is kept.
+/// Renders the selectors; without `years`, only that of the participant. A change calls only `draw`, so that the
+/// keyboard focus is kept.
 export function selectionForm(
-    {participants, nameOf}: Context, years: string[], draw: () => Promise<void>): HTMLElement {
+    {participants, nameOf}: Context, years: string[]|undefined, draw: () => Promise<void>): HTMLElement {
   const names = participants.map(({code}): Option => [String(code), nameOf(String(code))])
                     .sort(([, one], [, other]) => one.localeCompare(other, language));
+  // The year in the URL may have figures only on another tab.
+  const yearOptions =
+      [...new Set([...years ?? [], String(currentSelection()['year'] ?? '')])].filter(Boolean).sort().reverse().map(
+          (year): Option => [year, year]);
   const change = () => {
     const chosen = [...new FormData(form)].map(([name, value]): [string, string] => [name, String(value)]);
-    history.pushState(null, '', withSelection(location.pathname, selectionIn(chosen)));
+    const list = new URLSearchParams(location.search).get('list');
+    history.pushState(null, '', withSelection(location.pathname, {...list ? {list} : {}, ...selectionIn(chosen)}));
     draw().catch(redraw);
   };
   const form: HTMLFormElement =
       h('form', {class: 'row selection noprint', change},
         selector('participant', [['', translate('all_participants')], ...names]),
-        selector('year', [['', translate('all_years')], ...years.map((year): Option => [year, year])]));
+        years && selector('year', [['', translate('all_years')], ...yearOptions]));
   return form;
 }

@@ -1,36 +1,28 @@
-// The page Statistics: bar charts and a map for the selected participant and year, with links to the underlying tables.
+// The ledger's trade for the selected participant and year: bar charts and a map, with links to the certificates.
 import {Query, Row, tablePage} from '../api/ledger';
-import {bars, Figure} from '../charts/chart';
+import {Bar, bars, largestBars} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
 import {isConfidential} from '../parts/confidentiality';
 import {hasPartialTotals} from '../parts/connection';
 import {csvButton} from '../parts/table_view';
-import {Child, h, link, replace} from '../ui/dom';
-import {card, emptyState, pageHead} from '../ui/layout';
+import {Child, h, link} from '../ui/dom';
+import {card, emptyState} from '../ui/layout';
 import {alertBox} from '../ui/status';
-import {capitalized, carats, count, moment, periodName, translate, translateName} from '../words/words';
+import {capitalized, count, moment, periodName, translate, translateName} from '../words/words';
 
-import {labelOf, ListColumn, partyColumn, textColumn} from './cells';
-import {Context, isForbidden} from './context';
-import {List, listCards, relatedPages} from './lists';
-import {currentSelection, selectionForm, tradeYears, withSelection} from './selection';
+import {labelOf} from './cells';
+import {Context} from './context';
+import {certificatesBehind, Direction} from './figure_records';
+import {selectionName, withSelection} from './selection';
 
-/// Number of participants that get their own bar in a chart. All participants with less trade share one bar.
-const partiesMax = 12;
 /// Number of the map's largest routes that are also listed below it.
 const routesListedMax = 8;
 
 const caratsOf = (row: Row) => Number(row['centicarats']) / 100;
 const sumOf = (rows: Row[]) => rows.reduce((sum, row) => sum + caratsOf(row), 0);
 
-function largest(rows: Row[], name: (row: Row) => Child): Figure[] {
-  const others = rows.slice(partiesMax);
-  const shown = rows.slice(0, partiesMax).map((row): Figure => [name(row), caratsOf(row)]);
-  return others.length > 0 ? [...shown, [translate('figures_others', {count: others.length}), sumOf(others)]] : shown;
-}
-
 /// The charts of one selection.
-class TradeCharts {
+export class TradeCharts {
   /// The participants of whose trade in the selected year the ledger has only a part.
   private readonly partial: Row[string][];
 
@@ -41,11 +33,8 @@ class TradeCharts {
 
   /// `width` is the available width in pixels.
   async render(width: number): Promise<Child> {
-    const {participant, year} = this.selection;
-    const whose = [
-      participant ? this.context.nameOf(String(participant)) : translate('all_participants'),
-      year ?? translate('all_years')
-    ].join(' · ');
+    const {participant} = this.selection;
+    const whose = selectionName(this.context, this.selection);
     const [exported, imported, map] =
         await Promise.all([this.flowCard('export'), this.flowCard('import'), this.mapCard(whose, width)]);
     const isPartial = participant ? this.partial.includes(participant) : this.partial.length > 0;
@@ -64,13 +53,13 @@ class TradeCharts {
   }
 
   /// Renders the bar charts of exports or imports: by period, and by participant or trading partner.
-  private async flowCard(flow: 'export'|'import'): Promise<HTMLElement> {
+  private async flowCard(flow: Direction): Promise<HTMLElement> {
     const {context: {ledger, nameOf}, selection, span} = this;
     const conditions = {...selection, flow};
     const party = selection['participant'] ? 'partner' : 'participant';
     const [times, parties] = await Promise.all([
       ledger.query('flows', {...conditions, sums: span, order: span}),
-      ledger.query('flows', {...conditions, sums: party, order: '-centicarats'})
+      ledger.query('flows', {...conditions, sums: party})
     ]);
     const partialMark = (code: Row[string]) => this.partial.includes(code) ? ` (${translate('name_partial')})` : '';
     const partyLink = (row: Row) => {
@@ -78,15 +67,25 @@ class TradeCharts {
       const address = withSelection('/figures', {...selection, participant});
       return [link(address, nameOf(participant)), party === 'participant' ? partialMark(participant) : ''];
     };
-    const mark = partialMark(selection['participant']);
-    const total = [translate(`figures_${flow}`, {carats: count(Math.round(sumOf(times)))}), mark];
+    const barOf = (row: Row, label: Child, column: string): Bar => ({
+      label,
+      value: caratsOf(row),
+      records: certificatesBehind(flow, {...selection, [column]: String(row[column])})
+    });
+    // The ledger cannot tell a period without trade from one that it does not cover, so it shows no total of 0.
     if (times.length === 0)
-      return card(mark ? translate(`figures_${flow}_unknown`) : total, emptyState(translate('figures_no_trade')));
+      return card(translate(`figures_${flow}_unknown`), emptyState(translate('figures_no_trade')));
+    const total = [
+      translate(`figures_${flow}`, {carats: count(Math.round(sumOf(times)))}), partialMark(selection['participant'])
+    ];
     const partner = translate(flow === 'export' ? 'paper_importer' : 'paper_exporter');
     return card(total, [
       bars(
-          translateName(span), translate('carats'), times.map((row) => [periodName(String(row[span])), caratsOf(row)])),
-      bars(party === 'partner' ? partner : labelOf(party), translate('carats'), largest(parties, partyLink)),
+          translateName(span), translate('carats'),
+          times.map((row) => barOf(row, periodName(String(row[span])), span))),
+      bars(
+          party === 'partner' ? partner : labelOf(party), translate('carats'),
+          largestBars(parties.map((row) => barOf(row, partyLink(row), party)))),
       this.tableFooter(conditions)
     ]);
   }
@@ -103,8 +102,11 @@ class TradeCharts {
       return {from, to, carats: caratsOf(row)};
     });
     if (flows.length === 0) return null;
-    const route = ({from, to, carats: weight}: Flow):
-        Figure => [translate('route', {exporter: nameOf(from), importer: nameOf(to)}), weight];
+    const route = ({from, to, carats}: Flow, at: number): Bar => {
+      const {flow, participant = '', partner = ''} = rows[at] ?? {};
+      const records = certificatesBehind(flow as Direction, {...selection, participant, partner});
+      return {label: translate('route', {exporter: nameOf(from), importer: nameOf(to)}), value: carats, records};
+    };
     const part = more ? ` ${translate('figures_map_part', {count: rows.length})}` : '';
     return card(translate('figures_map'), [
       flowMap(`${translate('figures_map')}: ${whose}`, flows, nameOf, width),
@@ -129,49 +131,4 @@ class TradeCharts {
     element.classList.add('noprint');
     return element;
   }
-}
-
-function publishedWeight(name: string, label: string): ListColumn {
-  const cell = (row: Row) => row[name] === undefined ? translate('not_reported') : carats(row[name]);
-  return () => ({label: labelOf(label), isNumber: true, cell});
-}
-
-/// What everyone may read on a network whose trade is for members only.
-const publishedStatistics: List = {
-  name: 'published',
-  table: 'published',
-  query: {order: '-year'},
-  columns: [
-    partyColumn('participant'), textColumn('year'), publishedWeight('mined_centicarats', 'produced_carats'),
-    publishedWeight('exported_centicarats', 'exported_carats'),
-    publishedWeight('imported_centicarats', 'imported_carats')
-  ]
-};
-
-async function showPublished(context: Context, page: HTMLElement, whyNoCharts: string): Promise<void> {
-  replace(
-      page, pageHead(translate('nav_figures'), {lead: translate('figures_published_lead')}),
-      await listCards(context, [publishedStatistics]), card(translate('figures_map'), emptyState(whyNoCharts)));
-}
-
-export async function showTradeCharts(context: Context, page: HTMLElement): Promise<void> {
-  let years: string[];
-  try {
-    years = await tradeYears(context);
-  } catch (error) {
-    if (!isForbidden(error)) throw error;
-    return showPublished(context, page, error.message);
-  }
-  const place = h('div', {class: 'stack'}, h('p', {class: 'soft'}, translate('loading')));
-  const draw = async () => {
-    const address = location.search;
-    const selection = currentSelection();
-    const span = selection['year'] || years.length < 2 ? 'quarter' : 'year';
-    const content = await new TradeCharts(context, selection, span).render(place.clientWidth);
-    if (location.search === address) replace(place, content);  // otherwise the selection changed during the requests
-  };
-  replace(
-      page, pageHead(translate('nav_figures'), {lead: translate('figures_text')}), relatedPages(context, 'figures'),
-      selectionForm(context, years, draw), place);
-  await draw();
 }

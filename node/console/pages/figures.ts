@@ -1,8 +1,8 @@
-// The page Statistics: charts and a map of the trade of the selected participant and year.
+// The page Statistics: the published figures and the ledger's trade, for the selected participant and year.
 import {Ledger} from '../api/ledger';
 import {contextOf} from '../governance/context';
-import {showTradeCharts} from '../governance/trade_charts';
+import {showStatistics} from '../governance/figures_page';
 
 export async function showFigures(ledger: Ledger, page: HTMLElement): Promise<void> {
-  await showTradeCharts(await contextOf(ledger), page);
+  await showStatistics(await contextOf(ledger), page);
 }

@@ -4,7 +4,7 @@ import {Ledger, Row, Table} from '../api/ledger';
 import {figureColumns} from '../charts/anomalies';
 import {localizedNames} from '../parts/check';
 import {officerField, officerName, signsFor} from '../parts/officer';
-import {tableLegend} from '../parts/table_cells';
+import {tableLegend, withoutPlaceholders} from '../parts/table_cells';
 import {csvButton, missingIn, shownColumns, tableOf, yearbook} from '../parts/table_view';
 import {isOneSided} from '../parts/vouching';
 import {showCertificateList} from '../queue/certificate_list';
@@ -43,9 +43,9 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   if (['parcels', 'search'].includes(name) && !('sums' in conditions)) return showCertificateList(ledger, page);
   const [table, countries] =
       await Promise.all([ledger.table(name, {...conditions, ...order, limit, offset}), localizedNames(ledger)]);
-  const {rows} = table;
+  const rows = withoutPlaceholders(name, table.rows);
   const total = table.more || offset > 0 ? Number((await ledger.sums(name, conditions))['rows']) : rows.length;
-  const style = {missing: missingIn(ledger, name, table), countries};
+  const style = {table: name, missing: missingIn(ledger, name, table), countries};
   // A column that the query filters by equality is the same in all rows.
   const hidden = [...redundantColumns(name, table), ...Object.keys(conditions)];
   const columns = shownColumns(table, rows, style.missing).filter((column) => !hidden.includes(column));

@@ -55,6 +55,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
       `${what}centicarats`, `${what}weight_centicarats`, ...what === 'price_' ? ['centicarats'] : []
     ].find((one) => columns.includes(one));
     if (weight && !row[weight]) return '';
+    if (name === 'summary' && what === 'mined_') return '';  // production is never confidential
     if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
     const status = asStatus(row[`${what}status`] ?? 'held_back');
     if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
@@ -73,4 +74,31 @@ export function tableLegend(rows: Row[], columns: string[], missing: Missing): C
     texts.has(translate('confidential_short')) ? h('p', {class: 'soft'}, translate('confidential_cells')) : null,
     statusLegend([...marks, texts.has(translate('total_held_back')) && 'held_back'])
   ];
+}
+
+/// The tables of totals, which lack an amount or a count only if nobody has reported it.
+const totalsTables = ['published', 'summary', 'trade'];
+const totalColumn = /^(?:(mined|exported|imported|export|import)_(?:centicarats|cents|certs)|exports|imports)$/;
+
+/// Returns the text for an empty cell of the table `name` that stands for a missing figure, or "" for any other.
+export function unreportedText(name: string, row: Row, column: string): string {
+  const total = totalsTables.includes(name) ? totalColumn.exec(column) : null;
+  if (total && column.endsWith('_cents') && row[`${total[1]}_status`] === 'held_back')
+    return translate('total_held_back');
+  const isUnknownInBook = name === 'yearbook' && row['note'] === 'not known' && column === 'centicarats';
+  return total || isUnknownInBook ? translate('not_reported') : '';
+}
+
+/// Returns the rows of the table `name` without the zeros that are not figures. A record of `statistics` has zeros for
+/// all that it does not report: trade in a report of production, production in one of trade, an omitted value, and
+/// everything in a notice of delay.
+export function withoutPlaceholders(name: string, rows: Row[]): Row[] {
+  if (name !== 'statistics') return rows;
+  const isPlaceholder = (row: Row, column: string) => {
+    const [, quantity] = /^(produced|exported|imported)_/.exec(column) ?? [];
+    if (!quantity || row[column] !== 0) return false;
+    const isOtherReport = String(row['period']).includes('Q') === (quantity === 'produced');
+    return !row['version'] || isOtherReport || (column.endsWith('_cents') && Boolean(row[`${quantity}_centicarats`]));
+  };
+  return rows.map((row) => Object.fromEntries(Object.entries(row).filter(([column]) => !isPlaceholder(row, column))));
 }

@@ -13,7 +13,7 @@ import {certificateLink} from './certificate_link';
 import {isConfidential} from './confidentiality';
 import {originNames, originsIn, territoryName} from './origins';
 import {saveFile} from './save_file';
-import {asStatus, isStatusColumn, Missing, missingDollars, statusBadge} from './table_cells';
+import {asStatus, isStatusColumn, Missing, missingDollars, statusBadge, unreportedText, withoutPlaceholders} from './table_cells';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);
 
@@ -55,6 +55,7 @@ const shortTextMax = 30;
 
 /// How a table's cells are shown.
 export interface CellStyle {
+  table: string;  ///< the table's name
   missing: Missing|undefined;
   countries: Map<string, string>;  ///< the participants' names by code
 }
@@ -76,8 +77,10 @@ function textCell(text: string, column: string, {countries}: CellStyle): Child {
 
 function cell(row: Row, column: string, style: CellStyle): Child {
   const value = row[column];
-  const why = style.missing?.(row, column);
-  if (value === undefined) return why ? h('span', {class: 'soft'}, why) : null;
+  if (value === undefined) {
+    const why = style.missing?.(row, column) || unreportedText(style.table, row, column);
+    return why ? h('span', {class: 'soft'}, why) : null;
+  }
   const status = style.missing && isStatusColumn(column) && asStatus(value);
   if (status) return statusBadge(status);
   if (flagColumns.includes(column)) return value ? translate('yes') : null;
@@ -127,10 +130,11 @@ export function saveCsv(fileName: string, rows: string[][]): void {
 /// Returns the headings and the cells of a table's CSV file. An unknown price is an empty cell, so that its column
 /// holds only numbers.
 export function csvRows(ledger: Ledger, name: string, table: Table): string[][] {
-  const columns = shownColumns(table, table.rows, missingIn(ledger, name, table));
+  const rows = withoutPlaceholders(name, table.rows);
+  const columns = shownColumns(table, rows, missingIn(ledger, name, table));
   const text = (value: Row[string], column: string) =>
       typeof value === 'number' && unitOf(column) ? csvAmount(value) : String(value ?? '');
-  return [columns.map(nameOf), ...table.rows.map((row) => columns.map((column) => text(row[column], column)))];
+  return [columns.map(nameOf), ...rows.map((row) => columns.map((column) => text(row[column], column)))];
 }
 
 /// Renders the button "Download CSV". It is disabled while `save` runs, and any error appears beside it.

@@ -171,7 +171,7 @@ export const governanceTexts = {
   participant_book: 'Select a year to open a printable report.',
   yearly_figures: 'Production and trade by year',
   no_mines: 'No mines',
-  no_yearly_figures: 'No figures are available yet.',
+  no_yearly_figures: 'Not reported. No figures are available yet.',
   year_certificates: '{count} certificates',
   year_certificates_one: '1 certificate',
   view_charts: 'View charts',

@@ -23,7 +23,25 @@ export const statisticsTexts = {
   figures_published_lead: 'These figures are reported by the participants and published six months after submission.',
   figures_route: 'Route',
   list_published: 'Published statistics',
-  list_published_empty: 'No statistics have been published yet.',
+  tab_ledger_trade: 'Trade recorded in the ledger',
+  figures_records: 'Reports, certificates and trade routes',
+  figures_own_trade: 'These charts include only the certificates that name your company.',
+  published_none:
+      'Not reported. No figures have been published for this selection. A report is published six months after it ' +
+      'is submitted.',
+  published_legend:
+      '“Not reported” does not mean zero: the participant has submitted no report, or its report is not yet public. ' +
+      'Totals add up only the published reports.',
+  published_value: 'Value: {status}',
+  published_part: 'Covers only part of the year',
+  published_reporters: 'Reported by {count} participants',
+  published_reporters_one: 'Reported by 1 participant',
+  published_figure: 'Published figure',
+  published_reports: 'Based on the reports for',
+  published_certificates: 'View certificates',
+  table_of_vintages: 'All versions of the reports',
+  table_of_exports: 'Exports by certificate',
+  table_of_imports: 'Imports by certificate',
   no_anomalies: 'No anomalies were found for this selection.',
   year: 'year',
   mined: 'mined',

@@ -1,0 +1,108 @@
+// The lists of review visits and recommendations: in full for members and observers, and their published parts for
+// anybody else.
+import {Row} from '../api/ledger';
+import {notReported} from '../charts/chart';
+import {Child, h, link} from '../ui/dom';
+import {tag} from '../ui/status';
+import {day, language, translate} from '../words/words';
+
+import {choiceColumn, column, dayColumn, deadline, partyColumn, recordColumn, statusColumn, textColumn} from './cells';
+import {Context} from './context';
+import {List} from './lists';
+
+/// The states of a participant's review visit, the most urgent first.
+const visitStates = ['outstanding', 'planned', 'made', 'unknown'] as const;
+export type VisitState = typeof visitStates[number];
+
+/// Returns the state of a row of the table `visits`.
+export function visitState({outstanding, planned, visited}: Row): VisitState {
+  return outstanding === 'yes' ? 'outstanding' : planned ? 'planned' : visited ? 'made' : 'unknown';
+}
+
+export function visitTag(visit: Row): HTMLElement {
+  const state = visitState(visit);
+  if (state === 'unknown') return notReported();
+  return tag(
+      ({outstanding: 'attention', planned: 'progress', made: 'done'} as const)[state], translate(`visit_${state}`));
+}
+
+function byUrgency(rows: Row[], {nameOf}: Context): Row[] {
+  const rank = (row: Row) => visitStates.indexOf(visitState(row));
+  const name = (row: Row) => nameOf(String(row['participant']));
+  return [...rows].sort((one, other) => rank(one) - rank(other) || name(one).localeCompare(name(other), language));
+}
+
+/// Renders a date of a row of the table `visits` as a link to the participant's reviews.
+export function visitDate(visit: Row, name: 'visited'|'planned'): Child {
+  return visit[name] ? link(`/reviews?participant=${visit['participant']}`, day(visit[name])) : null;
+}
+
+export const visits: List = {
+  name: 'visits',
+  table: 'visits',
+  partyColumn: 'participant',
+  arrange: byUrgency,
+  isDownloadable: true,
+  columns: [
+    partyColumn('participant'), column('participant', 'state', (_, __, row) => visitTag(row)),
+    () => ({label: translate('visit_last'), cell: (row) => visitDate(row, 'visited') ?? notReported()}),
+    () => ({label: translate('visit_next'), cell: (row) => visitDate(row, 'planned')})
+  ]
+};
+
+const reviewColumns = [
+  partyColumn('participant'), choiceColumn('kind'), statusColumn(), dayColumn('from_date'), dayColumn('to_date'),
+  partyColumn('leader')
+];
+
+export const reviews: List = {
+  name: 'reviews',
+  table: 'reviews',
+  record: 'review',
+  query: {order: '-from_date'},
+  events: ['review.invite', 'review.record', 'review.call', 'review.open_round'],
+  isDownloadable: true,
+  columns: [recordColumn('review'), ...reviewColumns]
+};
+
+export const publicReviews: List = {
+  name: 'reviews',
+  table: 'public_reviews',
+  query: {order: '-from_date'},
+  isDownloadable: true,
+  columns: [textColumn('id'), ...reviewColumns]
+};
+
+/// The states of a recommendation, in the order of its progress.
+export const recommendationStates = ['open', 'accepted', 'in_progress', 'done', 'verified', 'rejected'];
+/// The states in which the party responsible still has to act.
+const pendingStates = recommendationStates.slice(0, recommendationStates.indexOf('done'));
+
+const recommendationColumns = [
+  partyColumn('owner'), statusColumn(),
+  column(
+      'due_date', 'due_date',
+      (due, context, {state}) =>
+          pendingStates.includes(String(state)) ? deadline(due, context) : h('span', {class: 'whole'}, day(due)))
+];
+const occasionColumn = textColumn('review', 'occasion');
+
+export const recommendations: List = {
+  name: 'recommendations',
+  table: 'recommendations',
+  record: 'recommendation',
+  events: ['recommendation.make'],
+  isDownloadable: true,
+  columns:
+      [recordColumn('recommendation'), textColumn('text', 'recommendation'), occasionColumn, ...recommendationColumns]
+};
+
+export const publicRecommendations: List = {
+  name: 'recommendations',
+  table: 'public_recommendations',
+  isDownloadable: true,
+  columns: [
+    textColumn('id'), occasionColumn, column('meeting', 'meeting', (id) => link(`/record/meeting/${id}`, id)),
+    ...recommendationColumns, dayColumn('updated')
+  ]
+};
