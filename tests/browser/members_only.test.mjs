@@ -18,6 +18,7 @@ before(async () => {
   ({nodes, bash} = own);
   profile = join(own.home, '../profile');
   office = await import('./support/office.mjs');
+  office.send('BW', {action: 'contact.publish', participant: 'BW', name: 'Diamond Office', phone: '+2675550100'});
   office.issue('BW-0000001', 'IN');
   office.send('BW', {action: 'cert.ship', number: 'BW-0000001', seals: ['S-1']});
   office.issue('IN-0000001', 'EC');
@@ -103,6 +104,7 @@ test('the front page and the audit page show an anonymous user only what is publ
   await browser.see('trade totals are available only to authorities and observers');
   assert.doesNotMatch(await browser.text(), /Certificates issued|Carats certified|Only members can view/);
   await browser.see('Monitored exports');
+  await browser.find('#operator a[href="tel:+2675550100"]');
   const {text} = await look(`http://${nodes.BW}/audit`);
   assert.match(
       text, /Only members can read this ledger in full[^]*An observer can read the lists and totals, but cannot/);

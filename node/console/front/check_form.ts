@@ -68,9 +68,12 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
           offline ? checkQrCodeOffline(cache, code) : null);
     }
   };
+  const scannedNumber = h('p', {}, h('bdi', {}, scanned.number));
   const submit = (event: Event) => {
     event.preventDefault();
-    if (scanned.number) form.after(verdict);
+    // The verdict now concerns the typed number, and belongs below the form.
+    scannedNumber.remove();
+    if (form.nextSibling !== verdict) form.after(verdict);
     void check();
   };
   const form: HTMLElement =
@@ -80,6 +83,6 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
   if (scanned.number) void check();
   return h(
       'section', {class: 'card pad stack'},
-      scanned.number ? [h('div', {}, h('h1', {}, title), h('p', {}, h('bdi', {}, scanned.number))), verdict, form] :
+      scanned.number ? [h('div', {}, h('h1', {}, title), scannedNumber), verdict, form] :
                        [h('h2', {}, title), form, verdict, h('p', {class: 'soft'}, translate('check_scan'))]);
 }

@@ -60,6 +60,15 @@ test('the front page works with a node that lacks the newer tables', async () =>
   proxy.intercept = () => false;
 });
 
+test('the contact in the node’s settings appears as text', async () => {
+  const contact = 'Help desk <b>+267 555 0100</b>';
+  proxy.change = (path, content) =>
+      path === '/v1/status' ? JSON.stringify({...JSON.parse(content), operator_contact: contact}) : undefined;
+  await open('/', '#operator');
+  assert.match(await textOf('#operator'), /^Operator of this server: Botswana/);
+  assert.ok((await textOf('#operator')).endsWith(contact));
+});
+
 test('after a scan, a phone shows the verdict first', async () => {
   await browser.setWidth(360);
   await open(`/#${number}`, '.verdict');
@@ -73,6 +82,7 @@ test('after a scan, a phone shows the verdict first', async () => {
   await browser.type('#number', 'BW-0006999\n');
   await browser.see('NEVER ISSUED');
   assert.ok(await top('.verdict') > await top('#number'));
+  assert.ok(!(await textOf('.hero')).includes(number), 'the scanned number must not head another verdict');
 });
 
 test('the audit page computes the fingerprint, and its command passes', async () => {

@@ -17,7 +17,8 @@ export const auditTexts = {
       'this server. Use another participant’s server, and inform the Chair.',
   audit_genesis_compare:
       'Compare all of it with a fingerprint that a participant gave you in another way, such as by letter or by ' +
-      'phone. If they differ, stop: the document is forged or belongs to another network.',
+      'phone. If they differ, stop: the document is forged or belongs to another network. Certificate pages show the ' +
+      'first 16 characters as the ledger ID.',
   audit_genesis_download: 'Download the founding document',
   audit_genesis_proves:
       'You have the same founding document as that participant. The other two checks verify every signature against ' +
@@ -44,7 +45,8 @@ export const auditTexts = {
   audit_log_title: '3. Audit the whole ledger',
   audit_log_text:
       'Install the kimberlite program and run this command. It downloads the whole ledger, verifies every signature, ' +
-      'and checks every event against the rules again.',
+      'and checks every event against the rules again. The fingerprint in the command must be the one that you ' +
+      'compared.',
   audit_log_key: 'Run the command in the home folder that contains your key.',
   audit_log_result:
       'The last line must begin with “Audit passed”. If it does not, keep the output and inform the Chair. To query ' +
