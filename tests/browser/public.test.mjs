@@ -85,19 +85,19 @@ test('the first visit takes two small responses, and two seconds on a slow conne
   assert.ok(ms < usableWithinMs, `${ms} ms`);
 });
 
-/// Opens the front page at `address` as a new visitor whose browser prefers `language`.
-async function firstVisit(address, language) {
+/// Makes the browser that of a visitor who prefers `language`, and has never been to `address`.
+async function newVisitor(address, language) {
   await browser.go('about:blank');
   await browser.command('Network.clearBrowserCache');
   await browser.command('Storage.clearDataForOrigin', {origin: address, storageTypes: 'all'});
   const userAgent = await browser.run('return navigator.userAgent');
   await browser.command('Emulation.setUserAgentOverride', {userAgent, acceptLanguage: language});
-  await browser.go(`${address}/`);
 }
 
 test('in every other language, the form needs only one more small file', async () => {
   for (const language of ['ar', 'fr', 'pt', 'ru', 'zh']) {
-    await firstVisit(`http://${nodes.BW}`, language);
+    await newVisitor(`http://${nodes.BW}`, language);
+    await browser.go(`http://${nodes.BW}/`);
     await browser.find(`html[lang=${language}] #totals`);
     const all = await browser.run(`
       return ['navigation', 'resource'].flatMap((type) => performance.getEntriesByType(type))
@@ -122,6 +122,8 @@ test('the form takes two round trips, and the overview two more', async () => {
   ];
   const held = new Map();
   proxy.intercept = (address, request, content, response) => {
+    // Without this script, the visit leaves no offline cache behind for the next test.
+    if (address.startsWith('/offline.js')) return response.end();
     // The footer asks for one participant, and nothing waits for that response.
     const path = address.startsWith('/v1/participants?code=') ? '' : address.split('?')[0];
     return trips.flat().includes(path) && held.set(path, () => response.end(content));
@@ -132,7 +134,8 @@ test('the form takes two round trips, and the overview two more', async () => {
     for (const path of trips.shift()) held.get(path)();
   };
   try {
-    await Promise.all([firstVisit(proxy.address, 'fr'), release()]);
+    await newVisitor(proxy.address, 'fr');
+    await Promise.all([browser.go(`${proxy.address}/`), release()]);
     await browser.see('Vérifier');
     await browser.find('#number');
     await release();
@@ -140,7 +143,7 @@ test('the form takes two round trips, and the overview two more', async () => {
     await browser.find('#totals');
   } finally {
     proxy.intercept = () => false;
-    await firstVisit(`http://${nodes.BW}`, 'en');
+    await newVisitor(proxy.address, 'en');
   }
 });
 
