@@ -126,7 +126,7 @@ function must(holds: boolean, link: string, why: string): void {
 
 function fromBase64(text: string): Uint8Array {
   const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
-  if (btoa(String.fromCharCode(...bytes)) !== text) throw new Error('not the one way to write this in base64');
+  if (btoa(String.fromCharCode(...bytes)) !== text) throw new Error('the base64 encoding is not canonical');
   return bytes;
 }
 function bigEndian(value: bigint, size: number): Uint8Array {
@@ -173,16 +173,17 @@ function readRecord(leaf: Uint8Array, where: string): Message {
   } catch (error) {
     return fail(where, String(error));
   }
-  must(record !== undefined, where, 'the leaf is no block record');
+  must(record !== undefined, where, 'the log entry is not a block record');
   const digests = ['chainId', 'parent', 'eventsRoot', 'stateRoot', 'validators'];
-  must(digests.every((name) => record[name].length === 32), where, 'a digest has not 32 bytes');
+  must(digests.every((name) => record[name].length === 32), where, 'a digest is not 32 bytes long');
   const next = record['nextValidators'] as Uint8Array;
   must(
-      next.length === 0 || (next.length === 32 && next.some((byte) => byte !== 0)), where, 'the next set is no digest');
+      next.length === 0 || (next.length === 32 && next.some((byte) => byte !== 0)), where,
+      'the digest of the next validator set is invalid');
   must(['epoch', 'view', 'height', 'time'].every((name) => record[name] > 0n), where, 'a number is not set');
-  must(/^[A-Z]{2}$/.test(record['proposer']), where, 'the proposer is no participant');
-  must(record['first'] + record['count'] < most64, where, 'it stands beyond any log');
-  must(record['rescue'] === 0n || next.length === 32, where, 'it names nobody who votes after the epoch that it ends');
+  must(/^[A-Z]{2}$/.test(record['proposer']), where, 'the proposer is not a participant code');
+  must(record['first'] + record['count'] < most64, where, 'the log index is out of range');
+  must(record['rescue'] === 0n || next.length === 32, where, 'the recovery block names no next validator set');
   return record;
 }
 
@@ -193,17 +194,20 @@ function checkQuorum(
     where: string): void {
   const signers = votes['validators'] as bigint[];
   const signatures = votes['signatures'] as Uint8Array[];
-  must(signers.length === signatures.length && signers.length >= quorum(voters.length), where, 'too few voted');
-  must(votes['block'].length === 32, where, 'a digest has not 32 bytes');
+  must(
+      signers.length === signatures.length && signers.length >= quorum(voters.length), where,
+      'too few validators voted');
+  must(votes['block'].length === 32, where, 'a digest is not 32 bytes long');
   const payload = join(
       utf8.encode(`kimberlite/v1/${tag}\n`), genesis.chainId, bigEndian(votes['epoch'], 8), bigEndian(votes['view'], 8),
       votes['block']);
   signers.forEach((signer, i) => {
     const key = keys[Number(signer)];
-    must(key !== undefined && (i === 0 || signer > (signers[i - 1] ?? 0n)), where, 'a vote is of nobody');
+    must(
+        key !== undefined && (i === 0 || signer > (signers[i - 1] ?? 0n)), where, 'a voter is unknown or out of order');
     must(
         key !== undefined && verifySignature(key, payload, signatures[i] ?? new Uint8Array()), where,
-        'a vote is not signed');
+        'the signature of a vote is invalid');
   });
 }
 
@@ -232,19 +236,19 @@ function checkRecovery(
       first ||
           equal(record['chainId'], genesis.chainId) && record['epoch'] === BigInt(epoch) &&
               equal(record['validators'], digestOf(voters)) && record['nextValidators'].length === 0,
-      where, 'it stands on a block of another epoch');
+      where, 'the parent block belongs to another epoch');
   if (!first || madeByNodes) {
     must(
         before !== undefined && (before['kind'] === 1n || before['kind'] === 3n) && before['epoch'] === BigInt(epoch) &&
             (madeByNodes || equal(before['block'], parentDigest)),
-        where, 'it stands on a block that nobody certified');
+        where, 'the parent block has no quorum certificate');
     if (before !== undefined)
       checkQuorum(
           genesis, before, before['kind'] === 1n ? 'notarize' : 'finalize', voters, voters.map(({key}) => key), where);
   }
   const signers = votes['validators'] as bigint[];
   const roots = proof['roots'] as Message[];
-  must(roots.length === signers.length, where, 'there is a root key for each signature');
+  must(roots.length === signers.length, where, 'the numbers of root keys and signatures differ');
   const keys: (Uint8Array|undefined)[] = voters.map(() => undefined);
   roots.forEach((root, i) => {
     const signer = Number(signers[i]);
@@ -267,16 +271,17 @@ function nextSet(
   const {voters, epoch} = ending;
   const where = `epochs[${epoch - 1}]`;
   const record = readRecord(end['record'], where);
-  must(equal(record['chainId'], genesis.chainId), where, 'it is of another network');
-  must(record['epoch'] === BigInt(epoch), where, 'it is of another epoch');
-  must(equal(record['validators'], digestOf(voters)), where, 'other validators voted on it');
-  must(record['nextValidators'].length === 32, where, 'it does not close its epoch');
+  must(equal(record['chainId'], genesis.chainId), where, 'the block belongs to another network');
+  must(record['epoch'] === BigInt(epoch), where, 'the block belongs to another epoch');
+  must(equal(record['validators'], digestOf(voters)), where, 'the block names another validator set');
+  must(record['nextValidators'].length === 32, where, 'the block does not end its epoch');
   const votes = end['finalization'] as Message | undefined;
   const last = leafHash(end['record']);
   if (votes === undefined || votes['kind'] !== 3n || votes['epoch'] !== BigInt(epoch) || !equal(votes['block'], last))
-    return fail(where, 'it is not final');
+    return fail(where, 'the block has no finalization');
   must(
-      record['rescue'] === 0n || votes['rescue'].length > 0, where, 'root keys end an epoch with a block of this kind');
+      record['rescue'] === 0n || votes['rescue'].length > 0, where,
+      'the recovery block lacks the signatures of root keys');
   if (votes['rescue'].length > 0)
     checkRecovery(genesis, ending, votes, record, where);
   else
@@ -287,7 +292,7 @@ function nextSet(
       validators.length > 0 && distinct(validators.map((one) => one.participant)) &&
           distinct(validators.map((one) => toHex(one.key))) && validators.every((one) => one.key.length === 32) &&
           equal(digestOf(validators), record['nextValidators']),
-      where, 'these are not the validators that it names');
+      where, 'the next validators do not match the digest in the block');
   return {validators, size: record['first'] + record['count'] + 1n, last};
 }
 
@@ -305,12 +310,12 @@ function leafHash(leaf: Uint8Array): Uint8Array {
 
 /// Computes the log's root hash from a leaf and its inclusion proof (RFC 9162, 2.1.3.2).
 function rootOf(leaf: Uint8Array, index: bigint, size: bigint, path: Uint8Array[]): Uint8Array {
-  must(index < size, 'inclusion', 'the record stands beyond the log');
+  must(index < size, 'inclusion', 'the index exceeds the size of the log');
   let hash = leafHash(leaf);
   let node = index;
   let last = size - 1n;
   for (const sibling of path) {
-    must(last > 0n && sibling.length === 32, 'inclusion', 'the path does not fit the log');
+    must(last > 0n && sibling.length === 32, 'inclusion', 'the path is too long or malformed');
     if ((node & 1n) === 1n || node === last) {
       hash = sha256(Uint8Array.of(1), sibling, hash);
       for (; (node & 1n) === 0n && node !== 0n; node >>= 1n) last >>= 1n;
@@ -331,24 +336,26 @@ function readCheckpoint(
   const blank = note.lastIndexOf('\n\n');
   const text = note.slice(0, blank + 1);
   const [origin, count, root = '', ...rest] = text.split('\n');
-  must(blank >= 0 && rest.length === 1 && rest[0] === '' && note.endsWith('\n'), where, 'it is no signed checkpoint');
-  must(origin === genesis.networkName && count === String(size), where, 'it is of another log or size');
+  must(
+      blank >= 0 && rest.length === 1 && rest[0] === '' && note.endsWith('\n'), where,
+      'the text is not a signed checkpoint');
+  must(origin === genesis.networkName && count === String(size), where, 'the network name or the log size differs');
   const lines = note.slice(blank + 2, -1).split('\n');
   const signers = lines.map((line) => {
     const [dash, name, encoded = '', ...more] = line.split(' ');
-    must(dash === '—' && name === origin && more.length === 0, where, 'a signature is of nobody');
+    must(dash === '—' && name === origin && more.length === 0, where, 'a signature line is malformed');
     const bytes = fromBase64(encoded);
     const signer = validators.find(({key}) => {
       const hash = sha256(utf8.encode(`${name}\n`), Uint8Array.of(1), key).slice(0, 4);
       return equal(hash, bytes.slice(0, 4)) && verifySignature(key, utf8.encode(text), bytes.slice(4));
     });
-    return signer?.participant ?? fail(where, 'a signature does not fit');
+    return signer?.participant ?? fail(where, 'a signature does not match any validator');
   });
   must(
       new Set(signers).size === signers.length && signers.length >= weakQuorum(validators.length), where,
-      'too few signed');
+      'too few validators signed');
   const digest = fromBase64(root);
-  must(digest.length === 32, where, 'its root has not 32 bytes');
+  must(digest.length === 32, where, 'the root hash is not 32 bytes long');
   return {root: digest, signers};
 }
 
@@ -366,26 +373,29 @@ export function checkMap(proof: Message, stateRoot: Uint8Array): void {
   const otherValue = map['otherValue'] as Uint8Array;
   const path = sha256(utf8.encode(proof['key']));
   const bit = (of: Uint8Array, depth: number) => ((of[depth >> 3] ?? 0) >> (7 - depth % 8)) & 1;
-  must(siblings.length <= 256 && siblings.every((one) => one.length === 32), where, 'the path does not fit a map');
+  must(
+      siblings.length <= 256 && siblings.every((one) => one.length === 32), where, 'the path is too long or malformed');
   must(
       siblings.length === 0 || siblings[siblings.length - 1]?.some((byte) => byte !== 0) === true, where,
-      'it goes deeper than the map');
+      'the path ends with an empty subtree');
   const named = other.length > 0 || otherValue.length > 0;
   const value = proof['value'] as Uint8Array;
   let hash = new Uint8Array(32);
   if (value.length > 0) {
-    must(!named, where, 'another leaf proves no presence');
+    must(!named, where, 'a proof of presence names another leaf');
     hash = tagged('kimberlite/v1/map-leaf', path, sha256(value));
   } else if (named) {
-    must(other.length === 32 && otherValue.length === 32 && !equal(other, path), where, 'the other leaf is none');
-    must(siblings.every((_, depth) => bit(other, depth) === bit(path, depth)), where, 'the other leaf lies elsewhere');
+    must(other.length === 32 && otherValue.length === 32 && !equal(other, path), where, 'the other leaf is invalid');
+    must(
+        siblings.every((_, depth) => bit(other, depth) === bit(path, depth)), where,
+        'the other leaf is not on the path');
     hash = tagged('kimberlite/v1/map-leaf', other, otherValue);
   }
   for (let depth = siblings.length; depth-- > 0;) {
     const sibling = siblings[depth] ?? new Uint8Array();
     hash = bit(path, depth) ? mapNode(sibling, hash) : mapNode(hash, sibling);
   }
-  must(equal(hash, stateRoot), where, 'it leads to another state');
+  must(equal(hash, stateRoot), where, 'the record and its proof do not match the state root');
 }
 
 /// Verifies a proof file and returns the proven value. Throws an error that names the step that failed.
@@ -397,7 +407,7 @@ export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
 export function checkStateProof(proof: Message, genesis: Genesis): Proven {
   must(
       proof['format'] === 1n && proof['key'] !== '' && proof['record'].length > 0 && proof['checkpoint'] !== '', 'file',
-      'it is not whole');
+      'a required field is missing');
   let voters = genesis.validators;
   const sets = [voters];
   let closed = 0n;
@@ -411,17 +421,19 @@ export function checkStateProof(proof: Message, genesis: Genesis): Proven {
     began = next.last;
     sets.push(voters);
   }
-  must(sets.length === 1 || closed < proof['size'], 'epochs', 'they go beyond the checkpoint');
+  must(sets.length === 1 || closed < proof['size'], 'epochs', 'an epoch ends after the checkpoint');
   const {root, signers} = readCheckpoint(proof['checkpoint'], genesis, voters, proof['size']);
   must(
       equal(rootOf(proof['record'], proof['index'], proof['size'], proof['inclusion']), root), 'inclusion',
-      'it leads to another log');
+      'the block does not match the root hash of the checkpoint');
   const record = readRecord(proof['record'], 'record');
   must(
       equal(record['chainId'], genesis.chainId) && record['first'] + record['count'] === proof['index'], 'record',
-      'it is of another place');
+      'the block belongs to another network or log position');
   const own = sets[Number(record['epoch']) - 1];
-  must(own !== undefined && equal(record['validators'], digestOf(own)), 'record', 'it is of other validators');
+  must(
+      own !== undefined && equal(record['validators'], digestOf(own)), 'record',
+      'the block names another validator set');
   checkMap(proof, record['stateRoot']);
   const value = proof['value'] as Uint8Array;
   return {

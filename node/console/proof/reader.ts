@@ -98,7 +98,7 @@ function readMessage(all: Uint8Array, shape: Shape, skipsUnknown: boolean): Mess
     const one = list ? kind[0] : kind;
     const packed = list && typeof one === 'bigint';
     if ((tag & 7) !== (typeof one === 'bigint' && !packed ? 0 : 2)) throw new Error(`${name} has another type`);
-    if (number < last || (number === last && (!list || packed))) throw new Error(`${name} stands in the wrong place`);
+    if (number < last || (number === last && (!list || packed))) throw new Error(`${name} is out of order or repeated`);
     last = number;
     if (packed) {
       const values = new Bytes(bytes.block());
@@ -108,7 +108,7 @@ function readMessage(all: Uint8Array, shape: Shape, skipsUnknown: boolean): Mess
     }
     const value = single(bytes, one, skipsUnknown) as {length?: number};
     const isDefault = (value as unknown) === 0n || (typeof one === 'string' && value.length === 0);
-    if (!list && isDefault) throw new Error(`${name} is written though it is not set`);
+    if (!list && isDefault) throw new Error(`${name} is encoded although it has its default value`);
     if (list)
       message[name].push(value);
     else
