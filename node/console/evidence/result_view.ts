@@ -1,11 +1,13 @@
 // Shows a verified evidence file: the verdict, the network's fingerprint with its comparison, and the chain of custody.
 import {chainSections} from '../custody/chain_view';
+import {whereText} from '../custody/step_texts';
+import {Step} from '../proof/chain';
 import {VerifiedEvidence} from '../proof/evidence';
 import {Child, h, replace} from '../ui/dom';
 import {field} from '../ui/fields';
 import {card, facts, padded} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
-import {count, moment, participantName, regionName, translate} from '../words/words';
+import {capitalized, carats, count, moment, participantName, regionName, translate, translateName} from '../words/words';
 
 import {verdictBox} from './rejection_view';
 
@@ -61,8 +63,20 @@ function namesOf(codes: string[], {names}: VerifiedEvidence): string {
 
 const momentAt = (timeMs: number) => moment(new Date(timeMs).toISOString());
 
+/// A genuine file can be about a void or contested certificate, so the summary gives the certificate's status.
+function subjectSummary(subject: Step, names: Map<string, string>): Child {
+  const {name, weightCenticarats, state = '', isContested, isPresentedTwice} = subject;
+  return [
+    h('b', {}, h('bdi', {}, name)),
+    h('small', {}, carats(weightCenticarats), ' · ', whereText(subject, names)),
+    h('small', {}, capitalized(translateName(state))),
+    isContested ? tag('blocked', translate('chain_contested')) : null,
+    isPresentedTwice ? tag('blocked', translate('chain_presented_twice')) : null,
+  ];
+}
+
 function factsCard(fileName: string, evidence: VerifiedEvidence): HTMLElement {
-  const {chain, networkName, height, time, signers, needed, recoveries, recordCount, hasPrices} = evidence;
+  const {chain, names, networkName, height, time, signers, needed, recoveries, recordCount, hasPrices} = evidence;
   const recoveryNotes = recoveries.map(
       (recovery) =>
           translate('trust_recovery', {time: momentAt(recovery.time), who: namesOf(recovery.signers, evidence)}));
@@ -70,7 +84,7 @@ function factsCard(fileName: string, evidence: VerifiedEvidence): HTMLElement {
   return card(translate('evidence_facts'), [
     warnings.map((text) => alertBox('attention', text)),
     facts([
-      [translate('evidence_certificate'), h('b', {}, h('bdi', {}, chain.steps[0]?.name))],
+      [translate('evidence_certificate'), subjectSummary(chain.steps[0] as Step, names)],
       [translate('evidence_time'), translate('evidence_block', {time: momentAt(time), block: count(height)})],
       [
         translate('evidence_signers'),
@@ -120,7 +134,6 @@ export function resultView(fileName: string, evidence: VerifiedEvidence, trust: 
     input: update
   });
   update();
-  const print = h('button', {type: 'button', click: () => window.print()}, translate('evidence_print'));
   return [
     verdict,
     isReplay ? alertBox('attention', translate('evidence_replay')) : null,
@@ -130,8 +143,7 @@ export function resultView(fileName: string, evidence: VerifiedEvidence, trust: 
             fingerprintText(fingerprint), h('p', {}, translate('evidence_fingerprint_text')),
             h('div', {class: 'noprint'},
               field(translate('evidence_trusted'), input, {hint: translate('evidence_trusted_hint')})),
-            note),
-        print),
+            note)),
     records,
   ];
 }

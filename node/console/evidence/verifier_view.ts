@@ -36,15 +36,17 @@ export class VerifierView {
 
   /// Renders the view in the current language. The result of the last file stays.
   draw(): void {
-    replace(
-        this.element, pageHead(translate('evidence_title'), {lead: translate('evidence_lead')}), this.chooser(),
-        this.outcome());
+    const actions = this.state.kind === 'verified' ?
+        h('button', {type: 'button', click: () => print()}, translate('evidence_print')) :
+        null;
+    const head = pageHead(translate('evidence_title'), {lead: translate('evidence_lead'), actions});
+    replace(this.element, head, this.chooser(), this.outcome());
   }
 
   private outcome(): Child {
     const {state} = this;
     if (state.kind === 'verified') return resultView(state.fileName, state.evidence, this.trust);
-    if (state.kind === 'rejected') return rejectionView(state.error);
+    if (state.kind === 'rejected') return h('div', {}, rejectionView(state.error));
     return state.kind === 'checking' ?
         h('label', {class: 'evidence-progress'}, translate('evidence_checking'), h('progress')) :
         null;
@@ -56,7 +58,7 @@ export class VerifierView {
         h('input', {type: 'file', id: 'evidence-file', change: () => void this.check(input.files?.[0])});
     return h(
         'div', {class: `card pad noprint evidence-drop${isFirst ? ' first' : ''}`},
-        h('div', {}, h('b', {}, translate('evidence_drop')),
+        h('div', {}, h('b', {}, this.selected ? h('bdi', {}, this.selected.name) : translate('evidence_drop')),
           h('p', {class: 'soft'}, icon('lock'), ' ', translate('evidence_private'))),
         h('div', {}, input,
           h('label', {'for': input.id, class: isFirst ? 'btn primary big' : 'btn'},

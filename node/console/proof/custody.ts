@@ -180,9 +180,7 @@ function sharesOf(subject: Goods, sources: Vertex[]): Share[] {
       vertices.map((vertex): [string, FineWeight] => [groupOf(vertex) ?? 'unknown', vertex.share]);
   const entryOrigins = new Set(entries.flatMap(({goods}) => goods?.origins ?? []));
   const unsourced =
-      subject.origins.filter((origin) => origin !== 'unknown' && !entryOrigins.has(origin)).map((origin): [
-        string, FineWeight
-      ] => [origin, 0n]);
+      subject.origins.filter((origin) => !entryOrigins.has(origin)).map((origin): [string, FineWeight] => [origin, 0n]);
   const reachOf = ({goods}: Vertex) => !goods ? 'mine' : goods.origins.includes('unknown') ? 'unknown' : 'country';
   const weight = subject.centicarats;
   return [

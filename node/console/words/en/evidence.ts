@@ -17,16 +17,17 @@ export const evidenceTexts = {
 
   evidence_intact: 'The file is intact, but its network is not confirmed yet',
   evidence_intact_text:
-      'The chain of custody of certificate {number} is complete, and every record matches the digital signatures. ' +
-      'Compare the digital fingerprint below before you rely on it.',
+      'The records in the chain of custody of certificate {number} match their digital signatures, and no source is ' +
+      'missing. Compare the digital fingerprint below before you rely on them.',
   evidence_genuine: 'The file is genuine',
   evidence_genuine_text:
-      'The chain of custody of certificate {number} is complete and unaltered. It comes from the network whose ' +
-      'digital fingerprint you entered.',
+      'The records in the chain of custody of certificate {number} are unaltered, and no source is missing. They ' +
+      'come from the network whose digital fingerprint you entered.',
   evidence_own: 'The file is genuine for this website’s network',
   evidence_own_text:
-      'The chain of custody of certificate {number} is complete and unaltered. It comes from the same network as ' +
-      'this website. If the sender of the file also sent you to this website, compare the digital fingerprint too.',
+      'The records in the chain of custody of certificate {number} are unaltered, and no source is missing. They ' +
+      'come from this website’s network. If the sender of the file also sent you to this website, compare the ' +
+      'digital fingerprint too.',
   evidence_foreign: 'The file is intact, but it is not from this website’s network',
   evidence_foreign_text:
       'Do not rely on it unless its digital fingerprint matches one that you obtained from a source that you trust.',
@@ -52,13 +53,13 @@ export const evidenceTexts = {
   evidence_certificate: 'Certificate',
   evidence_file: 'File',
   evidence_network: 'Network name',
-  evidence_time: 'State of the ledger',
+  evidence_time: 'Shows the ledger as of',
   evidence_block: '{time} (ledger block no. {block})',
   evidence_signers: 'Signed by the servers of',
   evidence_needed: 'Signatures required: {count}',
   evidence_records: 'Proofs checked',
   evidence_prices: 'Prices',
-  evidence_has_prices: 'The file contains values in US dollars. Share it with care.',
+  evidence_has_prices: 'The file contains prices. Share it only with people who may see them.',
   evidence_no_prices: 'The file contains no readable prices.',
   evidence_later:
       'Later events are not in the file. Since that time, a certificate may have been corrected, contested or ' +
@@ -66,7 +67,7 @@ export const evidenceTexts = {
   evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true.',
   evidence_omits:
       'The file lists only the sources of these goods. They were also re-exported, but the file omits the re-exports.',
-  evidence_replay: 'This file comes from a ledger that is for practice only. Its dates are simulated.',
+  evidence_replay: 'This file comes from a ledger that is for practice only. The dates in its records are simulated.',
   trust_recovery:
       'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +
       '{who}',
