@@ -50,7 +50,7 @@ class CustodyPage {
   private readonly aboutFile = h('span');
   /// The running or successful verification. It resolves to undefined after a failure.
   private evidence: Promise<Evidence|undefined>|undefined;
-  private failure = '';
+
 
   constructor(
       private readonly ledger: Ledger, private readonly files: EvidenceFiles, private chain: Chain,
@@ -96,6 +96,7 @@ class CustodyPage {
   }
 
   private async verify(): Promise<Evidence> {
+    replace(this.notice);
     replace(this.verification, h('p', {class: 'soft'}, translate('trust_checking')));
     const evidence = await this.files.fetchEvidence(this.ledger, this.id);
     const {verified} = evidence;
@@ -124,20 +125,19 @@ class CustodyPage {
   }
 
   private showFailure(error: unknown): void {
-    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') {
-      this.button.hidden = true;
-      const why = [h('b', {}, translate('custody_refused_title')), h('p', {}, translate(whyRefused(this.ledger)))];
-      replace(this.notice, alertBox('progress', why));
-      return replace(this.verification, translate('trust_none', {why: translate(whyRefused(this.ledger))}));
-    }
-    this.failure = translate('trust_none', {why: messageOf(error)});
-    replace(this.verification, alertBox('attention', h('p', {}, this.failure), this.verifyButton()));
+    const isRefused = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
+    const why = isRefused ? translate(whyRefused(this.ledger)) : messageOf(error);
+    const title = h('b', {}, translate(isRefused ? 'custody_refused_title' : 'custody_failed_title'));
+    this.button.hidden = isRefused;
+    replace(this.notice, alertBox(isRefused ? 'progress' : 'attention', title, h('p', {}, why)));
+    replace(this.verification, h('p', {}, translate('custody_not_verified')), isRefused ? null : this.verifyButton());
   }
 
   private async download(): Promise<void> {
+    const verifying = this.verifyOnce();
     replace(this.notice, alertBox('waiting', translate('trust_checking')));
-    const evidence = await this.verifyOnce();
-    if (!evidence) return this.button.hidden ? undefined : replace(this.notice, alertBox('attention', this.failure));
+    const evidence = await verifying;
+    if (!evidence) return;
     this.files.saveEvidence(evidence.file, this.id);
     const saved = translate('custody_saved', {file: `${this.id}.kimberlite-evidence`});
     const {hasPrices} = evidence.verified;

@@ -4,43 +4,50 @@ import {h, replace, svg} from '../ui/dom';
 import {carats, count, translate} from '../words/words';
 
 import {boxElement, boxName} from './flow_boxes';
-import {BoxColumn, groupChain, GroupedChain} from './grouping';
+import {Box, BoxColumn, Flow, groupChain, GroupedChain} from './grouping';
 import {Band, layOut} from './layout';
 import {patternOf} from './legend';
 import {ChainOptions, voucherMark} from './step_texts';
 import {IndexedChain} from './steps';
 
 // All lengths are in pixels, before the diagram is scaled.
-const boxWidth = 204;
+const boxWidthMin = 204;
+const boxWidthMax = 264;
 const headingHeight = 32;
-/// The columns spread over `widthWanted`, as far as the limits on the distance between them allow.
+/// The columns spread over `widthWanted`, as far as the limits on their width and distance allow.
 const widthWanted = 1150;
+/// The part of `widthWanted` that the boxes take.
+const boxesPart = 0.74;
 const distanceMin = 56;
 const distanceMax = 260;
 /// The diagram shrinks to fit the page down to this scale, and then scrolls.
 const scaleMin = 0.76;
+/// A diagram with more columns is printed in landscape.
+const portraitColumnsMax = 4;
 
 /// The horizontal geometry. In a right-to-left language, the goods flow from right to left.
 class Columns {
   readonly width: number;
+  readonly boxWidth: number;
   private readonly pitch: number;
   private readonly isMirrored = document.documentElement.dir === 'rtl';
 
   constructor(count: number) {
-    const spread = (widthWanted - count * boxWidth) / Math.max(count - 1, 1);
-    this.pitch = boxWidth + Math.min(Math.max(spread, distanceMin), distanceMax);
-    this.width = this.pitch * (count - 1) + boxWidth;
+    this.boxWidth = Math.min(Math.max(Math.round(widthWanted * boxesPart / count), boxWidthMin), boxWidthMax);
+    const spread = (widthWanted - count * this.boxWidth) / Math.max(count - 1, 1);
+    this.pitch = this.boxWidth + Math.min(Math.max(spread, distanceMin), distanceMax);
+    this.width = this.pitch * (count - 1) + this.boxWidth;
   }
 
   /// Returns the x coordinate at the part `across` of a column's width, where 0 is the edge at which goods arrive.
   x(column: number, across: number): number {
-    const x = column * this.pitch + across * boxWidth;
+    const x = column * this.pitch + across * this.boxWidth;
     return this.isMirrored ? this.width - x : x;
   }
 
   /// Wraps HTML content so that it fills the column's width from `y` on.
   frame(column: number, y: number, height: number, content: HTMLElement): SVGElement {
-    return svg('foreignObject', {x: this.x(column, Number(this.isMirrored)), y, width: boxWidth, height}, content);
+    return svg('foreignObject', {x: this.x(column, Number(this.isMirrored)), y, width: this.boxWidth, height}, content);
   }
 }
 
@@ -49,7 +56,7 @@ function outlineOf({column, tops, thickness}: Band, columns: Columns): string {
   const upper =
       tops.flatMap((top, at) => [0, 1].map((across) => ({x: columns.x(column + at, across), y: top}))).slice(1, -1);
   const lower = upper.map(({x, y}) => ({x, y: y + thickness})).reverse();
-  const point = (x: number, y: number) => `${x.toFixed(1)} ${(y + headingHeight).toFixed(2)}`;
+  const point = (x: number, y: number) => `${x.toFixed(1)} ${y.toFixed(2)}`;
   const edge = (points: typeof upper) =>
       points
           .map(({x, y}, at) => {
@@ -62,15 +69,25 @@ function outlineOf({column, tops, thickness}: Band, columns: Columns): string {
   return `M${edge(upper)}L${edge(lower)}Z`;
 }
 
-/// Returns the height that each box needs for its text. The boxes are measured outside the diagram, because the diagram
+/// Renders a link. `names` has the names of the boxes by id.
+function bandElement(band: Flow&Band, columns: Columns, names: Map<string, string>): SVGElement {
+  const {from, to, centicarats, voucher} = band;
+  const route =
+      translate('flow_link', {from: names.get(from) ?? '', to: names.get(to) ?? '', weight: carats(centicarats)});
+  return svg(
+      'path', {...patternOf(voucher), 'data-from': from, 'data-to': to, d: outlineOf(band, columns)},
+      svg('title', {}, `${route}\n${voucherMark(voucher).text}`));
+}
+
+/// Adds the height that each box needs for its text. The boxes are measured outside the diagram, because the diagram
 /// may not be part of the document yet.
-function measure(elements: HTMLElement[]): number[] {
-  const probe = h('div', {class: 'flow-probe'}, elements);
-  probe.style.width = `${boxWidth}px`;
+function withHeights<B extends {element: HTMLElement}>(columns: B[][], width: number): (B&{heightMin: number})[][] {
+  const probe = h('div', {class: 'flow-probe'}, columns.flat().map(({element}) => element));
+  probe.style.width = `${width}px`;
   document.body.append(probe);
-  const heights = elements.map(({offsetHeight}) => offsetHeight);
+  const measured = columns.map((boxes) => boxes.map((box) => ({...box, heightMin: box.element.offsetHeight})));
   probe.remove();
-  return heights;
+  return measured;
 }
 
 function columnTitle({stage, boxes}: BoxColumn): string {
@@ -142,38 +159,24 @@ class FlowDiagram {
   }
 
   private picture({columns, flows}: GroupedChain): SVGElement {
-    const boxes = columns.flatMap((column) => column.boxes);
-    const elements = boxes.map((box) => boxElement(box, this.indexed, this.options, () => this.expand(box.id)));
-    const heights = measure(elements);
-    const parts =
-        new Map(boxes.map((box, at) => [box.id, {name: boxName(box), element: elements[at], text: heights[at]}]));
-    const layout = layOut(
-        columns.map((column) => column.boxes.map(({id}) => ({id, heightMin: parts.get(id)?.text ?? 0}))),
-        flows.map(({from, to, centicarats}) => ({from, to, weight: centicarats})),
-        columns.findIndex(({stage}) => stage === 'subject'),
-        new Set(boxes.filter(({group}) => group?.reason === 'small').map(({id}) => id)));
     const across = new Columns(columns.length);
-    const bands = flows.map(({from, to, centicarats, voucher}, at) => {
-      const band = layout.bands[at];
-      const ends = {from: parts.get(from)?.name ?? '', to: parts.get(to)?.name ?? ''};
-      const title = `${translate('flow_link', {...ends, weight: carats(centicarats)})}\n${voucherMark(voucher).text}`;
-      const attributes = {...patternOf(voucher), 'data-from': from, 'data-to': to};
-      return band && svg('path', {...attributes, d: outlineOf(band, across)}, svg('title', {}, title));
+    const render = (box: Box) => ({
+      id: box.id,
+      isLast: box.group?.reason === 'small',
+      element: boxElement(box, this.indexed, this.options, () => this.expand(box.id)),
     });
-    const framed = (id: string, column: number) => {
-      const [extent, element] = [layout.boxes.get(id), parts.get(id)?.element];
-      return extent && element && across.frame(column, extent.top + headingHeight, extent.height, element);
-    };
-    // The document lists each column's boxes from top to bottom, which is the order of the keyboard's focus.
-    const topOf = (id: string) => layout.boxes.get(id)?.top ?? 0;
-    const contents = columns.map(
-        (column, at) =>
-            [across.frame(at, 0, headingHeight, this.heading(column)),
-             column.boxes.map(({id}) => id).sort((one, other) => topOf(one) - topOf(other)).map((id) => framed(id, at)),
-    ]);
+    const measured = withHeights(columns.map(({boxes}) => boxes.map(render)), across.boxWidth);
+    const layout = layOut(measured, flows, columns.findIndex(({stage}) => stage === 'subject'));
+    const names = new Map(columns.flatMap(({boxes}) => boxes).map((box) => [box.id, boxName(box)]));
+    // The keyboard's focus follows this order: column by column, from top to bottom.
+    const contents = columns.map((column, at) => {
+      const boxes = layout.columns[at]?.map(({top, height, element}) => across.frame(at, top, height, element));
+      return [across.frame(at, -headingHeight, headingHeight, this.heading(column)), boxes];
+    });
+    const viewBox = `0 ${- headingHeight} ${across.width} ${headingHeight + layout.height}`;
     const picture =
-        svg('svg', {viewBox: `0 0 ${across.width} ${layout.height + headingHeight}`},
-            svg('g', {'aria-hidden': 'true'}, bands), contents);
+        svg('svg', {viewBox, class: columns.length > portraitColumnsMax && 'landscape'},
+            svg('g', {'aria-hidden': 'true'}, layout.bands.map((band) => bandElement(band, across, names))), contents);
     picture.style.setProperty('--width', `${across.width}px`);
     picture.style.setProperty('--width-min', `${across.width * scaleMin}px`);
     return picture;

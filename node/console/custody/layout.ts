@@ -7,12 +7,13 @@
 export interface LayoutBox {
   id: string;
   heightMin: number;  ///< the height of the box's text
+  isLast: boolean;    ///< keeps the box at the bottom of its column
 }
 
 export interface LayoutLink {
   from: string;
   to: string;  ///< a box in a later column than `from`
-  weight: number;
+  centicarats: number;
 }
 
 export interface Extent {
@@ -20,17 +21,17 @@ export interface Extent {
   height: number;
 }
 
-/// A link's course. It has the same `thickness` throughout, which is proportional to its weight.
+/// A link's course. It has the same `thickness` throughout, which is proportional to its carats.
 export interface Band {
   column: number;  ///< the column in which it starts
   tops: number[];  ///< its upper edge in that column and in each further one, up to its end
   thickness: number;
 }
 
-export interface Layout {
+export interface Layout<B, L> {
   height: number;
-  boxes: Map<string, Extent>;
-  bands: Band[];  ///< in the order of the links
+  columns: (B&Extent)[][];  ///< the boxes of each column, from top to bottom
+  bands: (L&Band)[];
 }
 
 /// The distance between two boxes or lanes of a column.
@@ -39,6 +40,8 @@ export const gap = 12;
 const flowPart = 0.45;
 const flowHeightMin = 96;
 const flowHeightMax = 300;
+/// A link attracts its ends as if it were this much thicker, so that thin links do not become steep.
+const pullMin = 60;
 const placementRounds = 8;
 
 /// A box or a lane.
@@ -64,11 +67,11 @@ const heightOf = (heights: number[]) => sum(heights) + gap * (heights.length - 1
 const newItem = (height: number, isLane: boolean, isLast: boolean): Item =>
     ({top: 0, height, isLane, isLast, arriving: [], leaving: []});
 
-/// Returns the pixels per unit of weight.
+/// Returns the pixels per centicarat.
 function scaleOf(columns: LayoutBox[][], links: LayoutLink[]): number {
   const largestAt = (end: 'from'|'to') => {
     const totals = new Map<string, number>();
-    for (const link of links) totals.set(link[end], (totals.get(link[end]) ?? 0) + link.weight);
+    for (const link of links) totals.set(link[end], (totals.get(link[end]) ?? 0) + link.centicarats);
     return Math.max(1, ...totals.values());
   };
   const tallest = Math.max(...columns.map((boxes) => heightOf(boxes.map(({heightMin}) => heightMin))));
@@ -79,8 +82,7 @@ function scaleOf(columns: LayoutBox[][], links: LayoutLink[]): number {
 /// Returns the mean of the middles of an item's neighbours on the given sides, weighted by thickness.
 function barycentre(item: Item, arriving: boolean, leaving: boolean): number {
   const segments = [...arriving ? item.arriving : [], ...leaving ? item.leaving : []];
-  // A link without weight still attracts its ends.
-  const pull = ({band}: Segment) => band.thickness + 0.001;
+  const pull = ({band}: Segment) => band.thickness + pullMin;
   const moments = segments.map((part) => pull(part) * middleOf(part.from === item ? part.to : part.from));
   return segments.length > 0 ? sum(moments) / sum(segments.map(pull)) : middleOf(item);
 }
@@ -141,24 +143,25 @@ function stackBands(columns: Item[][]): void {
 }
 
 /// Lays out the boxes of `columns` and the `links` between them. The diagram grows outwards from the column `anchor`.
-/// The boxes in `last` stay at the bottom of their columns. Throws if a link names an unknown box.
-export function layOut(columns: LayoutBox[][], links: LayoutLink[], anchor: number, last: Set<string>): Layout {
-  const boxes = new Map<string, {item: Item, column: number, lanes: Item[]}>();
-  const items = columns.map((inColumn, column) => inColumn.map(({id, heightMin}) => {
-    const item = newItem(heightMin, false, last.has(id));
-    boxes.set(id, {item, column, lanes: []});
-    return item;
-  }));
+/// Throws if a link names an unknown box.
+export function layOut<B extends LayoutBox, L extends LayoutLink>(
+    columns: B[][], links: L[], anchor: number): Layout<B, L> {
+  const boxes = columns.map(
+      (inColumn, column) =>
+          inColumn.map((box) => ({box, column, item: newItem(box.heightMin, false, box.isLast), lanes: [] as Item[]})));
+  const byId = new Map(boxes.flat().map((entry) => [entry.box.id, entry]));
+  const items = boxes.map((inColumn) => inColumn.map(({item}) => item));
   const scale = scaleOf(columns, links);
-  const bands = links.map(({from, to, weight}) => {
-    const [start, end] = [boxes.get(from), boxes.get(to)];
-    if (!start || !end) throw new Error(`The link from ${from} to ${to} names an unknown box.`);
+  const bands = links.map((link) => {
+    const [start, end] = [byId.get(link.from), byId.get(link.to)];
+    if (!start || !end) throw new Error(`The link from ${link.from} to ${link.to} names an unknown box.`);
     const laneCount = end.column - start.column - 1;
     while (start.lanes.length < laneCount) {
       const lane = newItem(0, true, start.item.isLast);
-      items[start.column + start.lanes.push(lane)]?.push(lane);
+      start.lanes.push(lane);
+      items[start.column + start.lanes.length]?.push(lane);
     }
-    const band: Band = {column: start.column, tops: [], thickness: weight * scale};
+    const band: L&Band = {...link, column: start.column, tops: [], thickness: link.centicarats * scale};
     let previous = start.item;
     for (const [index, next] of [...start.lanes.slice(0, laneCount), end.item].entries()) {
       const segment = {band, index, from: previous, to: next};
@@ -173,5 +176,6 @@ export function layOut(columns: LayoutBox[][], links: LayoutLink[], anchor: numb
   const height = Math.max(...items.map((column) => heightOf(column.map((item) => item.height))));
   arrange(items, anchor, height);
   stackBands(items);
-  return {height, boxes: new Map([...boxes].map(([id, {item}]) => [id, {top: item.top, height: item.height}])), bands};
+  const placed = boxes.map((inColumn) => inColumn.map(({box, item}) => ({...box, top: item.top, height: item.height})));
+  return {height, columns: placed.map((inColumn) => inColumn.sort((one, other) => one.top - other.top)), bands};
 }

@@ -33,10 +33,8 @@ function* samples() {
 
 function layoutOf({columns, flows}) {
   const below = randomNumbers(flows.length);
-  const boxes = columns.map((column) => column.boxes.map(({id}) => ({id, heightMin: 50 + below(80)})));
-  const links = flows.map(({from, to, centicarats}) => ({from, to, weight: centicarats}));
-  const last = new Set(boxesOf({columns}).filter(({group}) => group).map(({id}) => id));
-  return {boxes, links, layout: layOut(boxes, links, columns.findIndex(({stage}) => stage === 'subject'), last)};
+  const sized = ({id, group}) => ({id, heightMin: 50 + below(80), isLast: group !== undefined});
+  return layOut(columns.map(({boxes}) => boxes.map(sized)), flows, columns.findIndex(({stage}) => stage === 'subject'));
 }
 
 /// Asserts that the extents lie within `whole`, and are at least `distance` apart.
@@ -75,22 +73,19 @@ test('every step is in exactly one box, and the carats into and out of each box 
 
 test('nothing overlaps, no link runs behind a box, and widths are proportional to carats', () => {
   for (const {grouped, what} of samples()) {
-    const {boxes, links, layout} = layoutOf(grouped);
-    const whole = {top: 0, height: layout.height};
-    const bands = layout.bands.map((band, at) => ({...band, ...links[at]}));
+    const {height, columns, bands} = layoutOf(grouped);
+    const whole = {top: 0, height};
     const extent = (band, index) => ({top: band.tops.at(index), height: band.thickness});
-    const scale = sum(bands.map(({thickness}) => thickness)) / sum(links.map(({weight}) => weight));
+    const scale = sum(bands.map(({thickness}) => thickness)) / sum(grouped.flows.map((flow) => flow.centicarats));
     assert.ok(scale > 0, what);
-    for (const band of bands) assert.ok(Math.abs(band.thickness - band.weight * scale) < tolerance, what);
-    for (const [column, inColumn] of boxes.entries()) {
-      const extents = inColumn.map(({id}) => layout.boxes.get(id));
-      assertApart(extents, whole, gap, what);
+    for (const band of bands) assert.ok(Math.abs(band.thickness - band.centicarats * scale) < tolerance, what);
+    for (const [column, boxes] of columns.entries()) {
+      assertApart(boxes, whole, gap, what);
       const passing = bands.filter((band) => band.column < column && column < band.column + band.tops.length - 1);
-      assertApart([...extents, ...passing.map((band) => extent(band, column - band.column))], whole, 0, what);
-      for (const {id, heightMin} of inColumn) {
-        const box = layout.boxes.get(id);
-        assert.ok(box.height >= heightMin, what);
-        const [leaving, arriving] = ['from', 'to'].map((end) => bands.filter((band) => band[end] === id));
+      assertApart([...boxes, ...passing.map((band) => extent(band, column - band.column))], whole, 0, what);
+      for (const box of boxes) {
+        assert.ok(box.height >= box.heightMin, what);
+        const [leaving, arriving] = ['from', 'to'].map((end) => bands.filter((band) => band[end] === box.id));
         assert.ok(leaving.every((band) => band.column === column), what);
         assert.ok(arriving.every((band) => band.column + band.tops.length - 1 === column), what);
         assertApart(leaving.map((band) => extent(band, 0)), box, 0, what);
@@ -101,12 +96,11 @@ test('nothing overlaps, no link runs behind a box, and widths are proportional t
 });
 
 test('the links of a tree do not cross', () => {
-  const boxes = [['a2', 'b1', 'a1', 'b2'], ['a', 'b'], ['root']].map((ids) => ids.map((id) => ({id, heightMin: 60})));
+  const boxes = [['a2', 'b1', 'a1', 'b2'], ['a', 'b'], ['root']].map(
+      (ids) => ids.map((id) => ({id, heightMin: 60, isLast: false})));
   const links = [['a1', 'a'], ['a2', 'a'], ['b1', 'b'], ['b2', 'b'], ['a', 'root'], ['b', 'root']];
-  const layout = layOut(boxes, links.map(([from, to]) => ({from, to, weight: 10})), 2, new Set());
-  const order =
-      boxes[0].map(({id}) => id).sort((one, other) => layout.boxes.get(one).top - layout.boxes.get(other).top);
-  assert.deepEqual(order, ['a2', 'a1', 'b1', 'b2']);
+  const {columns} = layOut(boxes, links.map(([from, to]) => ({from, to, centicarats: 10})), 2);
+  assert.deepEqual(columns[0].map(({id}) => id), ['a2', 'a1', 'b1', 'b2']);
 });
 
 test('a chain of thousands of steps starts small, and each expansion shows more steps until its limit', () => {
@@ -141,7 +135,7 @@ test('a faulty node’s cycle or unknown step does not prevent the layout', () =
   const chain = randomChain(2, 40);
   const reversed = chain.links.map((link) => ({...link, from: link.to, to: link.from}));
   chain.links.push(...reversed, {from: 'lot/UNKNOWN', to: chain.steps[0].id, shareCenticarats: 1});
-  const {layout} = layoutOf(groupChain(new IndexedChain(chain), new Map()));
+  const layout = layoutOf(groupChain(new IndexedChain(chain), new Map()));
   assert.ok(layout.bands.every(({tops}) => tops.every(Number.isFinite)));
 });
 

@@ -10,6 +10,8 @@ export const custodyPageTexts = {
       'The evidence covers the sources only, because there are too many re-exports. The re-exports on this page are ' +
       'not verified.',
   custody_unverified: 'The signatures have not been verified yet, because this chain is large.',
+  custody_not_verified: 'Your browser has not verified the signatures of this chain.',
+  custody_failed_title: 'The signatures could not be verified',
   custody_verify_now: 'Verify signatures',
   custody_differs_title: 'This server’s tables differ from the signed records',
   custody_differs:
