@@ -233,7 +233,8 @@ void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader
 
 void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive) {
   ApiResponse response = handle_request(shared_.backend, api_request);
-  const bool is_text = response.content_type.starts_with("text/") || response.content_type == "application/json";
+  const bool is_text = response.content_type.starts_with("text/") || response.content_type == "application/json" ||
+                       response.content_type.starts_with("application/atom+xml");
   if (api_request.accepts_gzip && is_text && response.encoding.empty() && !response.next_chunk &&
       response.body.size() > kCompressionThresholdBytes) {
     response.body = gzip(response.body);
