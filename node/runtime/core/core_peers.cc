@@ -36,7 +36,6 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   peer_info_[peer] = {.rules = hello.rules,
                       .software = hello.software,
                       .reported_height = Height{hello.final_height},
-                      .signed_size = peer_info_[peer].signed_size,
                       .clock_ms = wall_now_ms().value + hello.clock_offset_ms - steady_now_ms().value,
                       .connected_at = NodeClock::now()};
   const std::string name = membership_.name_of(peer);

@@ -16,7 +16,7 @@ struct PeerInfo {
   std::uint32_t rules{};                   ///< the newest rules version that the peer supports; 0 if unknown
   std::string software;                    ///< the software version from its Hello message
   Height reported_height;                  ///< its final height when it connected
-  LogSize signed_size;                     ///< the largest checkpoint that it has signed since this node started
+  LogSize signed_size{};                   ///< the largest checkpoint that it has sent since it last connected
   std::optional<std::int64_t> clock_ms{};  ///< its wall clock minus the local steady clock
   SteadyTime connected_at;
   PeerLiveness liveness{};
