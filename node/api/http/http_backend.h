@@ -83,6 +83,13 @@ struct HttpBackend {
   /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.
   std::function<bool(const office::Notice&)> send_notice = {};
   Digest chain_id = {};
+  /// The validators of epoch 1.
+  ValidatorSet genesis_validators = {};
+  /// The public contact details of the node's operator; empty if there are none.
+  std::string operator_contact = {};
+  /// Return the serialised messages of the functions with the same names in `runtime::Node`.
+  std::function<std::vector<std::string>()> evidence = {};
+  std::function<std::vector<std::string>()> recovery_conflicts = {};
   /// Parses an uploaded register (an office's spreadsheet of certificates) in a separate process and returns the JSON
   /// result, like `registers::run_reader_process`.
   std::function<Result<std::string>(std::string_view request)> read_register;

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/epoch_links.h"
 #include "node/api/http/html_page.h"
+#include "node/api/http/http_explorer.h"
 #include "node/api/http/http_ledger.h"
 #include "node/api/http/http_tables.h"
 #include "node/console/pages.h"
@@ -50,10 +51,6 @@ v1::NetworkRecord network_record(const storage::Snapshot& snapshot) {
   v1::NetworkRecord record;
   if (const auto value = snapshot.get(ledger::key_of<v1::NetworkRecord>())) record.ParseFromString(*value);
   return record;
-}
-
-bool is_for_members(const storage::Snapshot& snapshot) {
-  return network_record(snapshot).log_readers() != v1::LOG_READERS_PUBLIC;
 }
 
 /// Returns true if a response under /v1/ can depend on who reads. Decrypted values do, even if the log is public.
@@ -126,8 +123,16 @@ ApiResponse handle_readiness(const HttpBackend& backend) {
 
 }  // namespace
 
+bool is_for_members(const storage::Snapshot& snapshot) {
+  return network_record(snapshot).log_readers() != v1::LOG_READERS_PUBLIC;
+}
+
 ApiResponse text_response(unsigned status, std::string sentence) {
   return {status, kText, kCacheRevalidate, false, std::move(sentence) + "\n"};
+}
+
+ApiResponse json_response(const boost::json::object& object) {
+  return {200, kJson, kCacheRevalidate, false, boost::json::serialize(object) + "\n"};
 }
 
 ApiResponse error_response(const Error& error) {
@@ -145,6 +150,7 @@ ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request
   const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?'));
   if (path.starts_with(kApiPrefix)) {
     auto special = handle_ledger_request(backend, request, path);
+    if (!special) special = handle_explorer_request(backend, request, path);
     ApiResponse response = special ? *std::move(special) : handle_table_query(backend, request);
     if (response.cache_control == kCacheRevalidate && has_private_responses(*backend.snapshot()))
       response.cache_control = kCacheNoStore;

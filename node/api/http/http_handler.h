@@ -1,6 +1,7 @@
 // Routes HTTP requests to their handlers, independently of sockets. Thread-safe if the backend is.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -56,8 +57,13 @@ struct ApiRequest {
 /// - 503: the node is not ready (/readyz), the tables are being rebuilt, or the request timed out.
 ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request);
 
+/// Returns true if the network's log is members-only, and false if it is public.
+bool is_for_members(const storage::Snapshot& snapshot);
+
 /// Returns a plain-text response of one sentence that caches must revalidate.
 ApiResponse text_response(unsigned status, std::string sentence);
+/// Returns `object` as a successful JSON response that caches must revalidate.
+ApiResponse json_response(const boost::json::object& object);
 /// Returns `error` as a JSON response with the keys "reason", "field" and "message". The same three keys are repeated
 /// in a nested "refusal" object, so that clients find them in the same place in every kind of rejection.
 ApiResponse error_response(const Error& error);

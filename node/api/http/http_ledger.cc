@@ -40,10 +40,6 @@ namespace {
 
 namespace json = boost::json;
 
-ApiResponse json_response(const json::object& object) {
-  return {200, "application/json", kCacheRevalidate, false, json::serialize(object) + "\n"};
-}
-
 /// Returns the numbers of all fields of `message`. Used to include zero-valued fields in JSON.
 std::vector<int> all_fields(const google::protobuf::Message& message) {
   std::vector<int> numbers;
@@ -55,6 +51,8 @@ std::vector<int> all_fields(const google::protobuf::Message& message) {
 ApiResponse handle_status(const HttpBackend& backend, const ApiRequest& request) {
   return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
     json::object object = message_to_json(status, all_fields(status));
+    object["operator_contact"] = backend.operator_contact;
+    object["log_readers"] = is_for_members(*backend.snapshot()) ? "members" : "public";
     add_value_access(backend, request.caller, object);
     return json_response(object);
   });

@@ -1,4 +1,5 @@
-// Handlers for the /v1/ endpoints other than table queries. JSON field names match those of the command line.
+// Handlers for the /v1/ endpoints other than table queries and the explorer's. JSON field names match those of the
+// command line.
 // - GET /v1/status: the node's status.
 // - GET /v1/record/KEY: one state record, such as /v1/record/certificate/BW-0002601.
 // - GET /v1/proof/KEY: the record's proof, in the file format that `kimberlite verify` reads.

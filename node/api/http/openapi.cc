@@ -42,6 +42,18 @@ constexpr std::array kOperations{
               "importing trader and the weights",
               "number! carats receipt_token", "", "Rows"},
     Operation{"get", "/v1/status", "Get the status of the node and its network", "", "", "GetStatusResponse"},
+    Operation{"get", "/v1/blocks",
+              "List the final blocks below a height, newest first; only for readers who see every event",
+              "before limit", "", "Blocks"},
+    Operation{"get", "/v1/block/{height_or_digest}", "Get a final block; only for readers who see every event", "", "",
+              "Block"},
+    Operation{"get", "/v1/epochs", "List the epochs below a number with their validators, newest first", "before limit",
+              "", "Epochs"},
+    Operation{"get", "/v1/epoch/{epoch}", "Get an epoch's validators, and how the epoch ended", "", "", "Epoch"},
+    Operation{"get", "/v1/misbehaviour",
+              "List the conflicting votes and checkpoints that this node has seen, and those reported on the ledger if "
+              "the reader may see them",
+              "", "", "Misbehaviour"},
     Operation{"get", "/v1/record/{kind}/{id}",
               "Get a ledger record, such as certificate/BW-0000001 or certificate/AO-0000123-IN; "
               "recordings/AO-0000123 lists the ids for a printed number",
@@ -120,6 +132,35 @@ constexpr std::string_view kOwnSchemas = R"({
   "RecordAnswer": {"type": "object", "properties": {
     "key": {"type": "string"}, "height": {"type": "integer", "format": "int64"},
     "record": {"$ref": "#/components/schemas/Record"}}},
+  "Block": {"type": "object", "properties": {
+    "height": {"type": "integer", "format": "int64"}, "digest": {"type": "string"}, "parent": {"type": "string"},
+    "time": {"type": "string", "format": "date-time"}, "epoch": {"type": "integer", "format": "int64"},
+    "view": {"type": "integer", "format": "int64"}, "proposer": {"type": "string"},
+    "first_index": {"type": "integer", "format": "int64"}, "envelopes": {"type": "integer", "format": "int64"},
+    "state_root": {"type": "string"}, "events_root": {"type": "string"}, "ends_epoch": {"type": "boolean"},
+    "recovery": {"type": "boolean", "description": "true if a disaster recovery created this block"}}},
+  "Blocks": {"type": "object", "properties": {
+    "height": {"type": "integer", "format": "int64", "description": "the node's final height"},
+    "blocks": {"type": "array", "items": {"$ref": "#/components/schemas/Block"}}}},
+  "Epoch": {"type": "object", "description": "The last four fields are set once the epoch has ended", "properties": {
+    "epoch": {"type": "integer", "format": "int64"},
+    "validators": {"type": "array", "items": {"type": "object", "properties": {
+      "participant": {"type": "string"}, "node_key": {"type": "string"}}}},
+    "first_height": {"type": "integer", "format": "int64"}, "last_height": {"type": "integer", "format": "int64"},
+    "ended": {"type": "string", "format": "date-time"},
+    "recovery": {"type": "boolean", "description": "true if root keys ended the epoch in a disaster recovery"},
+    "signers": {"type": "array", "items": {"type": "string"}}}},
+  "Epochs": {"type": "object", "properties": {
+    "epoch": {"type": "integer", "format": "int64", "description": "the current epoch"},
+    "epochs": {"type": "array", "items": {"$ref": "#/components/schemas/Epoch"}}}},
+  "Misbehaviour": {"type": "object", "properties": {
+    "evidence": {"type": "array", "items": {"type": "object", "properties": {
+      "participant": {"type": "string"}, "node_key": {"type": "string"},
+      "kind": {"type": "string", "enum": ["votes", "checkpoints"]},
+      "epoch": {"type": "integer", "format": "int64"}, "view": {"type": "integer", "format": "int64"},
+      "log_size": {"type": "integer", "format": "int64"}, "reported_by": {"type": "string"},
+      "at": {"type": "string", "format": "date-time"}, "envelope_id": {"type": "string"}}}},
+    "recovery_conflicts": {"type": "integer", "format": "int64"}, "more": {"type": "boolean"}}},
   "Envelopes": {"type": "object", "properties": {
     "envelopes": {"type": "array", "items": {"type": "string", "format": "byte"}}}},
   "EnvelopesAnswer": {"type": "object", "properties": {
@@ -195,6 +236,8 @@ json::object schemas() {
                                  v1::GetEnvelopeResponse::descriptor(), v1::RefusalDetail::descriptor()})
     add_schema(*type, all);
   json::object& status = all.at("GetStatusResponse").at("properties").get_object();
+  status["operator_contact"] = json::object{{"type", "string"}};
+  status["log_readers"] = json::object{{"type", "string"}, {"enum", json::array{"public", "members"}}};
   status["confidential_values"] = json::object{{"type", "boolean"}};
   status["value_access"] = json::object{{"type", "string"}, {"enum", json::array{"all", "own", "none"}}};
   json::array events;

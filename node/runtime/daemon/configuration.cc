@@ -14,6 +14,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
+#include "proto/base/printable.h"
 #include "proto/base/text_file.h"
 
 namespace kimberlite::runtime {
@@ -31,6 +32,9 @@ const std::vector<Setting>& settings() {
       {"node.viewing_keys_dir", "`viewing-keys`",
        "Folder with the participant's viewing keys (`*.key`) and with values that others have exported (`*.values`). "
        "Only a network with confidential values uses it. The node notices new and removed files without a restart."},
+      {"node.operator_contact", "none",
+       "How the public can reach the node's operator, such as `\"KP Office, kp@example.org, +267 555 0100\"`: one line "
+       "of at most 300 bytes. Anybody can read it on the front page and in `/v1/status`."},
       {"node.production", "`false`",
        "If `true`, the node refuses to start on a test network: one with a simulated clock (a replay network) or one "
        "that allows fewer than 4 validators (a development network)."},
@@ -93,6 +97,7 @@ constexpr std::int64_t kPoolEnvelopesLimit = 1'000'000;
 constexpr std::int64_t kSubmissionsLimit = 100'000;
 constexpr std::int64_t kVerifyThreadsLimit = 64;
 constexpr std::int64_t kSnapshotBlocksLimit = 1'000'000'000;
+constexpr std::size_t kOperatorContactBytesMax = 300;
 
 // Returns the default value of a setting, or an empty string if it has none.
 std::string default_of(std::string_view key) {
@@ -221,6 +226,16 @@ class SettingsReader {
     return value;
   }
 
+  /// Reads a line of text that is shown to the public. Returns an empty string if the key is absent.
+  std::string public_line(std::string_view key, std::size_t bytes_max) {
+    if (find(key) == nullptr) return "";
+    std::string value = text(key);
+    if (value.size() > bytes_max || !is_fully_visible(value))
+      fault(find(key), key,
+            "expected one line of at most " + std::to_string(bytes_max) + " bytes, without invisible characters");
+    return value;
+  }
+
   /// Replaces the contents of the vector `all` with the configured reader addresses. Leaves the vector unchanged if the
   /// key is absent.
   void readers(std::string_view key, std::vector<access::ReaderAddresses>& all) {
@@ -319,6 +334,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.data_dir = reader.path("node.data_dir");
   out.genesis_file = reader.path("node.genesis_file");
   out.viewing_keys_dir = reader.path("node.viewing_keys_dir");
+  out.operator_contact = reader.public_line("node.operator_contact", kOperatorContactBytesMax);
   out.production = reader.flag("node.production");
   out.libsodium_only = reader.flag("node.libsodium_only");
   out.listen_peer = reader.endpoint("listen.peer");

@@ -21,6 +21,7 @@ struct Configuration {
   std::filesystem::path data_dir;
   std::filesystem::path genesis_file;
   std::filesystem::path viewing_keys_dir;
+  std::string operator_contact;  ///< public, on one line; empty if not set
   std::string listen_peer;
   std::string listen_grpc;
   std::string listen_http;

@@ -175,6 +175,7 @@ class RunningNode final : public Node {
   const std::string& participant() const override { return configuration_.participant; }
   const std::string& software() const override { return software_; }
   const std::string& public_address() const override { return configuration_.public_address; }
+  const std::string& operator_contact() const override { return configuration_.operator_contact; }
 
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) override {
     engine_->add_verified_envelope(envelope);

@@ -79,6 +79,8 @@ class Node {
   virtual const std::string& software() const = 0;
   /// Returns the public URL of the node's web console, or an empty string if none is configured.
   virtual const std::string& public_address() const = 0;
+  /// Returns the public contact details of the node's operator, or an empty string if none are configured.
+  virtual const std::string& operator_contact() const = 0;
 
   /// Submits an envelope. `callback` runs once on the core thread and must not block. If the call queue is full, it
   /// runs immediately on the caller's thread with OVERLOADED. The same holds for find() and status(callback).

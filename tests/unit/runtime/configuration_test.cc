@@ -117,6 +117,21 @@ TEST(Configuration, PublicAddressDisablesLocalReadersByDefault) {
   }
 }
 
+TEST(Configuration, OperatorContactIsOneShortVisibleLine) {
+  const auto with_contact = [](const std::string& contact) {
+    return parse_configuration(
+        "[listen]\npeer = \"a:1\"\ngrpc = \"a:2\"\nhttp = \"a:3\"\n[node]\nparticipant = \"BW\"\n"
+        "operator_contact = \"" +
+            contact + "\"\n",
+        "/srv");
+  };
+  EXPECT_EQ(test::must(parse_configuration(kGood, "/srv"))->operator_contact, "");
+  for (const std::string& good : {std::string("Bureau du PK, +225 27 20 00 00, pk@example.org"), std::string(300, 'x')})
+    EXPECT_EQ(test::must(with_contact(good))->operator_contact, good);
+  for (const std::string& wrong : {std::string(301, 'x'), std::string("two\\nlines"), std::string("a\\u202Eb")})
+    EXPECT_TRUE(test::error_of(with_contact(wrong)).message.starts_with("line 7: node.operator_contact")) << wrong;
+}
+
 TEST(Configuration, SyntaxErrorNamesItsLine) {
   const Error error = test::error_of(parse_configuration("[node]\nparticipant = \n", "/srv"));
   EXPECT_NE(error.message.find("line 2"), std::string::npos) << error.message;
