@@ -126,10 +126,12 @@ Error missing_record_error(const Context& context, const ClientConfig& config, c
                 " The certificate may have been issued since then. Try again later, or choose another node with "
                 "--node."};
   const bool is_unconnected = verdict == v1::PAPER_VERDICT_NOT_CONNECTED;
+  const std::string issuer = assessment ? describe_issuer_contact(*assessment) : "";
   return {Reason::NOT_FOUND, key,
           "the ledger has no such record as of block " + std::to_string(height) + ". " +
               (is_unconnected || verdict == v1::PAPER_VERDICT_NOT_CLEARED ? explanation + " " : "") +
-              unknown_certificate_advice(context, config, key, is_unconnected)};
+              unknown_certificate_advice(context, config, key, is_unconnected) +
+              (issuer.empty() ? "" : " " + issuer + ".")};
 }
 
 json::array records_to_json(const std::vector<v1::CertificateRecord>& records, ValueDisplay& values) {

@@ -118,8 +118,9 @@ std::vector<std::vector<std::string>> rows_of(const RecordList& list, std::strin
     for (const RecordColumn& column : list.columns) cells.push_back(cell(column, id, entry, record));
     return cells;
   };
-  const json::value* entries = list.rows.empty() ? nullptr : record.if_contains(list.rows);
-  if (entries == nullptr) return {row(record)};
+  if (list.rows.empty()) return {row(record)};
+  const json::value* entries = record.if_contains(list.rows);
+  if (entries == nullptr) return {};
   std::vector<std::vector<std::string>> rows;
   for (const json::value& entry : entries->get_array()) rows.push_back(row(entry.get_object()));
   return rows;

@@ -102,6 +102,7 @@ test('a number that the ledger lacks gives the holder of its prefix', async () =
       [forged.verdict, forged.issuer_name, forged.call_name], ['not_issued', 'Ministry of Mines', undefined]);
   assert.deepEqual([unconnected.verdict, unconnected.issuer_phone], ['not_connected', '+244 555 0100']);
   assert.equal(silent.issuer_name, undefined);
+  assert.throws(() => office.kimberlite('show', 'BW-0999999'), /Issuing authority: Ministry of Mines, kp@example.org/);
 });
 
 test('addresses from a Byzantine node cannot become harmful links', async () => {
