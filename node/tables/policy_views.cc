@@ -189,6 +189,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_assess_application", kInternalView},
     {"duty_attend_meeting", kInternalView},
     {"duty_carry_out_decision", kInternalView},
+    {"duty_causes", kInternalView},
     {"duty_close_incident", kInternalView},
     {"duty_close_motion", kInternalView},
     {"duty_comment_on_review_report", kInternalView},

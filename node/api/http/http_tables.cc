@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 #include <semaphore>
@@ -100,26 +101,70 @@ ApiResponse format_result(const HttpBackend& backend, const Query& query, const 
   return page;
 }
 
-/// Renders pending duties, the rows of the SQL view `today`, as an Atom feed.
-Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& database, const QueryResult& result) {
+/// Returns an SQL expression that converts a date or a time to milliseconds since 1970. Times cannot be compared as
+/// text, because whole seconds have no fraction.
+std::string milliseconds_of(const std::string& column) {
+  return "CAST(round((julianday(" + column + ") - 2440587.5) * 86400000) AS INTEGER)";
+}
+
+/// Returns the ledger's first moment, or its present time if the genesis time has not come yet.
+Result<TimeMs> ledger_start(tables::Database& database) {
+  TRY_ASSIGN(auto start, database.prepare("SELECT min(clock_ms, coalesce(" + milliseconds_of("began") + ", (SELECT " +
+                                          milliseconds_of("at") +
+                                          " FROM main.events ORDER BY log_index LIMIT 1), 0)) FROM tables, network"));
+  TRY_ASSIGN(const bool found, start.step());
+  return TimeMs{found ? start.number(0) : 0};
+}
+
+/// Converts rows of the view `today`, and gives each duty the time of its latest cause, or else `began`.
+Result<std::vector<FeedDuty>> dated_duties(tables::Database& database, const QueryResult& result, TimeMs began) {
+  TRY_ASSIGN(auto causes,
+             database.prepare("SELECT coalesce(record, ''), about, max(ms) FROM tables, (SELECT *, " +
+                              milliseconds_of("at") + " AS ms FROM duty_causes) WHERE ms <= clock_ms GROUP BY 1, 2"));
+  std::map<std::pair<std::string, std::string>, std::int64_t> caused;
+  auto more = causes.step();
+  for (; more && *more; more = causes.step()) caused[{causes.text(0), causes.text(1)}] = causes.number(2);
+  TRY(more);
   // `cert.record` names the printed number, and all later events name the id.
-  TRY_ASSIGN(auto newest, database.prepare("SELECT max(at) FROM events WHERE number IN (?, ?)"));
-  const auto about = std::ranges::find(result.columns, "about") - result.columns.begin();
-  const auto due = std::ranges::find(result.columns, "due") - result.columns.begin();
-  std::vector<std::string> since;
+  TRY_ASSIGN(auto newest,
+             database.prepare("SELECT max(" + milliseconds_of("at") + ") FROM events WHERE number IN (?, ?)"));
+  std::vector<FeedDuty> duties;
+  duties.reserve(result.rows.size());
   for (const auto& row : result.rows) {
-    newest.bind(0, std::string_view(row.at(about).text));
-    newest.bind(1, printed_number_of(row.at(about).text));
-    TRY(newest.step());
-    // A duty that concerns a certificate gets the time of the certificate's newest event. Any other duty gets its due
-    // date, or the time of the query result if it has no due date.
-    since.push_back(!newest.is_null(0)         ? newest.text(0)
-                    : row.at(due).text.empty() ? result.time
-                                               : row.at(due).text + "T00:00:00Z");
+    const auto cell = [&](std::string_view name) {
+      return row.at(std::ranges::find(result.columns, name) - result.columns.begin()).text;
+    };
+    FeedDuty& duty = duties.emplace_back(cell("participant"), cell("duty"), cell("about"), cell("due"), cell("partner"),
+                                         cell("record"), cell("event"), cell("next"), began);
+    duty.updated.value = std::max(began.value, caused[{duty.record, duty.about}]);
+    if (!duty.record.empty()) continue;
+    TRY(newest.bind(0, std::string_view(duty.about)).bind(1, printed_number_of(duty.about)).step());
+    duty.updated.value = std::max(duty.updated.value, newest.number(0));
     newest.reset();
   }
+  return duties;
+}
+
+/// Renders pending duties, the rows of the SQL view `today`, as an Atom feed.
+Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& database, const access::Reader& reader,
+                            const Query& query, std::string stale_reason) {
+  Query all = query;
+  all.limit = tables::kAllRows;
+  all.offset = 0;
+  // The cursor keeps one snapshot open for all statements below.
+  TRY_ASSIGN(auto rows, tables::open_rows_as(database, reader, all));
+  TRY_ASSIGN(auto result, rows.next(kFeedDutiesMax));
+  if (result.more)
+    return fail(Reason::BAD_REQUEST, "participant",
+                "a feed can have at most " + std::to_string(kFeedDutiesMax) +
+                    " duties. Add a condition such as participant=BW.");
+  TRY_ASSIGN(const TimeMs began, ledger_start(database));
+  TRY_ASSIGN(auto duties, dated_duties(database, result, began));
+  FeedPage feed = atom_feed({network_name(backend), backend.chain_id, began}, query, std::move(duties));
+  result.next = std::move(feed.next);
+  result.stale_reason = std::move(stale_reason);
   ApiResponse page = response_with_headers(result, "application/atom+xml; charset=utf-8");
-  page.body = atom_feed(network_name(backend), result, since);
+  page.body = std::move(feed.xml);
   return page;
 }
 
@@ -200,6 +245,10 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
   auto database =
       backend.table_connections->borrow(backend.tables(), backend.refusals(), reader, backend.opened_tables());
   if (!database) return failed(database.error());
+  if (query.format == Format::kAtom) {
+    auto feed = feed_of(backend, **database, reader, query, staleness_warning(backend, lacks_values));
+    return feed ? *std::move(feed) : failed(feed.error());
+  }
   const auto file = std::make_shared<TableDownload>(*std::move(database));
   if (query.format == Format::kSheet) {
     auto names = party_names(*file->database);
@@ -216,10 +265,6 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
   auto result = whole ? file->rows->next(kChunkRows) : file->rows->page();
   if (!result) return failed(result.error());
   result->stale_reason = staleness_warning(backend, lacks_values);
-  if (query.format == Format::kAtom) {
-    auto feed = feed_of(backend, *file->database, *result);
-    return feed ? *std::move(feed) : failed(feed.error());
-  }
   if (const auto named = file->companies ? file->companies->add_to(*result) : Result<void>(); !named)
     return error_response(office::error_for_user(named.error()));
   ApiResponse page = format_result(backend, query, file->csv, *result);
@@ -275,6 +320,9 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
     return error_response({Reason::BAD_REQUEST, "format",
                            "only the table \"today\" is available as an Atom feed. Request /v1/today?format=atom, or "
                            "choose another format."});
+  if (query->format == Format::kAtom && query->sums)
+    return error_response(
+        {Reason::BAD_REQUEST, "sums", "a feed lists duties, not totals. Remove sums, or choose another format."});
   const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
   const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());

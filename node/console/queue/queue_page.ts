@@ -89,6 +89,19 @@ function alertOf(title: string, details: string[], address: string, action: Text
   return alertBox('attention', h('div', {class: 'row'}, text, link(address, translate(action))));
 }
 
+/// Renders the address of the Atom feed of the same duties. A feed reader cannot sign in, so the address is a link only
+/// on a public network.
+function feedOffer({status}: Ledger, {party}: Key, office: string|undefined): HTMLElement {
+  const query = new URLSearchParams({participant: party, ...office ? {office} : {}, format: 'atom'});
+  const address = `${status.public_address || location.origin}/v1/today?${query}`;
+  const isPublic = status.log_readers === 'public';
+  return h(
+      'details', {id: 'feed', class: 'noprint'}, h('summary', {}, translate('queue_feed')),
+      h('p', {}, translate('queue_feed_help')),
+      h('p', {}, h('code', {dir: 'ltr'}, isPublic ? link(address, address) : address)),
+      isPublic ? null : h('p', {}, translate('queue_feed_members')));
+}
+
 export class QueuePage {
   private readonly chosen = new URLSearchParams(location.search);
   private readonly isWholeParticipant = this.chosen.get('scope') === 'all';
@@ -191,7 +204,8 @@ export class QueuePage {
     ];
     replace(
         this.page, pageHead(translate('nav_queue'), {lead, actions: headActions(key, this.hasPaperPartners)}),
-        this.alerts, h('section', {class: 'card'}, this.tabs, list.element), this.recent);
+        this.alerts, h('section', {class: 'card'}, this.tabs, list.element), this.recent,
+        feedOffer(ledger, key, office));
     return list;
   }
 

@@ -65,6 +65,8 @@ function subjectOf(duty: Row, names: Names): Pick<Task, 'subject'|'address'> {
   const [about, event, record] = [textOf(duty['about']), textOf(duty['event']), textOf(duty['record'])];
   if (duty['duty'] === 'handover' || event === 'key.viewing')
     return {subject: countryOf(about, names), address: `/events/${event}`};
+  // The key of a merger's record depends on the rules version under which the merger was proposed.
+  if (event === 'participant.merge') return {subject: countryOf(about, names), address: `/events/${event}/${about}`};
   if (event === 'stats.prove') {
     const quarter = about.split('-').pop() ?? '';  // the subject is a total, such as BW-export-2007Q2
     return {subject: periodName(quarter), address: `/events/stats.trade/${quarter}`};

@@ -171,3 +171,51 @@ SELECT t.*, p.* FROM today t LEFT JOIN parcels p ON t.record IS NULL AND p.numbe
 -- The same for `office_today`. A query of `work_queue` with the condition `office` reads this view.
 CREATE VIEW office_work_queue AS
 SELECT t.*, p.* FROM office_today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;
+
+-- The times at which the duties about a record arise or change, with `record` and `about` as in `today`. The Atom feed
+-- dates a duty by the latest of these times that has passed. No time follows the clock, so that a feed reader does not
+-- report an old duty as new. The events of certificates are omitted, because the feed looks them up by number.
+CREATE VIEW duty_causes(record, about, at) AS
+WITH steps(record, about, log_index, position) AS (
+  SELECT 'review', id, log_index, position FROM event_review_invite
+  UNION ALL SELECT 'review', id, log_index, position FROM event_review_call
+  UNION ALL SELECT 'review', id, log_index, position FROM event_review_answer
+  UNION ALL SELECT 'review', id, log_index, position FROM event_review_team
+  UNION ALL SELECT 'review', id, log_index, position FROM event_review_record
+  UNION ALL SELECT 'plan', id, log_index, position FROM event_plan_propose
+  UNION ALL SELECT 'plan', id, log_index, position FROM event_plan_agree
+  UNION ALL SELECT 'plan', id, log_index, position FROM event_plan_progress
+  UNION ALL SELECT 'recommendation', id, log_index, position FROM event_recommendation_make
+  UNION ALL SELECT 'recommendation', id, log_index, position FROM event_recommendation_progress
+  UNION ALL SELECT 'measure', id, log_index, position FROM event_measure_renew
+  UNION ALL SELECT 'meeting', id, log_index, position FROM event_meeting_convene
+  UNION ALL SELECT 'need', id, log_index, position FROM event_assistance_offer
+  UNION ALL SELECT 'merger', code, log_index, position FROM event_participant_merge
+  UNION ALL SELECT 'key', public_key, log_index, position FROM event_key_assign
+)
+SELECT record, about, at FROM steps CROSS JOIN events USING (log_index, position)
+UNION ALL SELECT NULL, key, date(expiry_date, '1 day') FROM certificates INDEXED BY certificates_by_state
+          WHERE state IN ('pending_coapproval', 'issued')
+UNION ALL SELECT NULL, period, ended FROM periods
+UNION ALL SELECT 'motion', id, opened FROM motions
+UNION ALL SELECT 'motion', id, coalesce(closed, closes) FROM motions
+UNION ALL SELECT 'review', id, reported FROM reviews
+UNION ALL SELECT 'indication', id, raised FROM indications
+UNION ALL SELECT 'indication', key, at FROM indications_dialogue
+UNION ALL SELECT 'incident', key, at FROM incidents_reports
+UNION ALL SELECT 'incident', key, at FROM incidents_answers
+UNION ALL SELECT 'measure', id, "from" FROM measures
+UNION ALL SELECT 'statistics-query', id, at FROM statistics_queries
+UNION ALL SELECT 'application', code, received FROM applications
+UNION ALL SELECT 'participant', vice_chair, printf('%04d-12-01', term) FROM chair
+UNION ALL SELECT 'participant', party, at FROM event_participant_withdraw CROSS JOIN events USING (log_index, position)
+UNION ALL SELECT 'key', public_key, at FROM event_key_seal CROSS JOIN events USING (log_index, position)
+UNION ALL SELECT 'key', public_key, registered FROM keys WHERE awaits_approval
+UNION ALL SELECT 'key', public_key, date("to", '-30 days') FROM keys WHERE "to" IS NOT NULL AND revoked IS NULL
+UNION ALL SELECT 'viewing-key', key, coalesce(connected, admitted) FROM participants
+UNION ALL SELECT 'viewing-key', key, date("from", '1 year') FROM viewing_keys
+UNION ALL SELECT 'encrypted-total', key, date(substr(period, 1, 4) || '-01-01', (3 * substr(period, 6)) || ' months',
+                                              coalesce(late_entry_days, default_late_entry_days) || ' days')
+          FROM encrypted_totals, parameters_now, rule_constants WHERE NOT proven
+-- Every envelope changes its party's balance, so a warning about the quota is renewed only once a month.
+UNION ALL SELECT 'balance', key, date(at, 'start of month') FROM balance;
