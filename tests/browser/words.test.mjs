@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
-import {tmpdir} from 'node:os';
 import {test} from 'node:test';
 
 const {english} = await import(process.env.WORDS);
@@ -169,15 +168,11 @@ for (const file of translations) {
 }
 
 test('the public bundle includes every text that it uses', () => {
-  const list = `${tmpdir()}/public.json`;
-  const files = [`--metafile=${list}`, '--outfile=/dev/null', '--allow-overwrite', 'node/console/public.ts'];
-  execFileSync('esbuild', ['--bundle', '--log-level=error', ...files]);
-  const {inputs} = JSON.parse(readFileSync(list));
-  const sources = Object.keys(inputs)
-                      .filter((file) => file.endsWith('.ts') && !file.includes('words/en/'))
-                      .map((file) => readFileSync(file, 'utf8'));
-  assert.ok(sources.length > 10);
-  const asked = new Set(sources.flatMap((source) => source.match(/'\w+'/g) ?? []).map((text) => text.slice(1, -1)));
+  // The bundle has no types and no unused functions, and --minify-syntax turns row['year'] into row.year. Any remaining
+  // string may be a text's key.
+  const bundle = execFileSync('esbuild', ['--bundle', '--minify-syntax', 'node/console/public.ts'], {encoding: 'utf8'});
+  const asked = new Set(bundle.match(/"\w+"/g).map((text) => text.slice(1, -1)));
+  assert.ok(asked.has('check_title'));
   const missing = Object.keys(english).filter((text) => asked.has(text) && !(text in publicEnglish));
   assert.deepEqual(missing, []);
 });

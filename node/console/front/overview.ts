@@ -5,8 +5,9 @@ import {healthOf, validatorsOf} from '../api/network_health';
 import {namesByCode} from '../parts/check';
 import {isUnconnected} from '../parts/connection';
 import {healthSentence, healthTag} from '../parts/health_summary';
+import {contactLink} from '../parts/verdict';
 import {Child, h, link} from '../ui/dom';
-import {card, emptyState, padded} from '../ui/layout';
+import {card, emptyState} from '../ui/layout';
 import {tag} from '../ui/status';
 import {count, day, moment, optionalText, regionName, TextKey, translate, translateName} from '../words/words';
 
@@ -112,12 +113,14 @@ function nextSteps({key}: Ledger): HTMLElement {
 
 /// Renders the contact in the node's settings, or else the one that its participant has published on the ledger.
 function operatorCard(status: Status, offices: Row[], nameOf: NameOf): HTMLElement {
-  const {name, phone, email, website} = offices.find(({office}) => office === undefined) ?? offices[0] ?? {};
-  const details = (status.operator_contact ? [status.operator_contact] : [name, phone, email, website]).filter(Boolean);
-  const content = padded(
-      h('div', {id: 'operator'}, h('p', {}, translate('operated_by', {who: nameOf(status.participant)})),
-        details.length > 0 ? details.map((text) => h('p', {}, h('bdi', {}, text))) :
-                             h('p', {class: 'soft'}, translate('front_no_contact'))));
+  const published = offices.find(({office}) => office === undefined) ?? offices[0];
+  const links = (row: Row) => (['phone', 'email', 'website'] as const).map((kind) => contactLink(kind, row[kind]));
+  const details = status.operator_contact ? h('bdi', {}, status.operator_contact) :
+      published                           ? [h('bdi', {}, published['name']), links(published)] :
+                                            translate('front_no_contact');
+  const content =
+      h('div', {id: 'operator', class: 'pad'}, h('p', {}, translate('operated_by', {who: nameOf(status.participant)})),
+        h('p', {class: 'contact'}, details));
   return card(translate('front_contact'), content, link('/contacts', translate('nav_contacts')));
 }
 
