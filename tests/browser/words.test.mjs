@@ -170,7 +170,9 @@ for (const file of translations) {
 test('the public bundle includes every text that it uses', () => {
   // The bundle has no types and no unused functions, and --minify-syntax turns row['year'] into row.year. Any remaining
   // string may be a text's key.
-  const bundle = execFileSync('esbuild', ['--bundle', '--minify-syntax', 'node/console/public.ts'], {encoding: 'utf8'});
+  const bundle = execFileSync(
+      'esbuild', ['--bundle', '--minify-syntax', '--external:*/en/public', 'node/console/public.ts'],
+      {encoding: 'utf8'});
   const asked = new Set(bundle.match(/"\w+"/g).map((text) => text.slice(1, -1)));
   assert.ok(asked.has('check_title'));
   const missing = Object.keys(english).filter((text) => asked.has(text) && !(text in publicEnglish));

@@ -50,7 +50,6 @@ export interface Status {
   why: string;
   software: string;
   epoch: number;
-  view: number;
   rules: number;
   rules_known: number;
   pool_envelopes: number;

@@ -6,6 +6,8 @@ export const frameTexts = {
   nav_traders: 'Traders',
   nav_reports: 'Reports',
   nav_indicators: 'Indicators',
+  nav_my: 'My shipments',
+  nav_scheme: 'Decisions',
   nav_my_stock: 'My stock',
   nav_company: 'Company details',
   notice: 'Result',
