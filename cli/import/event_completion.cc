@@ -4,12 +4,14 @@
 
 #include "cli/home/signing.h"
 #include "cli/import/line_order.h"
+#include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/rules.pb.h"
 #include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
+#include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
 #include "proto/event.h"
 #include "proto/rules_features.h"
@@ -20,7 +22,6 @@ namespace {
 
 constexpr std::string_view kCertificates = "certificate/";
 constexpr std::string_view kRecordings = "recordings/";
-constexpr std::string_view kViewingKeyRecords = "viewing-key/";
 
 bool can_have_prices(const v1::Event& event) {
   const EventKind* kind = event_kind_named(event_name(event));
@@ -127,7 +128,7 @@ void EventCompletion::invalidate_certificates() {
   invalidated_at_ = std::chrono::steady_clock::now();
   state_.invalidate(kCertificates);
   state_.invalidate(kRecordings);
-  state_.invalidate(kViewingKeyRecords);
+  state_.invalidate(ledger::key_of<v1::ViewingKeyRecord>());
 }
 
 }  // namespace kimberlite::cli

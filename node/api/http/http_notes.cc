@@ -14,6 +14,7 @@
 #include "proto/base/json_object.h"
 #include "proto/digest.h"
 #include "proto/ed25519.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::api {
 namespace {
