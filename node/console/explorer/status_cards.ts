@@ -6,7 +6,7 @@ import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {count, moment, TextKey, translate, translateCount} from '../words/words';
+import {count, language, moment, TextKey, translate, translateCount} from '../words/words';
 
 import {blockLink, Context, digest, epochLink, explanation, partyLink} from './context';
 
@@ -32,13 +32,15 @@ export function totals(status: Status): HTMLElement {
       'dl', {class: 'card stats'},
       status.final_height > 0 ? total('node_height', blockLink(status.final_height), latest) :
                                 total('node_height', count(0)),
-      total('node_leaves', count(status.log_size)), total('node_pool', count(status.pool_envelopes)),
-      total('node_signatures', count(status.checkpoint_signatures)));
+      total('node_leaves', count(status.log_size), translate('node_leaves_note')),
+      total('node_pool', count(status.pool_envelopes)), total('node_signatures', count(status.checkpoint_signatures)));
 }
 
 export function validatorsCard(context: Context): HTMLElement {
   const {status} = context.ledger;
-  const validators = validatorsOf(status);
+  const byName = (one: Validator, other: Validator) =>
+      context.nameOf(one.participant).localeCompare(context.nameOf(other.participant), language);
+  const validators = validatorsOf(status).sort(byName);
   // The node itself may be the one that lags.
   const newest = Math.max(status.final_height, ...validators.map(({height}) => height ?? 0));
   // The status omits a height of 0, which every validator has before the first block.

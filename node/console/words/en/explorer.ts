@@ -26,6 +26,7 @@ export const explorerTexts = {
   node_offline: 'Offline',
   node_height: 'Blocks (batches of records) in the ledger',
   node_leaves: 'Entries in the ledger',
+  node_leaves_note: 'One for each envelope and each block',
   node_pool: 'Entries waiting to be recorded',
   node_signatures: 'Servers that confirmed the ledger’s latest contents',
   node_rules: 'Current version of the ledger’s rules (its automatic checks)',
@@ -78,7 +79,8 @@ export const explorerTexts = {
   events_all: 'View all events',
   events_none: 'There are no events to show.',
   event_name: 'Event',
-  event_explained: 'An event is one action, such as issuing a certificate. Events are signed and sent in envelopes.',
+  event_explained:
+      'An event is one action, such as issuing a certificate. An envelope holds events that were signed together.',
   event_signer: 'Signed by: {who}',
   event_certificate: 'Certificate',
   event_records: 'Related records',
