@@ -11,13 +11,13 @@ export interface Bar {
 /// Number of the largest bars that largestBars() keeps apart.
 const separateBarsMax = 12;
 
-/// Returns the largest bars in descending order, and one more for the sum of all others. Omits bars without a value.
+/// Returns the largest bars in descending order, and one more for the sum of all others. Omits bars without a length.
 export function largestBars(all: Bar[]): Bar[] {
-  const sorted =
-      all.filter(({value}) => value !== undefined).sort((one, other) => Number(other.value) - Number(one.value));
+  const sorted = all.filter(({value}) => value).sort((one, other) => Number(other.value) - Number(one.value));
+  if (sorted.length <= separateBarsMax + 1) return sorted;
   const others = sorted.splice(separateBarsMax);
   const value = others.reduce((sum, bar) => sum + Number(bar.value), 0);
-  return others.length > 0 ? [...sorted, {label: translate('figures_others', {count: others.length}), value}] : sorted;
+  return [...sorted, {label: translate('figures_others', {count: others.length}), value}];
 }
 
 /// Renders what takes the place of a missing figure.

@@ -101,7 +101,7 @@ export class PublishedCharts {
     return [...codes].map(lineOf).sort((one, other) => one.label.localeCompare(other.label, language));
   }
 
-  /// Returns null if nobody has reported the quantity, which the table then shows.
+  /// Returns null if there is no bar to draw. The table then tells a reported zero from a missing figure.
   private chart(quantity: Quantity): HTMLElement|null {
     const barOf = (line: Line): Bar => {
       const {centicarats, isIncomplete, reporters} = figureOf(line.rows, quantity);
@@ -116,7 +116,7 @@ export class PublishedCharts {
       return {label, value: centicarats === undefined ? undefined : centicarats / 100, records: addressOf(line)};
     };
     const all = this.lines.map(barOf);
-    if (all.every(({value}) => value === undefined)) return null;
+    if (!all.some(({value}) => value)) return null;
     const [breakdown, shown] = this.selection['year'] ? ['participant', largestBars(all)] : ['year', all.reverse()];
     return card(titleOf(quantity), bars(labelOf(breakdown), translate('carats'), shown));
   }
