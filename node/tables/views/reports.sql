@@ -54,7 +54,7 @@ WITH due AS (
   FROM public_reports r, value_privacy
 ), years AS (
   SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
-         iif(count(produced_cents) = count(produced_centicarats), sum(min(produced_cents, most)), NULL) AS mined_cents,
+         iif(count(produced_cents) < count(produced_centicarats), NULL, sum(min(produced_cents, most))) AS mined_cents,
          sum(min(exported_certificates, most)) AS exports,
          sum(min(exported_centicarats, most)) AS exported_centicarats, sum(min(exported_cents, most)) AS exported_cents,
          sum(min(imported_certificates, most)) AS imports, sum(min(imported_centicarats, most)) AS imported_centicarats,

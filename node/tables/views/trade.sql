@@ -153,7 +153,7 @@ WITH reports AS (
 )
 SELECT year, participant, sum(halves) AS reported_halves, sum(quarters) AS reported_quarters,
        sum(mined_centicarats) AS mined_centicarats,
-       iif(count(mined_cents) = count(mined_centicarats), sum(mined_cents), NULL) AS mined_cents,
+       iif(count(mined_cents) < count(mined_centicarats), NULL, sum(mined_cents)) AS mined_cents,
        sum(certificates) FILTER (WHERE flow = 'export') AS exports,
        sum(centicarats) FILTER (WHERE flow = 'export') AS exported_centicarats,
        iif(max(flow = 'export' AND cents IS NULL), NULL, sum(cents) FILTER (WHERE flow = 'export')) AS exported_cents,
