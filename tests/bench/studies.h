@@ -84,7 +84,8 @@ struct YearsStudy {
   std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
   bool alone = false;                    ///< Sign each event separately and give it its own block, as in real use.
 };
-/// Measures the HTTP query times and full-table download speed of one node with ten years of history.
+/// Measures the HTTP query times and full-table download speed of one node with ten years of history. The queries of
+/// the explorer and the front page are timed without a key, as an observer and as a participant.
 bool study_years(const YearsStudy& study, ReportText& text);
 
 struct ImportStudy {

@@ -1,15 +1,20 @@
 // Builds a ledger with ten years of trade, and measures how its node serves it.
+#include <absl/strings/str_cat.h>
 #include <signal.h>
 
 #include <algorithm>
 #include <array>
+#include <boost/json.hpp>
 #include <chrono>
 #include <cstdint>
 #include <deque>
+#include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "cli/home/access_key.h"
 #include "cli/home/signing.h"
 #include "cli/nodes/http_get.h"
 #include "proto/base/civil_time.h"
@@ -37,6 +42,7 @@ constexpr std::int64_t kStartTimeoutMs = 60'000;
 constexpr std::int64_t kTablesMs = 3'600'000;
 constexpr std::int64_t kResponseTimeoutMs = 600'000;
 constexpr int kQueryRepeats = 9;
+constexpr std::size_t kMedian = kQueryRepeats / 2;
 constexpr double kMebibytes = 1024 * 1024;
 
 /// A batch of certificates from one exporter to one importer.
@@ -137,16 +143,19 @@ double milliseconds_since(Clock::time_point start) {
   return std::chrono::duration<double, std::milli>(Clock::now() - start).count();
 }
 
-/// Returns the median response time in milliseconds, or a negative value if a request fails.
-double median_response_ms(cli::HttpGet& http, const std::string& target) {
-  std::array<double, kQueryRepeats> times{};
+/// The response times of one query in milliseconds, in ascending order.
+using ResponseTimes = std::array<double, kQueryRepeats>;
+
+/// Repeats a query. Fails with the error of the first request that fails.
+Result<ResponseTimes> response_times(cli::HttpGet& http, const std::string& target) {
+  ResponseTimes times{};
   for (double& time : times) {
     const auto start = Clock::now();
-    if (!http.get(target)) return -1;
+    TRY(http.get(target));
     time = milliseconds_since(start);
   }
   std::ranges::sort(times);
-  return times[kQueryRepeats / 2];
+  return times;
 }
 
 /// Typical queries of the public, an office and the web console, as {report label, HTTP target}.
@@ -157,6 +166,80 @@ constexpr const char* kHttpQueries[][2] = {
     {"a page of issued certificates", "/v1/certificates?exporter=BW&order=-issued&limit=100"},
     {"the summary of a year", "/v1/summary?year=2015"},
 };
+
+/// Returns the requests of the explorer and the front page, as {report label, HTTP target}. Those for a single block or
+/// envelope select one from the middle of the log, which is far from both ends of any scan.
+Result<std::vector<std::pair<std::string, std::string>>> explorer_queries(cli::HttpGet& http,
+                                                                          const v1::GetStatusResponse& status) {
+  using absl::StrCat;
+  const auto get_json = [&](const std::string& target) -> Result<boost::json::value> {
+    TRY_ASSIGN(const std::string body, http.get(target));
+    return boost::json::parse(body);
+  };
+  const std::uint64_t middle = status.log_size() / 2;
+  TRY_ASSIGN(const auto issues, get_json(StrCat("/v1/events?action=cert.issue&log_index.from=", middle, "&limit=1")));
+  const boost::json::value& event = issues.at("rows").at(0);
+  const std::int64_t index = event.at("log_index").as_int64();
+  const std::int64_t height = event.at("height").as_int64();
+  TRY_ASSIGN(const auto block, get_json(StrCat("/v1/block/", height)));
+  const std::int64_t first = block.at("first_index").as_int64();
+  const std::string number = event.at("number").as_string().c_str();
+  const auto events_between = [](auto from, auto to) {
+    return StrCat("/v1/events?log_index.from=", from, "&log_index.to=", to, "&order=-log_index&limit=26");
+  };
+  return std::vector<std::pair<std::string, std::string>>{
+      {"the status, with its counts", "/v1/status"},
+      {"the participants", "/v1/participants"},
+      {"the measures", "/v1/measures?order=-from"},
+      {"the year's totals", "/v1/latest_totals"},
+      {"a participant's contacts", "/v1/contacts_offices?participant=BW"},
+      {"the latest 100 blocks", "/v1/blocks?limit=100"},
+      {"a page of old blocks", StrCat("/v1/blocks?limit=26&before=", height)},
+      {"a block by height", StrCat("/v1/block/", height)},
+      {"a block by digest", StrCat("/v1/block/", block.at("digest").as_string().c_str())},
+      {"the epochs", "/v1/epochs"},
+      {"misbehaviour", "/v1/misbehaviour"},
+      {"the latest events", StrCat(events_between(0, status.log_size()), "&wait_for=", status.final_height())},
+      {"a page of old events", events_between(0, middle)},
+      {"the events of a block", events_between(first, first + block.at("envelopes").as_int64() - 1)},
+      {"an envelope by id", StrCat("/v1/envelope/", event.at("envelope_id").as_string().c_str())},
+      {"the events of an envelope", StrCat("/v1/events?log_index=", index, "&order=position&limit=25")},
+      {"the fields of those events",
+       StrCat("/v1/event_cert_issue?log_index=", index, "&position.from=0&position.to=24")},
+      {"the next envelope", StrCat("/v1/events?log_index.from=", index + 1, "&order=log_index&limit=1")},
+      {"a certificate by number", "/v1/check?number=" + number},
+      {"a certificate's record", "/v1/record/certificate/" + number},
+      {"a free-text search, which reads all seals", "/v1/search?limit=2&text=" + number},
+  };
+}
+
+/// Reports the response times of explorer_queries() for each kind of reader that sees every event. The node trusts this
+/// machine, so a request without a key has the same access scope as an anonymous one on a public network.
+Result<void> time_explorer(cluster::DaemonNetwork& network, const std::string& code, ReportText& text) {
+  const auto key_of = [&](const std::string& party, const std::string& file) {
+    return std::make_shared<const cli::AccessKey>(party, network.folder() / "keys" / party / file,
+                                                  network.genesis().chain_id);
+  };
+  const std::string& address = network.address(code).http;
+  cli::HttpGet anonymous(address, kResponseTimeoutMs);
+  cli::HttpGet observer(address, kResponseTimeoutMs, key_of("WDC", "observer.key"));
+  cli::HttpGet participant(address, kResponseTimeoutMs, key_of("BW", "body-BW-AUTHORITY.key"));
+  TRY_ASSIGN(const auto status, network.client(code).status());
+  TRY_ASSIGN(const auto queries, explorer_queries(anonymous, status));
+  text.line("| explorer and front page: median ms (slowest of %d) | without a key | observer | participant |",
+            kQueryRepeats);
+  text.line("|---|---:|---:|---:|");
+  for (const auto& [name, target] : queries) {
+    TRY_ASSIGN(const ResponseTimes of_anonymous, response_times(anonymous, target));
+    TRY_ASSIGN(const ResponseTimes of_observer, response_times(observer, target));
+    TRY_ASSIGN(const ResponseTimes of_participant, response_times(participant, target));
+    text.line("| %s | %.1f (%.1f) | %.1f (%.1f) | %.1f (%.1f) |", name.c_str(), of_anonymous[kMedian],
+              of_anonymous.back(), of_observer[kMedian], of_observer.back(), of_participant[kMedian],
+              of_participant.back());
+  }
+  text.line("");
+  return {};
+}
 
 bool read_all(cluster::DaemonNetwork& network, const std::string& code, const char* format, ReportText& text) {
   cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
@@ -186,7 +269,8 @@ bool wait_for_tables(cluster::DaemonNetwork& network, const std::string& code, c
 
 bool study_years(const YearsStudy& study, ReportText& text) {
   const TimeMs begin = parse_time(kBegin).value();
-  cluster::DaemonNetwork network({.nodes = kParticipants, .voters = 1, .clock = "replay", .begin = begin});
+  cluster::DaemonNetwork network(
+      {.nodes = kParticipants, .voters = 1, .clock = "replay", .begin = begin, .members_only = true});
   const std::string code = network.codes().front();
   network.start_all();
   if (!network.wait_all_ready(kStartTimeoutMs)) return false;
@@ -225,14 +309,18 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   text.line("| query | ms |");
   text.line("|---|---:|");
   for (const auto& [name, target] : kHttpQueries) {
-    const double time = median_response_ms(http, target);
-    if (time < 0) {
-      text.line("no response to %s: %s", target, http.get(target).error().to_string().c_str());
+    const auto times = response_times(http, target);
+    if (!times) {
+      text.line("no response to %s: %s", target, times.error().to_string().c_str());
       return false;
     }
-    text.line("| %s | %.1f |", name, time);
+    text.line("| %s | %.1f |", name, (*times)[kMedian]);
   }
   text.line("");
+  if (const auto timed = time_explorer(network, code, text); !timed) {
+    text.line("an explorer query failed: %s", timed.error().to_string().c_str());
+    return false;
+  }
   return read_all(network, code, "csv", text) && read_all(network, code, "sheet", text);
 }
 
