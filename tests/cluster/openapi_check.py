@@ -54,6 +54,11 @@ for path, example in {
     "/v1/{table}": "/v1/certificates",
     "/v1/check": "/v1/check?number=BW-0000001",
     "/v1/status": "/v1/status",
+    "/v1/blocks": "/v1/blocks",
+    "/v1/block/{height_or_digest}": "/v1/block/1",
+    "/v1/epochs": "/v1/epochs",
+    "/v1/epoch/{epoch}": "/v1/epoch/1",
+    "/v1/misbehaviour": "/v1/misbehaviour",
     "/v1/record/{kind}/{id}": "/v1/record/certificate/BW-0000001",
     "/v1/envelope/{id}": "/v1/envelope/" + envelope_id,
 }.items():

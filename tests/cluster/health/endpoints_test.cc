@@ -81,6 +81,31 @@ TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
   EXPECT_EQ(health_of(node, "kimberlite.v1.Node"), kServing) << "the Node service stays available to report the cause";
 }
 
+TEST(Operator, StatusFollowsEachValidatorsHeight) {
+  ReadyNetwork network;
+  // Returns EC's state as BW reports it: whether it is offline, and its height.
+  const auto seen = [&] {
+    const auto status = test::must(network.client("BW").status());
+    const auto ec = std::ranges::find(status->validators(), "EC", &v1::ValidatorStatus::participant);
+    return std::pair(ec->away(), ec->final_height());
+  };
+  const auto own_height = [&] { return test::must(network.client("BW").status())->final_height(); };
+  const auto is_level = [&] { return seen() == std::pair(false, own_height()); };
+  commit(network, "BW", 1);
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs) && wait_until(kWaitTimeoutMs, is_level)) << network.describe();
+  const std::uint64_t last_height = own_height();
+
+  network.signal("EC", SIGKILL);
+  for (const std::uint64_t number : {2, 3, 4}) commit(network, "BW", number);
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return seen().first; }));
+  EXPECT_EQ(seen().second, last_height);
+  EXPECT_GT(own_height(), last_height);
+
+  // The network is idle now, so no new block reveals that EC has caught up.
+  network.start("EC");
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, is_level)) << network.describe();
+}
+
 TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   constexpr int kExitUnreachable = 3;
   constexpr int kExitStandsStill = 8;

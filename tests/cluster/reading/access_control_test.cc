@@ -73,7 +73,7 @@ const std::map<std::string, Audience>& named_tables() {
     add(Audience::kEverybody, "check decisions duties indicators issuing_keys parameters_now published review_terms");
     add(Audience::kCertificates,
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
-        "imports matters mining_trace shares "
+        "custody_links imports matters mining_trace shares "
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
         "sums sums_counted "
         "certificates_values supplements supports today totals trace trade "
@@ -207,7 +207,8 @@ class Readers : public testing::Test {
     std::map<std::string, std::string> all;
     for (const auto& row : response.at("rows").as_array()) {
       const std::string name(row.at("table").as_string());
-      const bool of_one = name == "check" || name == "trace" || name == "shares" || name == "mining_trace";
+      const bool of_one =
+          name == "check" || name == "trace" || name == "shares" || name == "mining_trace" || name == "custody_links";
       all.emplace(name, "/v1/" + name + (of_one ? std::string("?number=") + kNumber : ""));
     }
     EXPECT_GT(all.size(), 250U);
@@ -282,16 +283,35 @@ TEST_F(Readers, EveryRecordAndProofIsLimitedToItsAudience) {
 TEST_F(Readers, AnonymousClientsGetOnlyPublicPaths) {
   for (const char* public_path :
        {"/", "/today", "/checkpoint", "/log-keys", "/log-policy", "/epochs", "/genesis", "/tile/0/000.p/1", "/metrics",
-        "/livez", "/readyz", "/v1/status", "/v1/schema", "/v1/openapi", "/v1/code?text=BW-0000001"}) {
+        "/livez", "/readyz", "/v1/status", "/v1/schema", "/v1/openapi", "/v1/code?text=BW-0000001", "/v1/epochs",
+        "/v1/epoch/1", "/v1/misbehaviour"}) {
     const auto reply = http_get("BW", public_path, {});
     ASSERT_TRUE(reply) << public_path;
     EXPECT_EQ(reply->status, 200U) << public_path;
     EXPECT_NE(exposure_of(reply), Exposure::kPrice) << public_path;
   }
-  for (const char* members : {"/tile/entries/000.p/1", "/v1/log?from=0"})
+  for (const char* members : {"/tile/entries/000.p/1", "/v1/log?from=0", "/v1/custody/BW-0000001"})
     for (const Requester requester : {kAnonymous, kExpiredToken, kObserver, kNamedTrader, kOtherTrader})
       EXPECT_EQ(exposure_of(http_get("BW", members, {authorization(requester, "BW")})), Exposure::kRefused) << members;
-  EXPECT_EQ(exposure_of(http_get("BW", "/tile/entries/000.p/1", {authorization(kOffice, "BW")})), Exposure::kPrice);
+  for (const char* members : {"/tile/entries/000.p/1", "/v1/custody/BW-0000001"})
+    EXPECT_EQ(exposure_of(http_get("BW", members, {authorization(kOffice, "BW")})), Exposure::kPrice) << members;
+}
+
+TEST_F(Readers, ExplorerPathsAreLimitedToTheirAudience) {
+  const auto probe = [](const std::string& target) {
+    return
+        [target](Requester requester) { return exposure_of(http_get("BW", target, {authorization(requester, "BW")})); };
+  };
+  const auto block = boost::json::parse(http_get("BW", "/v1/block/1", {authorization(kOffice, "BW")})->body);
+  const std::string by_digest = "/v1/block/" + std::string(block.at("digest").as_string());
+  for (const std::string& target : {std::string("/v1/blocks"), std::string("/v1/block/1"), by_digest})
+    EXPECT_EQ(expect_exposure(target, Audience::kMembers, probe(target)), Exposure::kSomething);
+  EXPECT_EQ(expect_exposure("misbehaviour", Audience::kEverybody, probe("/v1/misbehaviour")), Exposure::kSomething);
+  // Like /epochs, these paths ignore the access token.
+  for (const char* target : {"/v1/epochs", "/v1/epoch/1"})
+    for (std::size_t each = 0; each < kRequesterCount; ++each)
+      EXPECT_EQ(probe(target)(static_cast<Requester>(each)), Exposure::kSomething)
+          << target << ", requested by " << kRequesterNames.at(each);
 }
 
 /// Every gRPC method, and whether it reveals log entries or state. Add new methods here.
