@@ -8,7 +8,7 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {enrol, invite} from './support/enrolment.mjs';
-import {issue, keyFile, nodes, send} from './support/office.mjs';
+import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
 
 const {AXE: file, KIMBERLITE_REQUIRE_AXE: required} = process.env;
 const leftOut = existsSync(file) || required ? false : `axe-core is not in ${file}: CI installs it`;
@@ -17,7 +17,7 @@ const widths = [1100, 320];
 const number = 'IN-0000011';
 const shipped = 'IN-0000012';
 const ofAnybody = [
-  '', 'figures', 'node', 'participants', 'participant/IN', 'measures', 'signin', 'receipt', 'enrol', `#${number}`,
+  '', 'figures', 'participants', 'participant/IN', 'measures', 'signin', 'receipt', 'enrol', `#${number}`,
   'record/participant/IN'
 ];
 const ofOffices = [
@@ -26,6 +26,24 @@ const ofOffices = [
   'indicators'
 ];
 const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
+const reexported = 'IN-0000021';
+/// The observers' pages, each with an element that appears when its data has arrived. ID stands for an envelope's id.
+const ofObservers = new Map([
+  ['explorer', 'main a[href^="/envelope/"]'],
+  ['explorer/blocks', 'main tbody tr'],
+  ['block/1', 'main a[href^="/envelope/"]'],
+  ['envelope/ID', 'main a[href^="/block/"]'],
+  ['epoch/1', 'main tbody tr'],
+  [`custody/${reexported}`, '.flow-box'],
+  ['verify', '#evidence-file'],
+  ['audit', 'main h2'],
+  ['reviews', 'main tbody tr'],
+  ['reviews?participant=BW', 'main h2'],
+  ['figures?list=published', 'main tbody tr'],
+  ['contacts', '#contacts'],
+]);
+/// Addresses from earlier releases, which show one of the pages above.
+const aliases = ['node'];
 let browser;
 
 before(async () => {
@@ -92,15 +110,17 @@ async function switchLanguage(language) {
   await untilDrawn(language);
 }
 
-async function check(node, pages) {
+/// Checks each page in every language. `awaited` maps a page to an element that must be present first.
+async function check(node, pages, awaited = new Map()) {
   const all = [];
-  const [first, ...others] = languages;
   for (const page of pages) {
     const address = `http://${node}/${page}`;
-    await selectLanguage(first);
-    all.push(...await findings(address, first));
-    for (const language of others) {
-      await switchLanguage(language);
+    await selectLanguage(languages[0]);
+    await browser.go(address);
+    await untilDrawn(languages[0]);
+    for (const language of languages) {
+      if (language !== languages[0]) await switchLanguage(language);
+      if (awaited.has(page)) await browser.find(awaited.get(page));
       all.push(...await findingsHere(address, language));
     }
   }
@@ -109,7 +129,8 @@ async function check(node, pages) {
 }
 
 test('the list of checked pages is complete', () => {
-  const looked = [...ofAnybody, ...ofOffices, ...ofTraders].map((page) => page.split('/')[0]);
+  const looked = [...ofAnybody, ...ofObservers.keys(), ...ofOffices, ...ofTraders, ...aliases].map(
+      (page) => page.split(/[/?]/)[0]);
   const folder = new URL('../../node/console/pages/', import.meta.url);
   assert.deepEqual(readdirSync(folder).filter((file) => !looked.includes(file.replace('.ts', ''))), []);
 });
@@ -125,6 +146,61 @@ test('axe-core detects a planted violation', {skip: leftOut}, async () => {
 test('public pages have no violations', {skip: leftOut}, async () => {
   await browser.go(`http://${nodes.AE}/`);
   await check(nodes.AE, ofAnybody);
+});
+
+/// Records a chain of custody from a mine to a re-export, a review, a published figure and a contact.
+function recordObservedTrade() {
+  const source = 'BW-0000021';
+  const mined = new Date().toISOString().slice(0, 10);
+  const licence = {id: 'BW-L-21', kind: 'mine', holder: 'MINE-1', area: 'BW-ORAPA', until_date: '2099-12-31'};
+  send('BW', {action: 'licence.grant', ...licence});
+  send('BW', {action: 'production.note', id: 'BW-P-21', licence: licence.id, carats: '1500.00', mined_date: mined});
+  issue(source, 'IN');
+  send('BW', {action: 'export.note', number: source, sources: [{note: 'BW-P-21', carats: '1500.00'}]});
+  send('BW', {action: 'cert.ship', number: source, seals: ['S-1']});
+  send('IN', {action: 'receipt.confirm', number: source});
+  const sources = [{number: source, carats: '1000.00'}, {number: 'OPEN-IN-03', carats: '500.00'}];
+  issue(reexported, 'AE', {basis: 'reexport', origin: '', sources});
+  const visit = {id: 'RV-21', round: 1, from_date: '2004-06-14', to_date: '2004-06-18', leader: 'IN'};
+  send('BW', {action: 'review.record', ...visit});
+  send('IN', {action: 'review.confirm', id: visit.id});
+  send('BW', {action: 'stats.production', period: '2005', carats: '31890000.00', source: 'yearbook'});
+  kimberlite('contact', 'publish', 'BW', '--as', 'BW', '--name', 'Ministry of Mines', '--email', 'kp@example.org');
+}
+
+test('the observers’ pages have no violations', {skip: leftOut}, async () => {
+  recordObservedTrade();
+  const [{envelope_id: id}] = await rowsAt(nodes.AE, `events?number=${reexported}`);
+  const awaited = new Map([...ofObservers].map(([page, element]) => [page.replace('/ID', `/${id}`), element]));
+  await browser.go(`http://${nodes.AE}/`);
+  await check(nodes.AE, awaited.keys(), awaited);
+});
+
+test('an accepted and a rejected evidence file have no violations', {skip: leftOut}, async () => {
+  const all = [];
+  const evidence = Buffer.from(await (await fetch(`http://${nodes.AE}/v1/custody/${reexported}`)).arrayBuffer());
+  const cases = [['accepted', evidence, '.flow-box'], ['rejected', evidence.subarray(1), '.verdict h2']];
+  for (const language of contrastLanguages) {
+    await selectLanguage(language);
+    for (const [outcome, bytes, element] of cases) {
+      const path = `${process.env.HOME_FOLDER}/${outcome}.kimberlite-evidence`;
+      writeFileSync(path, bytes);
+      await browser.go(`http://${nodes.AE}/verify`);
+      await browser.type('#evidence-file', path);
+      await browser.find(element);
+      all.push(...await findingsHere(`the ${outcome} file`, language));
+    }
+  }
+  await selectLanguage(languages[0]);
+  assert.deepEqual(all, []);
+});
+
+test('the standalone verifier has no violations', {skip: leftOut}, async () => {
+  const path = `${process.env.HOME_FOLDER}/verifier.html`;
+  writeFileSync(path, await (await fetch(`http://${nodes.AE}/verifier.html`)).text());
+  await browser.go(`file://${path}`);
+  await browser.find('#evidence-file');
+  assert.deepEqual(await findingsHere('the standalone verifier', 'en'), []);
 });
 
 test('office pages have no violations', {skip: leftOut}, async () => {
