@@ -7,8 +7,12 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
-import {enrol, invite} from './support/enrolment.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/own_network.mjs';
+
+// A separate network, because a published contact, review or figure would change what other test files see.
+const network = startNetwork((template) => template);
+const {enrol, invite} = await import('./support/enrolment.mjs');
+const {issue, keyFile, kimberlite, nodes, rowsAt, send} = await import('./support/office.mjs');
 
 const {AXE: file, KIMBERLITE_REQUIRE_AXE: required} = process.env;
 const leftOut = existsSync(file) || required ? false : `axe-core is not in ${file}: CI installs it`;
@@ -54,7 +58,10 @@ before(async () => {
   // Inject axe-core into every page that loads from now on.
   await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: readFileSync(file, 'utf8')});
 });
-after(async () => browser?.close());
+after(async () => {
+  await browser?.close();
+  network.bash('stop_network "$1"');
+});
 
 /// Contrast is the slowest rule, and does not depend on the words, so it runs in one language of each text direction.
 const contrastLanguages = ['en', 'ar'];
