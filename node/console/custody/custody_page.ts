@@ -78,7 +78,9 @@ class CustodyPage {
 
   private display(chain: Chain): void {
     this.chain = chain;
-    replace(this.sections, chainSections(chain, {names: this.names, hasLinks: true}));
+    const {key, status} = this.ledger;
+    const hidesNotes = key?.kind === 'trader' && status.log_readers !== 'public';
+    replace(this.sections, chainSections(chain, {names: this.names, hasLinks: true, hidesNotes}));
     const [subject] = chain.steps;
     if (!subject) return;
     const issued = subject.issueDate ? translate('chain_issued', {date: day(subject.issueDate)}) : '';

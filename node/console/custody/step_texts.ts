@@ -9,6 +9,7 @@ import {IndexedChain, Voucher, voucherOf} from './steps';
 export interface ChainOptions {
   names: Map<string, string>;  ///< the participants' names by code
   hasLinks: boolean;           ///< false if there is no node whose pages a link could open
+  hidesNotes?: boolean;        ///< true if the reader may not see all production and purchase notes
 }
 
 /// A short statement on how far a step can be trusted. `style` is the class that colours it.

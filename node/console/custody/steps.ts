@@ -29,8 +29,8 @@ export class IndexedChain {
   readonly connections: Connection[];
   private readonly withSources: Set<string>;
 
-  /// Throws if the chain has no steps.
-  constructor(readonly chain: Chain) {
+  /// `hidesNotes` means that the chain may lack notes that exist. Throws if the chain has no steps.
+  constructor(readonly chain: Chain, private readonly hidesNotes = false) {
     const [subject] = chain.steps;
     if (!subject) throw new Error('A chain of custody must start with its certificate.');
     this.subject = subject;
@@ -43,8 +43,8 @@ export class IndexedChain {
     this.withSources = new Set(chain.links.map(({to}) => to));
   }
 
-  /// Returns true for a certificate at which the chain ends before it reaches a production note.
+  /// Returns true for a certificate that is known to have neither sources nor an export note.
   lacksMineRecord(step: Step): boolean {
-    return step.kind === 'certificate' && !this.withSources.has(step.id);
+    return !this.hidesNotes && step.kind === 'certificate' && !this.withSources.has(step.id);
   }
 }

@@ -239,4 +239,7 @@ test('an observer and a trader see the chain, and learn why they get no evidence
     assert.match(await box(`certificate/${subject}`), /1,000\.00 ct/);
     assert.doesNotMatch(await browser.text(), new RegExp(`${verified}|Download evidence`));
   }
+  // The trader may not read the notes of BW-0000001, so the page must not claim that there are none.
+  assert.doesNotMatch(await browser.text(), /No mine record|Traced to a mine/);
+  await browser.see('The goods may have further mine records.');
 });

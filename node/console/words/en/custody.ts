@@ -6,6 +6,7 @@ export const custodyTexts = {
   reach_mine: 'Traced to a mine',
   reach_country: 'Traced to a country only',
   reach_unknown: 'Origin unknown',
+  reach_hidden: 'This page shows only the records that you may read. The goods may have further mine records.',
   reach_mine_text: '{weight} with a production note',
   reach_country_text: '{weight} with a declared origin but no mine record',
   reach_unknown_text: '{weight} of wholly or partly unknown origin',
