@@ -214,14 +214,24 @@ test('evidence comes first, simulated times are labelled, and a halted server is
   assert.match(await textOf('#events thead'), /Time \(simulated\)/);
 });
 
+test('a motion shows the event that it proposes', async () => {
+  const closes = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 19) + 'Z';
+  const event = {action: 'measure.lift', id: 'M-GH', motion: 'MO-1'};
+  office.send('BW', {action: 'motion.open', id: 'MO-1', closes, event});
+  await open('/block/5', 'Events in this block');
+  await browser.press('Propose a motion');
+  await seeIn('main', /Lift a measure[^]*M-GH[^]*Related records\s+Motion MO-1/);
+});
+
 test('a stopped validator is shown as offline, with its lag', async () => {
   await open('/explorer', 'The network is working normally');
-  await browser.until('India is up to date', async () => /India[^]*?Online\s+4\s/.test(await textOf('#validators')));
+  await browser.until(
+      'India is up to date', async () => /India\s+\S+\s+Online\s+5\s/.test(await textOf('#validators')));
   network.bash('signal_node "$1" IN KILL');
   office.issue('BW-0000003', 'EC');
   await browser.see('Only 3 of the network’s 4 servers are online');
   await browser.see('it will stop if one more validator goes offline');
-  await seeIn('#validators', /India\s+\S+\s+Offline\s+\w.*\s+4\s+1 block behind/);
+  await seeIn('#validators', /India\s+\S+\s+Offline\s+\w.*\s+5\s+1 block behind/);
   await proxy.stop();
   await browser.until('the last report is hidden', async () => !/Online|are online/.test(await textOf('main')));
 });
