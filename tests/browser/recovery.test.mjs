@@ -1,7 +1,7 @@
 // Tests that the web console reports the disaster recovery on which a proof depends, and its signers, and that the
 // explorer shows it.
 import {execFileSync} from 'node:child_process';
-import {copyFileSync, realpathSync, rmSync} from 'node:fs';
+import {copyFileSync, rmSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
@@ -15,8 +15,8 @@ function recover({home, bash}) {
   const file = (name) => join(home, name);
   const kimberlite = (...words) => execFileSync(process.env.KIMBERLITE, ['--home', home, ...words], {stdio: 'pipe'});
   const recovery = (code, ...words) => execFileSync(
-      join(realpathSync(process.env.KIMBERLITE), '../../node/kimberlited'),
-      ['recovery', ...words, '--config', file(`nodes/${code}/kimberlited.toml`)], {stdio: 'pipe'});
+      process.env.KIMBERLITED, ['recovery', ...words, '--config', file(`nodes/${code}/kimberlited.toml`)],
+      {stdio: 'pipe'});
   kimberlite('keys', 'new', file('AE.key'));
   kimberlite('node', 'register', file('AE.key'), '--as', 'AE', '--save', file('AE.registration'));
   bash('stop_network "$1"');

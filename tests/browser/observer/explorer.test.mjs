@@ -82,7 +82,9 @@ function alter(changes) {
 
 async function search(text, box = '#ledger-search') {
   await open('/explorer/search', 'Search results');
-  await browser.type(box, `${text}\uE007`);
+  // Typing 64 digits key by key is slow.
+  await browser.run('document.querySelector(arguments[0]).value = arguments[1]', box, text);
+  await browser.run('document.querySelector(arguments[0]).form.requestSubmit()', box);
 }
 const seePath = (path) => browser.until(path, () => browser.run('return location.pathname === arguments[0]', path));
 
