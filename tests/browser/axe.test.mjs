@@ -63,21 +63,17 @@ after(async () => {
   network.bash('stop_network "$1"');
 });
 
-/// Contrast is the slowest rule, and does not depend on the words, so it runs in one language of each text direction.
-const contrastLanguages = ['en', 'ar'];
-
 /// Returns the violations of the page. With `resultTypes`, axe-core does not spend time on describing passed elements.
-const faults = (language = languages[0]) => browser.runAsync(
-    `const [options, done] = arguments;
-     axe.run(options).then(({violations}) => done(violations.map(({id, nodes}) => id + ': ' + nodes.map((one) => one.html.slice(0, 120)).join(' | '))));`,
-    {resultTypes: ['violations'], rules: {'color-contrast': {enabled: contrastLanguages.includes(language)}}});
+const faults = () => browser.runAsync(`
+  const done = arguments[0];
+  axe.run({resultTypes: ['violations']}).then(({violations}) => done(violations.map(({id, nodes}) => id + ': ' + nodes.map((one) => one.html.slice(0, 120)).join(' | '))));`);
 
 /// Checks the page as it is now. `where` names it in the findings.
 async function findingsHere(where, language) {
   const all = [];
   for (const width of widths) {
     await browser.setWidth(width);
-    const found = width === widths[0] || language === languages[0] ? await faults(language) : [];
+    const found = width === widths[0] || language === languages[0] ? await faults() : [];
     if (await browser.run('return document.documentElement.scrollWidth > innerWidth'))
       found.push('wider than the window');
     const [title, ...headings] = await browser.run(`return [document.title,
@@ -183,11 +179,31 @@ test('the observers’ pages have no violations', {skip: leftOut}, async () => {
   await check(nodes.AE, awaited.keys(), awaited);
 });
 
+test('further states of the observers’ pages have no violations', {skip: leftOut}, async () => {
+  const all = [];
+  const states = [
+    ['explorer/events', 'main a[href^="/envelope/"]'],
+    ['explorer/epochs', 'main a[href^="/epoch/"]'],
+    ['explorer/search?text=nothing', '#ledger-search'],
+    [`envelope/${'0'.repeat(64)}`, 'main h1'],
+    ['#BW-0000021', '.verdict .contact'],
+    [`custody/${reexported}`, '.flow-box'],
+  ];
+  for (const [page, element] of states) {
+    await browser.go(`http://${nodes.AE}/${page}`);
+    await browser.find(element);
+    all.push(...await findingsHere(page, 'en'));
+  }
+  await browser.press('View as table');
+  all.push(...await findingsHere('the chain as a table', 'en'));
+  assert.deepEqual(all, []);
+});
+
 test('an accepted and a rejected evidence file have no violations', {skip: leftOut}, async () => {
   const all = [];
   const evidence = Buffer.from(await (await fetch(`http://${nodes.AE}/v1/custody/${reexported}`)).arrayBuffer());
   const cases = [['accepted', evidence, '.flow-box'], ['rejected', evidence.subarray(1), '.verdict h2']];
-  for (const language of contrastLanguages) {
+  for (const language of ['en', 'ar']) {
     await selectLanguage(language);
     for (const [outcome, bytes, element] of cases) {
       const path = `${process.env.HOME_FOLDER}/${outcome}.kimberlite-evidence`;
