@@ -28,7 +28,7 @@ set(examples alerts.yml nginx.conf kimberlited.toml kimberlite-due.service kimbe
   kimberlite-mirror.timer network.toml)
 file(GLOB clients RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS connect/*)
 file(GLOB schemas RELATIVE "${CMAKE_SOURCE_DIR}" CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto")
-set(documents proto/README.md=PROTOCOL.md deploy/package/changelog=changelog.gz)
+set(documents proto/README.md=PROTOCOL.md node/custody/README.md=CUSTODY.md deploy/package/changelog=changelog.gz)
 foreach(file IN LISTS pages clients)
   list(APPEND documents "deploy/${file}=${file}")
 endforeach()
