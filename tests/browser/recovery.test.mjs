@@ -1,7 +1,7 @@
 // Tests that the web console reports the disaster recovery on which a proof depends, and its signers, and that the
 // explorer shows it.
 import {execFileSync} from 'node:child_process';
-import {copyFileSync, rmSync} from 'node:fs';
+import {copyFileSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
@@ -58,4 +58,13 @@ test('the explorer shows the recovery, its block, and the validator that it repl
   await browser.see('The participants created this block in a disaster recovery');
   await browser.go(`http://${network.nodes.BW}/epoch/2`);
   await browser.until('the new key', async () => /United Arab Emirates\s+New key/.test(await browser.text()));
+});
+
+test('/verify names the recovery on which an evidence file depends', async () => {
+  const file = join(network.home, 'BW-0000001.kimberlite-evidence');
+  const response = await fetch(`http://${network.nodes.BW}/v1/custody/BW-0000001`);
+  writeFileSync(file, Buffer.from(await response.arrayBuffer()));
+  await browser.go(`http://${network.nodes.BW}/verify`);
+  await browser.type('#evidence-file', file);
+  await browser.see('These participants approved the restoration: United Arab Emirates, Botswana, India');
 });
