@@ -35,3 +35,7 @@ endif()
 if(KIMBERLITE_TESTS OR KIMBERLITE_FUZZ)
   add_subdirectory(tests)
 endif()
+# Under sanitizers the targets have different flags, so they cannot share a header.
+if(NOT KIMBERLITE_SANITIZE)
+  include(KimberlitePrecompiledHeaders)
+endif()

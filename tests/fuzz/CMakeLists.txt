@@ -2,10 +2,11 @@
 # preset "fuzz". ctest runs each on its corpus for KIMBERLITE_FUZZ_SECONDS, and keeps new inputs in the build folder.
 set(KIMBERLITE_FUZZ_SECONDS 10 CACHE STRING "How long ctest runs each fuzz target")
 
-# Instrument the libraries under test, because coverage guides the fuzzer only in instrumented code.
+# Instrument the libraries under test, because coverage guides the fuzzer only in instrumented code. The
+# linter's build has no sanitizer and runs nothing, and there the flag would invalidate the precompiled header.
 foreach(library kimberlite_schema kimberlite_proto kimberlite_consensus kimberlite_storage kimberlite_ledger kimberlite_guidance kimberlite_net
         kimberlite_custody kimberlite_office kimberlite_registers kimberlite_runtime kimberlite_api kimberlite_cli)
-  if(TARGET ${library})
+  if(TARGET ${library} AND KIMBERLITE_SANITIZE)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
   endif()
 endforeach()
