@@ -42,7 +42,7 @@ function evidenceCheck(): HTMLElement {
   return check(
       'evidence', paragraph('audit_evidence_standalone'),
       h('p', {class: 'row'}, h('a', {href: '/verify', class: 'btn primary'}, translate('front_verify')),
-        h('a', standalone, icon('download'), translate('audit_evidence_download'))));
+        h('a', standalone, icon('download'), translate('evidence_offline_save'))));
 }
 
 function logCheck({status}: Ledger, fingerprint: string): HTMLElement {

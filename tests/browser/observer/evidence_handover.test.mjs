@@ -89,7 +89,7 @@ test('an observer follows a re-export back to its origins, and downloads the evi
   await observer.press('Download evidence');
   evidence = await downloaded(`${subject.number}.kimberlite-evidence`);
   await observer.press('Verify an evidence file');
-  await observer.press('Download verification page');
+  await observer.press('Download the standalone verifier');
   page = await downloaded('kimberlite-verifier.html');
 });
 

@@ -34,7 +34,6 @@ export const auditTexts = {
   audit_evidence_standalone:
       'The standalone verifier is a single page that works from your disk, with no connection. Download it from a ' +
       'server that you trust. Check that it shows the same fingerprint as in the first check.',
-  audit_evidence_download: 'Download the standalone verifier',
   audit_evidence_proves:
       'The ledger held exactly these records at the time stated in the file. No source was left out, no weight was ' +
       'altered, and the shares by origin follow from the records.',

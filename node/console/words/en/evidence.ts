@@ -85,7 +85,7 @@ export const evidenceTexts = {
       'Verify it with the command “kimberlite verify”, or ask the sender for the certificate’s evidence file.',
   evidence_newer_format: 'This page cannot read the file’s format',
   evidence_newer_format_text:
-      'The file may come from a newer version of Kimberlite. Get the current verification page from a ' +
+      'The file may come from a newer version of Kimberlite. Get the current standalone verifier from a ' +
       'participant’s website. Do not rely on the file until it is verified.',
   evidence_damaged: 'Rejected: the file is damaged or cut off',
   evidence_damaged_text: 'The download may have been interrupted, or the file was edited.',
@@ -110,7 +110,7 @@ export const evidenceTexts = {
   evidence_offline_text:
       'You can save this page as a single file that works without the internet. Get that page from a source other ' +
       'than the sender of the evidence file, because a forged page could approve anything.',
-  evidence_offline_save: 'Download verification page',
+  evidence_offline_save: 'Download the standalone verifier',
 
   // The states of a certificate. All pages use them, and so does the chain of custody in the standalone verifier.
   name_shipped: 'in transit',

@@ -37,7 +37,7 @@ export const explorerTexts = {
   node_evidence: 'Detected cases of contradictory voting by a server',
   node_metrics: 'Technical monitoring data',
   node_contact: 'Operator’s contact details',
-  node_chain_id: 'Ledger ID',
+  node_chain_id: 'The network’s digital fingerprint',
   network_lists_title: 'Rules and servers',
   validator_height: 'Latest block',
   validator_lag: 'Lag',

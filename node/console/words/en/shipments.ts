@@ -34,7 +34,8 @@ export const shipmentTexts = {
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',
-  trust_fingerprint: 'Ledger ID: {digits}. Every participant’s website must show the same ID.',
+  trust_fingerprint:
+      'The network’s digital fingerprint begins with {digits}. Every participant’s website must show the same one.',
   trust_network: 'This website now shows a different ledger than it did on your last visit.',
   trust_none: 'Not verified: {why}',
   trust_bad: 'DO NOT TRUST THIS PAGE',
