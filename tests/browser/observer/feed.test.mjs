@@ -124,3 +124,18 @@ test('a duty that arises without an event is dated by that moment', async () => 
   const {entries: [expired]} = await feedAt(`${ownFeed}&duty=to+expire&limit=1`);
   assert.equal(Date.parse(expired.updated), Date.parse(expiry) + 86_400_000);
 });
+
+test('a duty about another record is dated by the event that caused it, not by its deadline', async () => {
+  office.send('EC', {
+    action: 'recommendation.make',
+    id: 'R-1',
+    review: 'three years',
+    text: 'publish figures',
+    owner: 'BW',
+    due_date: '2007-12-31'
+  });
+  const made = now;
+  advanceTo('2007-06-21T08:00:00Z');
+  const {entries: [{alternate, updated}]} = await feedAt(`${ownFeed}&duty=recommendation`);
+  assert.deepEqual([alternate, updated], ['/record/recommendation/R-1', made]);
+});
