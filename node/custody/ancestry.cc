@@ -81,6 +81,8 @@ class AncestryReader {
     TRY_ASSIGN(NamedDraws draws, source_.read_export_note(certificate.name));
     std::string lost = certificate.replaces;
     for (int step = 0; draws.empty() && !lost.empty() && step < kReplacementsMax; ++step) {
+      // A certificate is replaced only once. Forged records could otherwise have one large record read many times.
+      if (!replaced_.insert(lost).second) return impossible_chain(lost);
       TRY_ASSIGN(draws, source_.read_export_note(lost));
       if (!draws.empty()) break;
       TRY_ASSIGN(lost, source_.read_replaced(lost));
@@ -116,6 +118,7 @@ class AncestryReader {
   Ancestry steps_;
   Indexes certificates_;  ///< Includes the lots. A note may have the same name as either.
   Indexes notes_;
+  std::unordered_set<std::string> replaced_;
   std::size_t first_note_{};
   std::size_t draw_count_{};
 };

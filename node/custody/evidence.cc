@@ -35,6 +35,19 @@ std::optional<std::size_t> first_incomplete(const Reexports& reexports) {
   return std::nullopt;
 }
 
+std::size_t count_links(const std::vector<Step>& steps) {
+  std::size_t links = 0;
+  for (const Step& step : steps) links += step.draws.size();
+  return links;
+}
+
+std::unexpected<Error> too_many_sources(const std::string& id, std::size_t limit, std::string_view unit) {
+  return fail(Reason::BAD_REQUEST, "number",
+              absl::StrCat("the sources of ", id, " have more than ", limit, " ", std::string(unit),
+                           ", which is the limit of an evidence file. Request the evidence for each of its sources "
+                           "instead."));
+}
+
 /// Returns `find` without the certificates that do not draw on anything in `state`.
 FindReexports restricted_to(const StateReader& state, const FindReexports& find, std::size_t records_max) {
   return [&state, &find, records_max](const auto& names, std::size_t) -> Result<std::vector<std::string>> {
@@ -144,6 +157,9 @@ Result<void> recompute_chain(const ChainValues& values, const std::string& id, V
   verified.has_prices = index.has_prices;
   TRY_ASSIGN(verified.ancestry, read_ancestry(records, id, kWholeChain));
   TRY_ASSIGN(verified.reexports, read_reexports(records, verified.ancestry, kWholeChain));
+  if (count_links(verified.ancestry) + count_links(verified.reexports.steps) > kEvidenceLinksMax)
+    return fail(Reason::FIELD_OUT_OF_RANGE, "records",
+                absl::StrCat("an evidence file may have at most ", kEvidenceLinksMax, " links between its records"));
   TRY(check_reexports(verified));
   for (const auto& [key, value] : values)
     if (!used.contains(key)) return invalid_record(key, "this record is not part of the chain of custody");
@@ -158,21 +174,19 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
   const auto is_over_limit = [&] { return values.size() > records_max + 1; };
   const auto read_value = [&](const std::string& key) -> Result<std::optional<std::string>> {
     const auto [entry, is_new] = values.try_emplace(key);
-    if (is_over_limit())
-      return fail(Reason::BAD_REQUEST, "number",
-                  absl::StrCat("the sources of ", id, " have more than ", records_max,
-                               " records, which is the limit of an evidence file. Request the evidence for each of "
-                               "its sources instead."));
+    if (is_over_limit()) return too_many_sources(id, records_max, "records");
     if (is_new) entry->second = state.get(key);
     return entry->second;
   };
   StateRecords records(read_value, restricted_to(state, find, records_max));
   TRY_ASSIGN(const Ancestry ancestry, read_ancestry(records, id, kWholeChain));
+  if (count_links(ancestry) > kEvidenceLinksMax) return too_many_sources(id, kEvidenceLinksMax, "links");
   ChainValues sources = values;
   const Result<Reexports> reexports = read_reexports(records, ancestry, kWholeChain);
   v1::CustodyEvidence evidence;
   evidence.set_format(std::string(kEvidenceFormat));
-  evidence.set_omits_reexports(is_over_limit());
+  evidence.set_omits_reexports(
+      is_over_limit() || (reexports && count_links(ancestry) + count_links(reexports->steps) > kEvidenceLinksMax));
   if (evidence.omits_reexports()) {
     values = std::move(sources);
   } else {

@@ -18,11 +18,13 @@ namespace kimberlite::custody {
 
 /// The most records in a file, apart from the certificate itself. Such a file has about 25 MB.
 inline constexpr std::size_t kEvidenceRecordsMax = 20'000;
+/// The most links between the records of a file.
+inline constexpr std::size_t kEvidenceLinksMax = 200'000;
 inline constexpr std::string_view kEvidenceExtension = ".kimberlite-evidence";
 
 /// Returns the evidence for the certificate `id`, which must be in `state`, without the genesis document and without
-/// any proofs. `find` may list certificates that are newer than `state`. If the sources fit into `records_max` but the
-/// re-exports do not, the result omits the re-exports.
+/// any proofs. `find` may list certificates that are newer than `state`. If the sources fit into `records_max` and
+/// kEvidenceLinksMax but the re-exports do not, the result omits the re-exports.
 ///
 /// Fails with BAD_REQUEST if the sources do not fit, with UNAVAILABLE if `find` misses a re-export, or like `find`.
 Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const FindReexports& find, const std::string& id,

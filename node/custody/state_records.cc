@@ -2,6 +2,8 @@
 
 #include <absl/strings/str_join.h>
 
+#include <initializer_list>
+#include <string_view>
 #include <utility>
 
 #include "kimberlite/v1/controls.pb.h"
@@ -11,6 +13,7 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/schema.h"
 
 namespace kimberlite::custody {
@@ -98,6 +101,13 @@ NamedDraws draws_on_notes(const google::protobuf::RepeatedPtrField<v1::NoteDraw>
   return draws;
 }
 
+Result<void> check_text_size(const std::string& name, std::initializer_list<std::string_view> texts) {
+  std::size_t bytes = name.size();
+  for (const std::string_view text : texts) bytes += text.size();
+  if (bytes > kRecordTextBytesMax) return impossible_chain(quoted_excerpt(name));
+  return {};
+}
+
 }  // namespace
 
 bool keeps_its_draws(const v1::CertificateRecord& certificate) {
@@ -119,6 +129,8 @@ Result<void> StateRecords::read_goods(const std::vector<std::string>& names, boo
   };
   for (const std::string& name : names) {
     TRY_ASSIGN(Goods goods, read_one(name));
+    TRY(check_text_size(name, {goods.origins, goods.zone, goods.replaces, goods.replaced_by, goods.holder,
+                               goods.exporter, goods.importer, goods.printed_number}));
     if (!visit(std::move(goods))) break;
   }
   return {};
@@ -139,20 +151,28 @@ Result<std::string> StateRecords::read_replaced(const std::string& number) {
   return certificate.replaces();
 }
 
+Result<Note> StateRecords::read_licence(const std::string& id) {
+  if (const auto known = licences_.find(id); known != licences_.end()) return known->second;
+  TRY_ASSIGN(const auto licence, load_record<v1::LicenceRecord>(read_value_, id));
+  return licences_[id] = Note{.kind = {},
+                              .licence = id,
+                              .licence_kind = licence.kind(),
+                              .area = licence.area(),
+                              .licence_revoked = time_text(licence.revoked_ms())};
+}
+
 Result<std::optional<Note>> StateRecords::read_note(const std::string& id) {
-  TRY_ASSIGN(const auto note, load_record<v1::TradeNoteRecord>(read_value_, id));
-  TRY_ASSIGN(const auto licence, load_record<v1::LicenceRecord>(read_value_, note.licence()));
-  return Note{.kind = note.kind(),
-              .participant = note.participant(),
-              .weight_centicarats = note.weight_centicarats(),
-              .licence = note.licence(),
-              .licence_kind = licence.kind(),
-              .holder = note.holder(),
-              .area = licence.area(),
-              .mined = date_text(note.mined_day()),
-              .licence_revoked = time_text(licence.revoked_ms()),
-              .buyer_signed = time_text(note.signed_ms()),
-              .sources = draws_on_notes(note.sources())};
+  TRY_ASSIGN(const auto record, load_record<v1::TradeNoteRecord>(read_value_, id));
+  TRY_ASSIGN(Note note, read_licence(record.licence()));
+  note.kind = record.kind();
+  note.participant = record.participant();
+  note.weight_centicarats = record.weight_centicarats();
+  note.holder = record.holder();
+  note.mined = date_text(record.mined_day());
+  note.buyer_signed = time_text(record.signed_ms());
+  note.sources = draws_on_notes(record.sources());
+  TRY(check_text_size(id, {note.kind, note.participant, note.licence, note.licence_kind, note.holder, note.area}));
+  return note;
 }
 
 }  // namespace kimberlite::custody

@@ -1,7 +1,9 @@
 // Reads a chain of custody from state records, such as a node's state or the records of an evidence file.
 #pragma once
 
+#include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +16,9 @@ class CertificateRecord;
 
 namespace kimberlite::custody {
 
+/// The most text that one record adds to a chain, which repeats it for each link. The rules write much less.
+inline constexpr std::size_t kRecordTextBytesMax = 2'048;
+
 /// Returns the value of a state key, or nullopt if it is absent. Its errors end the traversal.
 using ReadValue = std::function<Result<std::optional<std::string>>(const std::string& key)>;
 /// Has the contract of RecordSource::find_reexports(), which the state alone cannot answer.
@@ -23,7 +28,8 @@ using FindReexports =
 /// Returns false if the certificate has returned its carats to its sources, or has passed them to a replacement.
 bool keeps_its_draws(const v1::CertificateRecord& certificate);
 
-/// Fails with impossible_chain() if a record names another that is absent, or does not parse. Not thread-safe.
+/// Fails with impossible_chain() if a record names another that is absent, does not parse, or exceeds
+/// kRecordTextBytesMax. Not thread-safe.
 class StateRecords final : public RecordSource {
  public:
   StateRecords(ReadValue read_value, FindReexports find);
@@ -37,8 +43,12 @@ class StateRecords final : public RecordSource {
   Result<std::optional<Note>> read_note(const std::string& id) override;
 
  private:
+  /// Returns a note that has only the fields of the licence `id`.
+  Result<Note> read_licence(const std::string& id);
+
   ReadValue read_value_;
   FindReexports find_;
+  std::map<std::string, Note> licences_;  ///< Many notes share a licence, which is parsed only once.
 };
 
 }  // namespace kimberlite::custody

@@ -1,12 +1,14 @@
 // Recomputes a certificate's chain of custody from proven state records, as node/custody/README.md specifies it. It
 // shares no code with the node's implementation. A chain can be thousands of records deep, so nothing here recurses.
 import {Chain, Link, Share, Step} from './chain';
-import {Draw, Facts, Goods, readCertificate, readExportNote, readLot, readTradeNote} from './custody_records';
+import {Draw, Facts, Goods, Licence, readCertificate, readExportNote, readLicence, readLot, readTradeNote} from './custody_records';
 import {fineWeight, FineWeight, fractionOf, nearestCenticarats, roundToTotal} from './fine_weight';
 import {Rejection} from './rejection';
 
 /// The most replaced certificates that the search for an export note passes.
 const replacementsMax = 100;
+/// The most links between the records of a file.
+const linksMax = 200_000;
 const wholeBasisPoints = 10_000n;
 /// A certificate in one of these states has given its carats back to its sources, or on to its replacement.
 const undrawnStates = ['voided', 'expired', 'returned', 'replaced'];
@@ -15,6 +17,9 @@ const undrawnStates = ['voided', 'expired', 'returned', 'replaced'];
 class Records {
   readonly unread: Set<string>;
   readonly certificates = new Map<string, Goods>();
+  /// The replaced certificates that the searches for export notes have passed.
+  readonly replaced = new Set<string>();
+  private readonly licences = new Map<string, Licence>();
 
   constructor(private readonly values: Map<string, Uint8Array>) {
     this.unread = new Set(values.keys());
@@ -39,6 +44,11 @@ class Records {
   certificate(name: string): Goods {
     this.required(`certificate/${name}`);
     return this.certificates.get(`certificate/${name}`) as Goods;
+  }
+
+  licence(id: string): Licence {
+    if (!this.licences.has(id)) this.licences.set(id, readLicence(this.required(`licence/${id}`)));
+    return this.licences.get(id) as Licence;
   }
 
   goods(name: string): Goods {
@@ -67,6 +77,8 @@ const baseOf = ({centicarats, drawnCenticarats}: Goods) =>
 function exportNoteDraws(records: Records, entry: Goods): Draw[] {
   let note = records.optional(`export-note/${entry.facts.name}`);
   for (let {replaces} = entry, passed = 0; !note && replaces && passed < replacementsMax; ++passed) {
+    if (records.replaced.has(replaces)) throw new Rejection('damaged', `${replaces} is replaced twice`);
+    records.replaced.add(replaces);
     note = records.optional(`export-note/${replaces}`);
     if (!note) replaces = records.certificate(replaces).replaces;
   }
@@ -83,7 +95,7 @@ function findSources(records: Records, subject: Goods): Vertex[] {
   };
   const noteNamed = (name: string) => {
     if (!notes.has(name)) {
-      const note = readTradeNote(records.required(`trade-note/${name}`), (id) => records.required(`licence/${id}`));
+      const note = readTradeNote(records.required(`trade-note/${name}`), (id) => records.licence(id));
       notes.set(name, {...note, edges: [], share: 0n});
     }
     return notes.get(name) as Vertex;
@@ -206,6 +218,11 @@ function linksOf(vertices: Vertex[], side: 'source'|'reexport'): Link[] {
                                })));
 }
 
+function checkLinkCount(vertices: Vertex[]): void {
+  if (vertices.reduce((sum, {edges}) => sum + edges.length, 0) > linksMax)
+    throw new Rejection('damaged', `the chain has more than ${linksMax} links`);
+}
+
 /// Returns the certificate at which the re-exports start: the subject, or its last replacement.
 function lastReplacement([subject]: Vertex[]): Goods {
   const line = new Set([subject]);
@@ -221,12 +238,14 @@ export function computeChain(
   const records = new Records(values);
   const subject = records.certificate(number);
   const sources = findSources(records, subject);
+  checkLinkCount(sources);
   spread(sources, subject.centicarats, drawnAlong);
 
   const start = lastReplacement(sources);
   if (omitsReexports && start.drawnCenticarats === 0n)
     throw new Rejection('damaged', 'the file claims to omit re-exports, but the certificate has none');
   const reexports = omitsReexports ? [vertexOf(start)] : findReexports(records, start);
+  checkLinkCount([...sources, ...reexports]);
   spread(reexports, baseOf(start), ({goods}) => baseOf(goods as Goods));
 
   const [surplus] = records.unread;

@@ -2,6 +2,7 @@
 // never change, so no schema from a node is needed.
 import {Step} from './chain';
 import {Message, readRecordValue, Shape} from './reader';
+import {Rejection} from './rejection';
 
 /// The carats that a record drew from the record `name`.
 export interface Draw {
@@ -24,6 +25,16 @@ export interface Goods {
   replacedBy: string;
   hasPrice: boolean;  ///< true if the record contains a value in plaintext
 }
+
+export interface Licence {
+  kind: string;
+  area: string;
+  revokedMs: bigint;
+}
+
+/// The most text that one record adds to a chain, which repeats it for each link. The rules write much less.
+const recordTextBytesMax = 2048;
+const utf8 = new TextEncoder();
 
 const integer = 2n ** 64n - 1n;
 const dayMs = 86_400_000;
@@ -96,6 +107,15 @@ function nameOf(names: string[], value: bigint): string|undefined {
   return value === 0n ? undefined : names[Number(value) - 1] ?? String(value);
 }
 
+/// Decodes a record like readRecordValue(), but throws if its texts are too long. Its sources do not count.
+function readRecord(value: Uint8Array, shape: Shape): Message {
+  const record = readRecordValue(value, shape);
+  const texts = Object.values(record).flat().filter((field) => typeof field === 'string');
+  if (utf8.encode(texts.join(' ')).length > recordTextBytesMax)
+    throw new Rejection('damaged', `the texts of a record have more than ${recordTextBytesMax} bytes`);
+  return record;
+}
+
 function dateOf(day: bigint): string|undefined {
   return day === 0n ? undefined : new Date(Number(BigInt.asIntN(64, day)) * dayMs).toISOString().slice(0, 10);
 }
@@ -106,7 +126,7 @@ function originsOf({origin, origins, unknownOrigin}: Message): string[] {
 }
 
 export function readCertificate(value: Uint8Array): Goods {
-  const record = readRecordValue(value, certificate);
+  const record = readRecord(value, certificate);
   return {
     facts: {
       kind: 'certificate',
@@ -135,7 +155,7 @@ export function readCertificate(value: Uint8Array): Goods {
 }
 
 export function readLot(value: Uint8Array): Goods {
-  const record = readRecordValue(value, lot);
+  const record = readRecord(value, lot);
   return {
     facts: {
       kind: 'lot',
@@ -160,11 +180,14 @@ export function readExportNote(value: Uint8Array): Draw[] {
   return readRecordValue(value, {2: ['sources', [draw]]})['sources'];
 }
 
-/// Decodes a production or purchase note. The callback `licenceOf` returns the record of the licence with an id.
-export function readTradeNote(
-    value: Uint8Array, licenceOf: (id: string) => Uint8Array): {facts: Facts, sources: Draw[]} {
-  const record = readRecordValue(value, tradeNote);
-  const {kind, area, revokedMs} = readRecordValue(licenceOf(record['licence']), licence);
+export function readLicence(value: Uint8Array): Licence {
+  return readRecord(value, licence) as Licence;
+}
+
+/// Decodes a production or purchase note. The callback `licenceOf` returns the licence with an id.
+export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Licence): {facts: Facts, sources: Draw[]} {
+  const record = readRecord(value, tradeNote);
+  const {kind, area, revokedMs} = licenceOf(record['licence']);
   const isProduction = record['kind'] === 'production';
   return {
     facts: {

@@ -17,8 +17,11 @@ verifySignature = (...parts) => {
 };`;
 const bundle = join(mkdtempSync(join(tmpdir(), 'evidence-')), 'evidence.mjs');
 const options = ['--bundle', '--format=esm', '--target=es2021', '--log-level=warning'];
-writeFileSync(bundle, execFileSync('esbuild', [...options, 'node/console/proof/evidence.ts']) + rememberSignatures);
-export const {verifyEvidence} = await import(bundle);
+writeFileSync(
+    bundle,
+    execFileSync('esbuild', [...options, 'node/console/proof/evidence.ts']) + rememberSignatures +
+        'export {computeChain};');
+export const {computeChain, verifyEvidence} = await import(bundle);
 
 export function varint(value) {
   const bytes = [];

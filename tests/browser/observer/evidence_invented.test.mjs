@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
-import {inventedEvidence, verifyEvidence} from './evidence_files.mjs';
+import {computeChain, encode, inventedEvidence, verifyEvidence} from './evidence_files.mjs';
 
 const numberOf = (serial) => `BW-${String(serial).padStart(7, '0')}`;
 
@@ -32,6 +32,21 @@ test('a certificate that is its own source is rejected', async () => {
   const rejection = {kind: 'damaged', message: /its own source/};
   await assert.rejects(verify([certificate(1, [2]), certificate(2, [1])]), rejection);
   await assert.rejects(verify([certificate(1, [2]), certificate(2, [3]), certificate(3, [2])]), rejection);
+});
+
+test('records that would exhaust the browser are rejected', async () => {
+  const withZone = (bytes) => verify([[...certificate(1, []), [37, 'Z'.repeat(bytes)]]]);
+  assert.equal((await withZone(512)).chain.steps[0].zone.length, 512);
+  await assert.rejects(withZone(2049), {kind: 'damaged', message: /more than 2048 bytes/});
+  const links = certificate(1, []).concat(Array(200_001).fill(certificate(1, [2]).at(-1)));
+  await assert.rejects(verify([links, certificate(2, [])]), {kind: 'damaged', message: /more than 200000 links/});
+
+  const number = numberOf(1);
+  const values = new Map([
+    [`certificate/${number}`, encode([[1, number], [6, 1], [8, 100], [33, number]])],
+    [`export-note/${number}`, Buffer.of()]
+  ]);
+  assert.throws(() => computeChain(number, values, false), {kind: 'damaged', message: /replaced twice/});
 });
 
 test('a chain of 20,000 generations is verified with pauses', async (context) => {

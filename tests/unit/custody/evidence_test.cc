@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "cli/run.h"
+#include "kimberlite/v1/controls.pb.h"
 #include "node/custody/chain_rows.h"
 #include "proto/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
@@ -37,6 +38,20 @@ class EvidenceTest : public CustodyLedgerTest {
   }
   [[nodiscard]] v1::CustodyEvidence evidence_for(const std::string& id) const {
     return test::make_evidence(state(), id).value();
+  }
+  /// Returns a correctly signed file with the records of `genuine`, for a state in which `forge` changed one record.
+  template <typename Record>
+  v1::CustodyEvidence forged(const v1::CustodyEvidence& genuine, const std::string& key, const auto& forge) const {
+    test::StateValues values = state();
+    Record record;
+    EXPECT_TRUE(record.ParseFromString(values.at(key)));
+    forge(record);
+    values[key] = serialize_canonical(record);
+    v1::CustodyEvidence evidence = genuine;
+    *evidence.mutable_certificate() = test::make_proof_in(values, genuine.certificate().key());
+    evidence.clear_records();
+    for (const std::string& name : keys_of(genuine)) test::add_proven_record(evidence, values, name);
+    return evidence;
   }
   static Lines keys_of(const v1::CustodyEvidence& evidence) {
     Lines keys;
@@ -153,6 +168,29 @@ TEST_F(EvidenceTest, RejectsGenuineRecordsThatDoNotBelong) {
     *evidence.mutable_certificate() = test::make_proof_in(state(), key);
     EXPECT_THAT(verdict_on(evidence), HasSubstr("the proof of an existing certificate"));
   }
+}
+
+TEST_F(EvidenceTest, RejectsSignedRecordsThatWouldExhaustTheVerifier) {
+  mine();
+  const v1::CustodyEvidence genuine = evidence_for("EC-0000001");
+  const auto with_area = [&](std::size_t bytes) {
+    return forged<v1::LicenceRecord>(genuine, "licence/L-1",
+                                     [&](auto& licence) { licence.set_area(std::string(bytes, 'A')); });
+  };
+  EXPECT_EQ(verdict_on(with_area(kTextBytesMax)), "verified");
+  EXPECT_THAT(verdict_on(with_area(2'049)), HasSubstr("that the rules do not allow"));
+  EXPECT_THAT(verdict_on(forged<v1::CertificateRecord>(genuine, "certificate/BW-0000003",
+                                                       [](auto& record) { record.set_zone(std::string(2'049, 'Z')); })),
+              HasSubstr("that the rules do not allow"));
+  EXPECT_THAT(verdict_on(forged<v1::CertificateRecord>(genuine, "certificate/BW-0000002",
+                                                       [](auto& record) { record.set_replaces("BW-0000002"); })),
+              HasSubstr("for BW-0000002 that the rules do not allow"));
+  const auto repeat_a_source = [](v1::CertificateRecord& record) {
+    const v1::Source source = record.sources(0);
+    for (int count = 0; count < 200'000; ++count) *record.add_sources() = source;
+  };
+  EXPECT_THAT(verdict_on(forged<v1::CertificateRecord>(genuine, "certificate/EC-0000001", repeat_a_source)),
+              HasSubstr("at most 200000 links"));
 }
 
 TEST_F(EvidenceTest, RejectsEveryChangedByteAndEveryTruncation) {
