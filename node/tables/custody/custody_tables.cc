@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <string_view>
 #include <utility>
@@ -30,6 +31,12 @@ Result<custody::Ancestry> ancestry_of_number(Database& database, const std::stri
   TRY_ASSIGN(const std::string id, certificate_id_of(database, number));
   TableRecords records(database);
   return custody::read_ancestry(records, id);
+}
+
+/// Returns true if a row filter, which is a temporary view, hides the export notes from the connection's reader.
+Result<bool> hides_export_notes(Database& database) {
+  TRY_ASSIGN(auto filter, database.prepare("SELECT 1 FROM temp.sqlite_schema WHERE name = 'export_notes_sources'"));
+  return filter.step();
 }
 
 }  // namespace
@@ -64,7 +71,12 @@ Result<Statement> trace_rows(Database& database, const std::string& number) {
 
 Result<Statement> share_rows(Database& database, const std::string& number) {
   TRY_ASSIGN(const auto ancestry, ancestry_of_number(database, number));
-  return select_computed_rows(database, custody::share_rows(ancestry));
+  TRY_ASSIGN(const bool hides_notes, hides_export_notes(database));
+  custody::ChainRows shares = custody::share_rows(ancestry);
+  // Without the export notes, goods that are traced to a mine would seem to be traced only to a country.
+  const auto is_reach = [](const boost::json::value& row) { return row.at(1) == "reach"; };
+  if (hides_notes) shares.rows.erase(std::ranges::remove_if(shares.rows, is_reach).begin(), shares.rows.end());
+  return select_computed_rows(database, shares);
 }
 
 Result<Statement> mining_rows(Database& database, const std::string& number) {

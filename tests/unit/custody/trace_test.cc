@@ -93,6 +93,14 @@ TEST_F(TraceTest, ATraderLearnsNothingOfOtherCertificates) {
                           "zone|unknown|100000"));
 }
 
+TEST_F(TraceTest, OnlyAReaderOfExportNotesIsToldHowFarGoodsAreTraced) {
+  mine();
+  const access::Reader importer{access::AccessScope::kOwnParcels, "EC", test::default_trader("EC")};
+  EXPECT_THAT(shares("BW-0000003", importer),
+              ElementsAre("origin|BW|40000", "voucher|exporter|40000", "zone|unknown|40000"));
+  EXPECT_THAT(shares("BW-0000003", {access::AccessScope::kWithoutDollars}), testing::Contains("reach|mine|40000"));
+}
+
 TEST_F(TraceTest, APrintedNumberNamesItsOnlyRecordInUse) {
   mix();
   const Lines columns{"number", "printed_number", "presented_twice"};
