@@ -30,7 +30,7 @@ void add_global_options(CLI::App& app, Context& context) {
       ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
   app.add_option("--http", context.options.http,
-                 "HTTP address of the node to use for audit, mirror, log-keys and log-policy")
+                 "HTTP address of the node, for the commands that read its tables, its log or evidence files")
       ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
   app.add_option("--home", context.options.home,

@@ -325,7 +325,7 @@ void add_trace_options(CLI::App& command, TableOptions& options) {
   options.is_trace = true;
   auto* shares = command.add_flag_callback(
       "--shares", [&options] { options.table = tables::kShares; },
-      "Show only the shares by origin, by who vouches and by mining zone, in proportion to weight");
+      "Show only the shares by origin, by who vouches, by mining zone and by how far they are traced");
   command
       .add_flag_callback(
           "--mining", [&options] { options.table = tables::kMiningTrace; },
