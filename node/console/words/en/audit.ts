@@ -18,7 +18,7 @@ export const auditTexts = {
   audit_genesis_compare:
       'Compare all of it with a fingerprint that a participant gave you in another way, such as by letter or by ' +
       'phone. If they differ, stop: the document is forged or belongs to another network. Certificate pages show the ' +
-      'first 16 characters as the ledger ID.',
+      'first 16 characters.',
   audit_genesis_download: 'Download the founding document',
   audit_genesis_proves:
       'You have the same founding document as that participant. The other two checks verify every signature against ' +
@@ -35,7 +35,7 @@ export const auditTexts = {
       'The standalone verifier is a single page that works from your disk, with no connection. Download it from a ' +
       'server that you trust. Check that it shows the same fingerprint as in the first check.',
   audit_evidence_proves:
-      'The ledger held exactly these records at the time stated in the file. No source was left out, no weight was ' +
+      'The ledger contained exactly these records at the time stated in the file. No source was left out, no weight was ' +
       'altered, and the shares by origin follow from the records.',
   audit_evidence_limits:
       'The file does not show later changes. The ledger follows declared weights, not individual stones, so the file ' +

@@ -62,8 +62,8 @@ export const evidenceTexts = {
   evidence_has_prices: 'The file contains prices. Share it only with people who may see them.',
   evidence_no_prices: 'The file contains no readable prices.',
   evidence_later:
-      'Later events are not in the file. Since that time, a certificate may have been corrected, contested or ' +
-      're-exported.',
+      'Later events are not in the file. Since that time, a certificate may have been corrected or contested, or ' +
+      'its goods may have been re-exported.',
   evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true.',
   evidence_omits:
       'The file lists only the sources of these goods. They were also re-exported, but the file omits the re-exports.',
