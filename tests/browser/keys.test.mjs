@@ -89,7 +89,7 @@ test('a passphrase must be long enough and entered twice', async () => {
 });
 
 test('the signed-in key survives navigation and is not stored in plain text', async () => {
-  await open('/node');
+  await open('/explorer');
   await browser.reload();
   await browser.seeHolder('IN-AUTHORITY');
   await browser.go(`http://${nodes.IN}/`);
@@ -156,7 +156,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   await browser.call('DELETE', `${browser.session}/window`);
   await browser.toWindow(first);
   // A page restored from the history must be signed out too.
-  await open('/node');
+  await open('/explorer');
   await browser.back();
   await browser.find('#passphrase');
   assert.ok(!(await browser.text()).includes('were signed out automatically'));
@@ -175,7 +175,7 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
   await browser.signIn(proxy.address.slice('http://'.length), file);
   await passes(29 * 60);
   await browser.click('h1');
-  await open('/node');
+  await open('/explorer');
   await passes(2 * 60);
   await open('/today');
   await browser.seeHolder('IN-AUTHORITY');

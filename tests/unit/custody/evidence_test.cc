@@ -195,7 +195,7 @@ TEST_F(EvidenceTest, RejectsSignedRecordsThatWouldExhaustTheVerifier) {
 
 TEST_F(EvidenceTest, RejectsEveryChangedByteAndEveryTruncation) {
   deliver(test::production(world_, "BW-0000001", "EC"));
-  by("EC", test::reexport(world_, "EC-0000001", "IN", {{"BW-0000001", 300}}));
+  by("EC", test::reexport(world_, "EC-0000001", "IN", {{"BW-0000001", 300}}, "BW"));
   const std::string file = serialize_canonical(evidence_for("BW-0000001"));
   ASSERT_TRUE(custody::verify_evidence(file));
   for (std::size_t at = 0; at < file.size(); ++at) {

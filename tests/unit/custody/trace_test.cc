@@ -130,7 +130,8 @@ TEST_F(TraceTest, ShowsContestsAttestationsAndRecordedReceipts) {
               testing::ContainsRegex("CONTESTED\n[^\n]*only the exporter vouches for the receipt\n"));
   by("AO", ledger::attest("AO-0000123-EC"));
   EXPECT_EQ(lines("trace?number=EC-0000002", columns).front(), "exporter|importer|0");
-  EXPECT_THAT(shares("EC-0000002"), ElementsAre("origin|AO or NA|100", "voucher|exporter|100", "zone|unknown|100"));
+  EXPECT_THAT(shares("EC-0000002"),
+              ElementsAre("origin|AO or NA|100", "voucher|exporter|100", "zone|unknown|100", "reach|country|100"));
   EXPECT_EQ(lines("history?number=EC-0000002&order=step", {"event", "by", "on_behalf_of", "centicarats"}).back(),
             "receipt.record|EC|NA|100");
 }
