@@ -38,7 +38,7 @@ std::string feed_link(const std::string& relation, tables::Query query) {
 
 /// Returns the path of the web console's page on which the duty is done, as node/console/queue/tasks.ts does.
 std::string console_page_of(const FeedDuty& duty) {
-  const std::string form = "/events/" + duty.event;
+  std::string form = "/events/" + duty.event;
   if (duty.duty == "handover" || duty.event == "key.viewing") return form;
   if (duty.event == "stats.prove") return "/events/stats.trade/" + duty.about.substr(duty.about.rfind('-') + 1);
   if (duty.duty.starts_with("report of ") || duty.event == "participant.merge") return form + "/" + duty.about;

@@ -45,13 +45,20 @@ function evidenceCheck(): HTMLElement {
         h('a', standalone, icon('download'), translate('evidence_offline_save'))));
 }
 
+/// Renders text to type into a terminal. A browser would otherwise break a line after the hyphens of an option.
+function commandLine(text: string, attributes: {id?: string} = {}): HTMLElement {
+  const words = text.split(/(--\S+)/).map((part) => part.startsWith('--') ? h('span', {class: 'option'}, part) : part);
+  return h('p', {}, h('code', {...attributes, class: 'copy', dir: 'ltr'}, words));
+}
+
 function logCheck({status}: Ledger, fingerprint: string): HTMLElement {
   // Only a browser can use the local console's address. Without --tiles, the command reads a node of the home folder.
   const tiles = isLocalConsole() ? '' : ` --tiles ${location.origin}`;
   const command = `kimberlite audit${tiles} --fingerprint ${fingerprint}`;
   return check(
-      'log', h('p', {}, h('code', {id: 'command', class: 'copy', dir: 'ltr'}, command)),
-      status.log_readers === 'members' ? paragraph('audit_log_key') : null, paragraph('audit_log_result'));
+      'log', commandLine(command, {id: 'command'}),
+      status.log_readers === 'members' ? paragraph('audit_log_key') : null, paragraph('audit_log_result'),
+      commandLine('--sqlite ledger.sqlite'));
 }
 
 /// Renders what each kind of reader can check on a members-only network.

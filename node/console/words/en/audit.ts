@@ -49,7 +49,7 @@ export const auditTexts = {
   audit_log_key: 'Run the command in the home folder that contains your key.',
   audit_log_result:
       'The last line must begin with “Audit passed”. If it does not, keep the output and inform the Chair. To query ' +
-      'your verified copy afterwards, add the option --sqlite ledger.sqlite.',
+      'your verified copy afterwards, add this option:',
   audit_log_proves:
       'Every event was signed with an authorised key and follows the rules. Nothing was altered or removed after the ' +
       'validators signed it.',
