@@ -39,6 +39,10 @@ add_dependencies(cluster_tests kimberlited_next shifted_clock)
 # The tests can run in parallel: each network has its own ports and folder, and no test asserts on speed.
 kimberlite_cases(cluster_tests cluster 8)
 
+# The shell tests and the browser tests get their ports from this program (ports.sh).
+add_executable(reserve_ports harness/reserve_ports.cc)
+target_link_libraries(reserve_ports PRIVATE kimberlite_warnings test_world)
+
 add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")

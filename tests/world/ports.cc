@@ -10,7 +10,7 @@ namespace {
 using boost::asio::ip::tcp;
 
 // The ranges end below the ephemeral ports (32,768 and up), because an outgoing connection could otherwise take the
-// port of a stopped node. The browser tests and the shell tests use fixed ports below these ranges.
+// port of a stopped node.
 constexpr unsigned kFirstPort = 12'300;
 constexpr unsigned kRanges = 67;
 
