@@ -10,49 +10,40 @@
 #include "proto/base/encoding.h"
 
 namespace kimberlite {
-namespace {
 
-struct FreeContext {
-  void operator()(EVP_MD_CTX* context) const { EVP_MD_CTX_free(context); }
-};
-struct FreeAlgorithm {
-  void operator()(EVP_MD* algorithm) const { EVP_MD_free(algorithm); }
-};
+struct Sha256::Context {
+  EVP_MD* algorithm = EVP_MD_fetch(nullptr, "SHA256", nullptr);
+  EVP_MD_CTX* state = EVP_MD_CTX_new();
 
-// Fetching the algorithm and creating a context cost more than hashing a short input, so each thread reuses both.
-class Hasher {
- public:
-  Hasher() : algorithm_(EVP_MD_fetch(nullptr, "SHA256", nullptr)), context_(EVP_MD_CTX_new()) {
-    KIMBERLITE_ASSERT(algorithm_ && context_, "OpenSSL provides SHA-256");
-  }
-
-  void start() {
-    KIMBERLITE_ASSERT(EVP_DigestInit_ex2(context_.get(), algorithm_.get(), nullptr) == 1,
+  void start() const {
+    KIMBERLITE_ASSERT(algorithm != nullptr && state != nullptr && EVP_DigestInit_ex2(state, algorithm, nullptr) == 1,
                       "OpenSSL initializes SHA-256");
   }
-  void add(std::string_view bytes) {
-    if (bytes.empty()) return;
-    KIMBERLITE_ASSERT(EVP_DigestUpdate(context_.get(), bytes.data(), bytes.size()) == 1, "OpenSSL hashes the input");
-  }
-  Digest finish() {
-    Digest digest;
-    unsigned size = 0;
-    KIMBERLITE_ASSERT(EVP_DigestFinal_ex(context_.get(), digest.bytes.data(), &size) == 1 && size == Digest::kSize,
-                      "a SHA-256 digest has 32 bytes");
-    return digest;
-  }
-
- private:
-  std::unique_ptr<EVP_MD, FreeAlgorithm> algorithm_;
-  std::unique_ptr<EVP_MD_CTX, FreeContext> context_;
 };
 
-Hasher& this_threads_hasher() {
-  thread_local Hasher hasher;
-  return hasher;
+void Sha256::FreeContext::operator()(Context* context) const {
+  EVP_MD_CTX_free(context->state);
+  EVP_MD_free(context->algorithm);
+  delete context;
 }
 
-}  // namespace
+Sha256::Sha256() : context_(new Context) {
+  context_->start();
+}
+
+void Sha256::add(std::string_view bytes) {
+  if (bytes.empty()) return;
+  KIMBERLITE_ASSERT(EVP_DigestUpdate(context_->state, bytes.data(), bytes.size()) == 1, "OpenSSL hashes the input");
+}
+
+Digest Sha256::finish() {
+  Digest digest;
+  unsigned size = 0;
+  KIMBERLITE_ASSERT(EVP_DigestFinal_ex(context_->state, digest.bytes.data(), &size) == 1 && size == Digest::kSize,
+                    "a SHA-256 digest has 32 bytes");
+  context_->start();
+  return digest;
+}
 
 std::string_view Digest::view() const {
   return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
@@ -75,8 +66,8 @@ std::optional<Digest> Digest::from_hex(std::string_view hex) {
 }
 
 Digest sha256(std::string_view a, std::string_view b, std::string_view c) {
-  Hasher& hasher = this_threads_hasher();
-  hasher.start();
+  // Fetching the algorithm and creating a context cost more than hashing a short input, so each thread reuses both.
+  thread_local Sha256 hasher;
   hasher.add(a);
   hasher.add(b);
   hasher.add(c);

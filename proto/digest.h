@@ -6,6 +6,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,6 +33,23 @@ struct Digest {
 
 /// Returns the SHA-256 of the concatenated arguments.
 Digest sha256(std::string_view a, std::string_view b = {}, std::string_view c = {});
+
+/// Computes a SHA-256 digest from consecutive pieces, for input that is too large to hold in memory. Movable. Not
+/// thread-safe.
+class Sha256 {
+ public:
+  Sha256();
+  void add(std::string_view bytes);
+  /// Returns the digest of all pieces since the construction or the previous call.
+  Digest finish();
+
+ private:
+  struct Context;
+  struct FreeContext {
+    void operator()(Context* context) const;
+  };
+  std::unique_ptr<Context, FreeContext> context_;
+};
 
 /// Returns SHA-256(tag || 0x0a || bytes). Tags look like "kimberlite/v1/envelope" and never contain 0x0a.
 Digest tagged_digest(std::string_view tag, std::string_view bytes);

@@ -27,6 +27,7 @@ inline constexpr std::int32_t kLateEntryDaysDefault = 30;
 inline constexpr std::int32_t kRuleNoticeDaysDefault = 90;
 inline constexpr std::int32_t kMeetingNoticeDaysDefault = 14;
 inline constexpr std::int32_t kMotionValidDaysDefault = 90;
+inline constexpr std::int32_t kDocumentMegabytesDefault = 200;
 /// The daily write quota: about ten times the traffic of the largest exporter. Development and replay networks have no
 /// quota by default.
 inline constexpr std::int64_t kDailyKilobytesDefault = 750;

@@ -36,6 +36,7 @@ constexpr std::array kRanges{
     ParameterRange{"daily_kilobytes", 0, 1'000'000},
     ParameterRange{"meeting_notice_days", 0, 365},
     ParameterRange{"motion_valid_days", 1, kDaysMax},
+    ParameterRange{"document_megabytes", 0, 100'000},
 };
 
 const FieldDescriptor& field_of(std::string_view name) {

@@ -49,6 +49,8 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   if (has_feature(genesis.rules(), RulesFeature::kMotionsLapse))
     parameters.set_motion_valid_days(kMotionValidDaysDefault);
   if (genesis.rules() >= parameter_since("confidential_values")) parameters.set_confidential_values(false);
+  if (genesis.rules() >= parameter_since("document_megabytes"))
+    parameters.set_document_megabytes(kDocumentMegabytesDefault);
   parameters.MergeFrom(genesis.parameters());
   *genesis.mutable_parameters() = std::move(parameters);
   genesis.set_rules(starting_rules_version(genesis));

@@ -30,6 +30,7 @@
   SUBJECT(kControls)                 \
   SUBJECT(kSpecimens)                \
   SUBJECT(kContacts)                 \
+  SUBJECT(kDocuments)                \
   SUBJECT(kRecording)                \
   SUBJECT(kCertificates)
 

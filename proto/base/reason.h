@@ -148,6 +148,18 @@ namespace kimberlite {
   X(TOTAL_DIFFERS, "Let your own node compute the total and its proof again.")                                         \
   X(TEXT_IS_CONFIDENTIAL, "Give only the digest of the text until the report is published.")                           \
   X(NOT_CONFIDENTIAL, "This is possible only on a network that was founded with confidential values.")                 \
+  X(DOCUMENT_QUOTA_SPENT,                                                                                              \
+    "Add a smaller file, wait until your document quota has refilled, or open a motion to raise the network "          \
+    "parameter document_megabytes.")                                                                                   \
+  /* documents */                                                                                                      \
+  X(DOCUMENT_TOO_LARGE, "Compress the file or split it into parts, and add each part as its own document.")            \
+  X(WRONG_DIGEST, "The file differs from the one that the digest names. Get the original file, and try again.")        \
+  X(KEY_FILE_REFUSED, "Choose the document instead, and never send a secret key to anyone.")                           \
+  X(NO_SPACE, "Try again later, or use another node.")                                                                 \
+  X(DOCUMENT_MISSING,                                                                                                  \
+    "Try again later, or use another node. If no node has the file, ask its party to upload it again.")                \
+  X(DOCUMENT_WITHDRAWN, "Ask the party that added the document whether another document replaces it.")                 \
+  X(DOCUMENT_REFUSED, "Use another node, or contact this node's operator.")                                            \
   /* service */                                                                                                        \
   X(OVERLOADED, "The node is busy. Try again in a moment.")                                                            \
   X(UNAVAILABLE, "Try again later, or use another node.")                                                              \

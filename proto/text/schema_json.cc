@@ -49,6 +49,7 @@ json::object field_to_json(const FieldDescriptor& field, json::object& messages)
   if (option.optional()) object["optional"] = true;
   if (option.asked()) object["asked"] = true;
   if (option.price()) object["price"] = true;
+  if (option.of_document()) object["of_document"] = true;
   if (option.confidential_only()) object["confidential_only"] = true;
   if (!is_typed_by_users(field)) object["computed"] = true;
   if (option.since() != 0) object["since"] = option.since();
