@@ -1,6 +1,7 @@
 #include "cli/local_console/browser_connection.h"
 
 #include <boost/asio/buffer.hpp>
+#include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/http/chunk_encode.hpp>
 #include <boost/beast/http/error.hpp>
@@ -23,7 +24,8 @@ constexpr std::size_t kRequestHeadBytesMax = 16 * 1024;
 constexpr std::chrono::seconds kBrowserTimeout{30};
 
 constexpr std::size_t kDrainedPieceBytes = 64 * 1024;
-constexpr int kDrainedPiecesMax = 256;
+/// Covers twice the largest document, so that the browser also gets the refusal of a file that is somewhat too large.
+constexpr int kDrainedPiecesMax = 1024;
 
 }  // namespace
 
@@ -56,6 +58,23 @@ ConsoleRequest BrowserConnection::read_body(std::size_t bytes_max, error_code& e
   return parser_.release();
 }
 
+std::optional<std::uint64_t> BrowserConnection::content_length() const {
+  const auto length = parser_.content_length();
+  return length ? std::optional(*length) : std::nullopt;
+}
+
+Result<std::string> BrowserConnection::read_piece(std::size_t bytes) {
+  std::string piece(bytes, '\0');
+  // The start of the body may have arrived together with the headers.
+  const std::size_t buffered = boost::asio::buffer_copy(boost::asio::buffer(piece), buffer_.data());
+  buffer_.consume(buffered);
+  const auto read = [&](auto done) { boost::asio::async_read(stream_, boost::asio::buffer(piece) + buffered, done); };
+  if (const error_code error = run_with_timeout(read))
+    return fail(Reason::BAD_REQUEST, "body",
+                "the browser did not send the whole file (" + error.message() + "). Try again.");
+  return piece;
+}
+
 bool BrowserConnection::write(ConsoleResponse response) {
   response.keep_alive(false);
   response.prepare_payload();
@@ -63,21 +82,24 @@ bool BrowserConnection::write(ConsoleResponse response) {
   return !run_with_timeout([&](auto done) { http::async_write(stream_, response, done); });
 }
 
-bool BrowserConnection::begin_chunked(ConsoleResponseHead head) {
+bool BrowserConnection::begin_stream(ConsoleResponseHead head) {
   head.keep_alive(false);
-  head.chunked(true);
+  is_chunked_ = !head.has_content_length();
+  if (is_chunked_) head.chunked(true);
   http::response_serializer<http::empty_body> serializer(head);
   return !run_with_timeout([&](auto done) { http::async_write_header(stream_, serializer, done); });
 }
 
-bool BrowserConnection::write_chunk(std::string_view bytes) {
+bool BrowserConnection::write_piece(std::string_view bytes) {
   if (!sends_body_) return true;
-  const auto chunk = http::make_chunk(boost::asio::const_buffer(bytes.data(), bytes.size()));
+  const boost::asio::const_buffer piece(bytes.data(), bytes.size());
+  if (!is_chunked_) return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, piece, done); });
+  const auto chunk = http::make_chunk(piece);
   return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, chunk, done); });
 }
 
-bool BrowserConnection::end_chunked() {
-  if (!sends_body_) return true;
+bool BrowserConnection::end_stream() {
+  if (!sends_body_ || !is_chunked_) return true;
   return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, http::make_chunk_last(), done); });
 }
 
@@ -85,7 +107,7 @@ void BrowserConnection::drain() {
   error_code ignored;
   stream_.socket().shutdown(boost::asio::ip::tcp::socket::shutdown_send, ignored);
   std::string piece(kDrainedPieceBytes, '\0');
-  const auto read = [&](auto done) { stream_.async_read_some(boost::asio::buffer(piece), done); };
+  const auto read = [&](auto done) { boost::asio::async_read(stream_, boost::asio::buffer(piece), done); };
   for (int pieces = 0; pieces < kDrainedPiecesMax && !run_with_timeout(read); ++pieces) continue;
 }
 

@@ -12,16 +12,21 @@
 #include <boost/beast/http/string_body.hpp>
 #include <boost/system/error_code.hpp>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
+
+#include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
-/// Size limit of a request body, the same as a node's. Register uploads have a separate limit.
+/// Size limit of a request body, the same as a node's. Registers and documents have separate limits.
 inline constexpr std::size_t kConsolePostBytesMax = 128 * 1024;
 
 using ConsoleRequest = boost::beast::http::request<boost::beast::http::string_body>;
 using ConsoleResponse = boost::beast::http::response<boost::beast::http::string_body>;
-/// The status line and headers of a streamed response, whose length is not known in advance.
+/// The status line and headers of a streamed response, which is chunked unless it has a Content-Length.
 using ConsoleResponseHead = boost::beast::http::response<boost::beast::http::empty_body>;
 
 class BrowserConnection {
@@ -34,13 +39,18 @@ class BrowserConnection {
   /// Reads the body and returns the whole request. Sets `error` to http::error::body_limit if the body exceeds
   /// `bytes_max`. REQUIRES: read_head() succeeded.
   ConsoleRequest read_body(std::size_t bytes_max, boost::system::error_code& error);
+  /// Returns the request's Content-Length, or nullopt if it has none. REQUIRES: read_head() succeeded.
+  [[nodiscard]] std::optional<std::uint64_t> content_length() const;
+  /// Reads the next `bytes` of the body, as an alternative to read_body(). Fails with BAD_REQUEST if the browser has
+  /// disconnected or timed out. REQUIRES: that much of content_length() is unread.
+  Result<std::string> read_piece(std::size_t bytes);
 
   // The following methods send a response. Each returns false if the browser has disconnected or timed out.
   bool write(ConsoleResponse response);
-  bool begin_chunked(ConsoleResponseHead head);
-  bool write_chunk(std::string_view bytes);
-  /// Sends the final chunk. If this is not called, the browser treats the response as truncated.
-  bool end_chunked();
+  bool begin_stream(ConsoleResponseHead head);
+  bool write_piece(std::string_view bytes);
+  /// Ends a streamed response. If this is not called, the browser treats a chunked response as truncated.
+  bool end_stream();
   /// Reads and discards the rest of the request, because a browser does not read the response until it has finished
   /// sending.
   void drain();
@@ -50,6 +60,7 @@ class BrowserConnection {
   boost::system::error_code run_with_timeout(const Start& start);
 
   bool sends_body_ = true;  ///< false for a HEAD request
+  bool is_chunked_ = false;
   boost::beast::flat_buffer buffer_;
   boost::beast::http::request_parser<boost::beast::http::string_body> parser_;
   boost::asio::io_context io_;

@@ -101,6 +101,13 @@ ConsoleResponse values_response(const ConsoleRequest& request, const Result<boos
   return error_response(request, is_offline ? http::status::bad_gateway : status, result.error());
 }
 
+/// Returns the status for an error of relay_upload().
+http::status status_of_upload_error(const Error& error) {
+  if (error.reason == Reason::UNAVAILABLE) return http::status::bad_gateway;
+  if (error.reason == Reason::DOCUMENT_TOO_LARGE) return http::status::payload_too_large;
+  return error.field == "Content-Length" ? http::status::length_required : http::status::bad_request;
+}
+
 bool is_get_or_head(const ConsoleRequest& request) {
   return request.method() == http::verb::get || request.method() == http::verb::head;
 }
@@ -188,6 +195,7 @@ class ConsoleServer {
     if (error) return;
     if (head.method() == http::verb::post && path_of(head) == "/v1/register")
       return handle_register_upload(browser, head);
+    if (head.method() == http::verb::put && is_document_request(head)) return handle_document_upload(browser, head);
     const ConsoleRequest request = browser.read_body(kConsolePostBytesMax, error);
     if (error == http::error::body_limit)
       return reject_and_drain(browser, too_large_response(request, kConsolePostBytesMax));
@@ -271,6 +279,14 @@ class ConsoleServer {
     }
     const auto status = registers::is_error_response(*response) ? http::status::bad_request : http::status::ok;
     browser.write(make_response(status, "application/json", *std::move(response)));
+  }
+
+  /// Relays the file of a document. As with other relayed requests, the node checks the browser's access token.
+  void handle_document_upload(BrowserConnection& browser, const ConsoleRequest& head) {
+    if (auto refused = check_host_header(head)) return reject_and_drain(browser, *std::move(refused));
+    if (const auto relayed = relay_upload(selector_, head, browser); !relayed)
+      browser.write(error_response(head, status_of_upload_error(relayed.error()), relayed.error()));
+    browser.drain();
   }
 
   /// Sends an error response before the request body has been read, and then discards the body.

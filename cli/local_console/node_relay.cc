@@ -1,5 +1,6 @@
 #include "cli/local_console/node_relay.h"
 
+#include <algorithm>
 #include <boost/asio/ssl/error.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/buffer_body.hpp>
@@ -9,13 +10,16 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "cli/local_console/response_filter.h"
 #include "cli/nodes/http_get.h"
+#include "cli/nodes/http_put.h"
 #include "cli/nodes/node_connection.h"
 #include "proto/base/http_url.h"
 #include "proto/base/json_object.h"
 #include "proto/base/release.h"
+#include "proto/document.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -41,8 +45,11 @@ ConsoleRequest make_upstream_request(const HttpAuthority& node, const ConsoleReq
   for (const http::field field : {http::field::accept, http::field::authorization, http::field::content_type})
     if (const auto value = request[field]; !value.empty()) upstream.set(field, value);
   if (const auto last = request["Last-Event-ID"]; !last.empty()) upstream.set("Last-Event-ID", last);
-  if (request[http::field::accept_encoding].find("gzip") != boost::beast::string_view::npos)
+  if (is_document_request(request)) {
+    if (const auto range = request[http::field::range]; !range.empty()) upstream.set(http::field::range, range);
+  } else if (request[http::field::accept_encoding].find("gzip") != boost::beast::string_view::npos) {
     upstream.set(http::field::accept_encoding, "gzip");
+  }
   upstream.body() = request.body();
   upstream.prepare_payload();
   return upstream;
@@ -81,12 +88,12 @@ void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, Respons
     error_code error;
     http::read_some(node, buffer, parser, error);
     const std::size_t bytes = piece.size() - parser.get().body().size;
-    if (bytes > 0 && !browser.write_chunk(std::string_view(piece).substr(0, bytes))) return;
+    if (bytes > 0 && !browser.write_piece(std::string_view(piece).substr(0, bytes))) return;
     // Nodes close a TLS stream without sending close_notify.
     if (error == boost::asio::ssl::error::stream_truncated && parser.need_eof()) break;
     if (error && error != http::error::need_buffer) return;
   }
-  browser.end_chunked();
+  browser.end_stream();
 }
 
 /// Relays the request to one node, and returns true. If the node responds with 503 and the callback `may_retry` returns
@@ -103,8 +110,12 @@ Result<bool> relay_to_node(NodeConnection& node, const HttpAuthority& name, cons
   std::optional<ResponseParser> parser;
   TRY(read_head(node, buffer, parser, request.method() != http::verb::head));
   if (parser->get().result() == http::status::service_unavailable && may_retry()) return false;
-  TRY_ASSIGN(const auto head, head_for_browser(parser->get()));
-  if (browser.begin_chunked(head)) relay_body(node, buffer, *parser, browser, superseded);
+  const auto length = parser->content_length();
+  TRY_ASSIGN(const auto head,
+             is_document_request(request)
+                 ? document_head_for_browser(parser->get(), length ? std::optional(*length) : std::nullopt)
+                 : head_for_browser(parser->get()));
+  if (browser.begin_stream(head)) relay_body(node, buffer, *parser, browser, superseded);
   return true;
 }
 
@@ -150,6 +161,39 @@ Result<void> relay_only_to(const ConsoleNodes& nodes, std::size_t index, const C
                            BrowserConnection& browser) {
   const auto never = [] { return false; };
   TRY(relay_to_first_reachable({{nodes.addresses.at(index)}, nodes.timeout_ms}, 0, request, browser, never, never));
+  return {};
+}
+
+bool is_document_request(const ConsoleRequest& request) {
+  return std::string(request.target()).starts_with(kDocumentPathPrefix);
+}
+
+Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, BrowserConnection& browser) {
+  const auto bytes = browser.content_length();
+  if (!bytes)
+    return fail(Reason::BAD_REQUEST, "Content-Length", "the upload does not state its size. Send this header.");
+  TRY(check_document_size(*bytes));
+  std::uint64_t unread = *bytes;
+  const auto read_piece = [&] {
+    const std::uint64_t size = std::min<std::uint64_t>(unread, kRelayPieceBytes);
+    unread -= size;
+    return browser.read_piece(size);
+  };
+  // The node would refuse a key file too, but the key would then have left this machine.
+  static_assert(kRelayPieceBytes >= kDocumentHeadBytes);
+  TRY_ASSIGN(std::string first, read_piece());
+  TRY(check_not_a_key_file(first));
+  const PutRequest request{
+      .target = std::string(head.target()),
+      .authorization = std::string(head[http::field::authorization]),
+      .bytes = *bytes,
+      .next_piece = [&]() -> Result<std::string> { return first.empty() ? read_piece() : std::exchange(first, {}); }};
+  TRY_ASSIGN(auto put, http_put(selector.nodes().addresses.at(selector.selected()), kHeadTimeoutMs, request));
+  http::response_header<> status;
+  status.result(put.status);
+  status.set(http::field::content_type, "application/json");
+  TRY_ASSIGN(auto safe, head_for_browser(status));
+  browser.write(ConsoleResponse(std::move(safe.base()), std::move(put.body)));
   return {};
 }
 

@@ -21,6 +21,14 @@ Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, Browse
 /// Like relay(), but never uses another node than the one with this index.
 Result<void> relay_only_to(const ConsoleNodes& nodes, std::size_t index, const ConsoleRequest& request,
                            BrowserConnection& browser);
+/// Returns whether the request is for the file of a document.
+bool is_document_request(const ConsoleRequest& request);
+/// Streams the body of a document's PUT request to the selected node, and sends the node's response to the browser.
+/// `head` is the result of BrowserConnection::read_head().
+///
+/// Fails before it contacts a node with BAD_REQUEST, FIELD_OUT_OF_RANGE, DOCUMENT_TOO_LARGE or KEY_FILE_REFUSED, and
+/// otherwise like relay(). The browser has then received nothing.
+Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, BrowserConnection& browser);
 
 /// Posts a request of the local console's own to a node, and returns the response. Fails with UNAVAILABLE unless that
 /// is a JSON object with the status 200.
