@@ -27,7 +27,7 @@ constexpr std::array kTaskCommands{
                  "supplement receipt return seize release forfeit incident cert"},
     TaskCommands{"Submit many events", "import send", ""},
     TaskCommands{"Look up", "today show search trace query", "history list tx due watch"},
-    TaskCommands{"Report", "summary trade anomalies stats", "report notice"},
+    TaskCommands{"Report", "summary trade anomalies stats document", "report notice"},
     TaskCommands{"Verify and audit", "prove verify audit mirror", "values check evidence log-keys log-policy"},
     TaskCommands{"Control mining and trade", "licence production purchase export",
                  "controls conviction area ban footprint specimen prefix contact"},

@@ -23,6 +23,7 @@ constexpr auto kEventGroups = std::to_array<EventGroup>({
     {"contact", "Publish or withdraw the public contact details of your participant or office"},
     {"controls", "Require that your exports are traced to recorded production and purchases"},
     {"conviction", "Report a conviction, or report that it was overturned"},
+    {"document", "Add, download, check or withdraw a file that every node keeps, such as a report"},
     {"export", "Link an export to the records of where its diamonds were mined and bought"},
     {"footprint", "Publish and compare size profiles of a territory's diamonds"},
     {"group", "Appoint a working group"},
