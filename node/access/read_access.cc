@@ -37,7 +37,7 @@ bool has_reapplied(const ledger::Transaction& state, const v1::KeyRecord& key) {
 // A registered key does not prove membership: applicants have one, and so do participants that the genesis document
 // admits on a later date.
 Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkRecord& network, const v1::KeyRecord& key,
-                         TimeMs time) {
+                         TimeMs time, bool accepts_delegates) {
   const auto participant = state.find<v1::ParticipantRecord>(key.party());
   const auto observer = state.find<v1::ObserverRecord>(key.party());
   const bool left = (participant && participant->withdrawn_ms() != 0 && participant->withdrawn_ms() <= time.value) ||
@@ -46,17 +46,24 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkReco
     return refuse(key.party() +
                   " has left the Kimberley Process, so its keys no longer give read access. Use the key of a current "
                   "participant, observer or trader.");
+  const bool is_participant = ledger::is_member_at(state, key.party(), time);
+  if (accepts_delegates && is_participant && key.kind() == v1::KEY_KIND_DELEGATE)
+    return Reader{.role = KeyRole::kDelegate};
   switch (key.kind()) {
     case v1::KEY_KIND_ROOT:
     case v1::KEY_KIND_BODY:
     case v1::KEY_KIND_NODE:
-      return ledger::is_member_at(state, key.party(), time) ? Reader{AccessScope::kEverything}
-                                                            : Reader{AccessScope::kOwnApplication, key.party()};
+      if (is_participant) return Reader{.scope = AccessScope::kEverything, .role = KeyRole::kGovernment};
+      return Reader{.scope = AccessScope::kOwnApplication, .participant = key.party(), .role = KeyRole::kApplicant};
     case v1::KEY_KIND_TRADER:
       return Reader{AccessScope::kOwnParcels, key.party(), key.holder()};
     case v1::KEY_KIND_OBSERVER:
-      if (!ledger::has_confidential_values(network)) return Reader{AccessScope::kWithoutDollars, key.party()};
-      return Reader{.scope = AccessScope::kEverything, .participant = key.party(), .is_observer = true};
+      if (!ledger::has_confidential_values(network))
+        return Reader{.scope = AccessScope::kWithoutDollars, .participant = key.party(), .role = KeyRole::kObserver};
+      return Reader{.scope = AccessScope::kEverything,
+                    .participant = key.party(),
+                    .is_observer = true,
+                    .role = KeyRole::kObserver};
     default:
       return refuse("this key of " + key.party() +
                     " does not give read access. Use a root, office, node, observer or trader key.");
@@ -65,14 +72,16 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkReco
 
 }  // namespace
 
-Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state,
-                             TimeMs block_time) {
+Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state, TimeMs block_time,
+                             bool accepts_delegates) {
   const ledger::Transaction records(state);
   const v1::NetworkRecord network = ledger::load_network(records);
   const TimeMs time = ledger::current_time(records, network, block_time);
   const auto record = ledger::key_in_force(records, key, party, time, network.rules().number());
-  auto reader = record ? reader_of(records, network, *record, time) : refuse(record.error().message);
-  if (reader) reader->key = key;
+  auto reader = record ? reader_of(records, network, *record, time, accepts_delegates) : refuse(record.error().message);
+  if (!reader) return reader;
+  reader->key = key;
+  reader->party = party;
   return reader;
 }
 
@@ -95,8 +104,8 @@ Result<AccessToken> ReadAccess::verify_token(const std::string& text) const {
   return token;
 }
 
-Result<Reader> ReadAccess::token_holder(const std::string& text, const AccessContext& context) const {
-  TRY_ASSIGN(const auto token, verify_token(text));
+Result<Reader> ReadAccess::token_holder(const Caller& caller, const AccessContext& context) const {
+  TRY_ASSIGN(const auto token, verify_token(caller.access_token));
   if (token.node != rules_.node)
     return refuse("the access token is for the node of " + token.node + ", but this node belongs to " + rules_.node);
   if (token.until <= context.now)
@@ -106,7 +115,7 @@ Result<Reader> ReadAccess::token_holder(const std::string& text, const AccessCon
     return refuse(
         "the access token is valid until " + format_time(token.until) +
         ", but its lifetime may be at most 15 minutes. Check the clock of the machine that signed the token.");
-  auto reader = holder_of_key(token.key, token.party, context.state, context.block_time);
+  auto reader = holder_of_key(token.key, token.party, context.state, context.block_time, caller.accepts_delegates);
   if (!reader) return reader;
   reader->expires_at = token.until;
   if (token.party != rules_.node || reader->is_observer) return reader;
@@ -129,7 +138,7 @@ Reader ReadAccess::anonymous_reader(const Caller& caller, const AccessContext& c
 Result<Reader> ReadAccess::authenticate(const Caller& caller, const AccessContext& context) const {
   // An invalid token is rejected even if the caller would have been allowed to read without a token.
   Result<Reader> reader =
-      caller.access_token.empty() ? anonymous_reader(caller, context) : token_holder(caller.access_token, context);
+      caller.access_token.empty() ? anonymous_reader(caller, context) : token_holder(caller, context);
   if (reader && reader->scope != AccessScope::kEverything) reader->ledger_time = time_for_proven_totals(context);
   if (!reader || !rules_.is_public) return reader;
   reader->scope = AccessScope::kEverything;

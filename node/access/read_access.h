@@ -38,6 +38,8 @@ struct Caller {
   /// True if the request comes from a web page of another origin, or looks like that of a proxy that does not declare
   /// itself. It then gets no decrypted values without an access token.
   bool may_be_relayed = false;
+  /// True if the request may carry a delegate's token. Such a reader has the scope of an anonymous client.
+  bool accepts_delegates = false;
 };
 
 /// The ledger state and the times against which a request is authenticated.
@@ -65,7 +67,7 @@ class ReadAccess {
 
  private:
   [[nodiscard]] Result<AccessToken> verify_token(const std::string& token) const;
-  [[nodiscard]] Result<Reader> token_holder(const std::string& token, const AccessContext& context) const;
+  [[nodiscard]] Result<Reader> token_holder(const Caller& caller, const AccessContext& context) const;
   [[nodiscard]] Reader anonymous_reader(const Caller& caller, const AccessContext& context) const;
 
   const Rules rules_;
@@ -75,8 +77,9 @@ class ReadAccess {
 };
 
 /// Returns the reader that holds `key`. Fails with PASS_REFUSED, giving the cause, if the key is not valid for `party`
-/// or is of a kind that has no read access.
-Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state, TimeMs block_time);
+/// or is of a kind that has no read access. A delegate's key is of such a kind, unless `accepts_delegates` is set.
+Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const StateReader& state, TimeMs block_time,
+                             bool accepts_delegates = false);
 /// Returns whether the party is a participant that has been admitted and has not left.
 bool is_member(std::string_view party, const StateReader& state, TimeMs block_time);
 

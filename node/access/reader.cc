@@ -11,6 +11,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/access/document_access.h"
 #include "node/access/dollar_fields.h"
 #include "node/ledger/reports/period.h"
 #include "proto/base/civil_time.h"
@@ -154,6 +155,13 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   if (reader.scope == AccessScope::kEverything || is_open(kind) || is_public_total(reader, kind, key)) return {};
   // Any client may look up the owner of a public key that it already has.
   if (kind != nullptr && kind->type == v1::KeyRecord::descriptor()) return {};
+  if (kind != nullptr && kind->type == v1::DocumentRecord::descriptor()) {
+    v1::DocumentRecord document;
+    if (value && document.ParseFromString(*value) && may_read_document(reader, document)) return {};
+    // A party's clients look for its own record before they add a file.
+    if (reader.role != KeyRole::kNone && key.substr(kind->prefix.size()).starts_with(reader.party + "-")) return {};
+    return access_denied(reader, key, "a party in the document's audience");
+  }
   if (reader.scope == AccessScope::kWithoutDollars) {
     const bool whole = kind == nullptr || !value || !has_dollar_fields(*kind->type);
     return whole ? may_observe(reader, key, kind, value) : audit_denied(key);

@@ -32,6 +32,15 @@ enum class AccessScope {
   kOpenRecords,
 };
 
+/// The kind of key that a reader has shown, which decides its access to documents.
+enum class KeyRole {
+  kNone,        ///< no key, or a trader's
+  kGovernment,  ///< a root, office or node key of a current participant
+  kDelegate,    ///< a delegate of a current participant
+  kObserver,
+  kApplicant,
+};
+
 struct Reader {
   AccessScope scope = AccessScope::kOpenRecords;
   std::string participant = {};  ///< The participant that registered a trader, or the code of an observer or applicant.
@@ -51,6 +60,8 @@ struct Reader {
   bool is_observer = false;
   /// The ledger's time, for a reader with a limited scope on a network with confidential values. Otherwise 0.
   TimeMs ledger_time = {};
+  KeyRole role = KeyRole::kNone;
+  std::string party = {};  ///< The party that the key belongs to, if there is a key.
 };
 
 /// Checks whether a reader may make a request. Fails with NOT_A_PARTICIPANT, naming the kind of key required.
@@ -61,8 +72,8 @@ using AccessCheck = std::function<Result<void>(const Reader&)>;
 std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose);
 
 /// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it
-/// does not exist. Every client may see a proven total once kProvenTotalDelayQuarters have passed. Fails with
-/// NOT_A_PARTICIPANT.
+/// does not exist. Every client may see a proven total once kProvenTotalDelayQuarters have passed, and the record of
+/// any document that it may read. Fails with NOT_A_PARTICIPANT.
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value);
 /// Returns the record as the reader may see it, which for observers is without dollar amounts. A trader sees only
 /// its own participant's entries in a list of recorded certificates. Fails with NOT_A_PARTICIPANT if the reader may not

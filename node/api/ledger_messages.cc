@@ -104,6 +104,10 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
   response.set_rules_known(ledger::newest_supported_rules_version());
   response.set_clock_ahead_seconds(status.core.clock_ahead_ms / 1'000);
   response.set_tables_old(status.tables_stale_reason);
+  response.set_documents_stored(status.documents.stored);
+  response.set_documents_missing(status.documents.missing);
+  response.set_documents_damaged(status.documents.damaged);
+  response.set_documents_refused(status.documents.refused);
   for (const auto& warning : status.warnings) response.add_warnings(printable(warning));
   for (const auto& validator : status.core.by_validator) {
     auto& rules = *response.add_validator_rules();

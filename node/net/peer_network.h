@@ -108,6 +108,7 @@ struct PeerState {
   std::uint64_t connects{};
   std::uint64_t punishments{};
   std::string last_error;
+  PublicKey key = {};
 };
 
 /// Statistics on incoming connections that ended before they were established: unknown keys, garbage, floods.

@@ -15,6 +15,10 @@ namespace kimberlite::tables::audiences {
 ///   identify a certificate, because other importers can record the same number.
 /// - The view `discussed` lists the reviews whose report is hidden from the reader. A report is hidden while it awaits
 ///   publication, unless the reader is an observer on the review team.
+/// - The view `shared_documents` lists the documents that are public, or that name the reader as their party or as a
+///   reader.
+/// - The views `trader_citations`, `applicant_citations` and `observer_citations` add to the public citations those of
+///   the events and reviews that such a reader sees.
 inline constexpr std::string_view kHelperViews = R"(
 CREATE TEMP VIEW own AS
   SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND exporter = participant
@@ -24,6 +28,15 @@ CREATE TEMP VIEW own_events AS
   UNION ALL SELECT log_index, position FROM main.recording_events WHERE number IN (SELECT number FROM own);
 CREATE TEMP VIEW discussed AS SELECT key FROM main.reviews WHERE state = 'reported'
   AND key NOT IN (SELECT key FROM main.reviews_observers JOIN reader ON value = participant);
+CREATE TEMP VIEW shared_documents AS SELECT key FROM main.documents WHERE audience = 'public'
+  UNION ALL SELECT key FROM main.documents JOIN reader ON party = participant AND trader = ''
+  UNION ALL SELECT key FROM main.documents_readers JOIN reader ON value = participant AND trader = '';
+CREATE TEMP VIEW trader_citations AS SELECT * FROM main.public_citations
+  UNION SELECT * FROM main.citations WHERE (log_index, position) IN (SELECT log_index, position FROM own_events);
+CREATE TEMP VIEW applicant_citations AS SELECT * FROM main.public_citations
+  UNION SELECT * FROM main.citations WHERE record GLOB 'review/*' AND participant = (SELECT participant FROM reader);
+CREATE TEMP VIEW observer_citations AS SELECT * FROM main.public_citations
+  UNION SELECT * FROM main.citations WHERE record NOT IN (SELECT 'review/' || key FROM discussed);
 )";
 
 inline constexpr RowRule kNoRows{RowRule::Kind::kNoRows};
@@ -93,6 +106,37 @@ inline constexpr Audience kReviewFindingEvents{
     .trader = kOwnEvents,
     .observer = rows_where("(log_index, position) IN (SELECT log_index, position FROM event_review_report)"),
     .member = kEveryRow};
+
+inline constexpr RowRule kSharedDocuments = rows_where("key IN shared_documents");
+
+/// Each reader sees the records of the documents that it may read, as in access::may_read_document().
+inline constexpr Audience kDocuments{
+    .anonymous = kSharedDocuments,
+    .applicant = kSharedDocuments,
+    .trader = kSharedDocuments,
+    .observer =
+        rows_where("(key IN shared_documents OR key IN (SELECT key FROM main.documents WHERE audience = 'members'))"),
+    .member = kEveryRow};
+
+/// An observer sees the events about the documents that it may read.
+inline constexpr Audience kDocumentEvents{
+    .trader = kOwnEvents,
+    .observer =
+        rows_where("(SELECT party || '-' || shown.digest FROM main.events e WHERE e.log_index = shown.log_index "
+                   "AND e.position = shown.position) IN (SELECT key FROM documents)"),
+    .member = kEveryRow};
+
+/// The readers listed in a `document.add` event. An observer sees them only if it may see that event.
+inline constexpr Audience kDocumentReaderEvents{
+    .trader = kOwnEvents,
+    .observer = rows_where("(log_index, position) IN (SELECT log_index, position FROM event_document_add)"),
+    .member = kEveryRow};
+
+inline constexpr Audience kCitations{.anonymous = rows_of("main.public_citations"),
+                                     .applicant = rows_of("applicant_citations"),
+                                     .trader = rows_of("trader_citations"),
+                                     .observer = rows_of("observer_citations"),
+                                     .member = kEveryRow};
 
 /// A table about governments, which is empty for traders.
 inline constexpr Audience kGovernmentTable{.trader = kNoRows, .observer = kEveryRow, .member = kEveryRow};

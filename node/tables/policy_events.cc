@@ -68,6 +68,9 @@ constexpr TablePolicy kEventTablePolicies[] = {
     {"event_controls_require", kEventFields, "log_index position from buyers_sign"},
     {"event_conviction_notice", kEventFields, "log_index position id name_digest trader offence judged_date sentence"},
     {"event_conviction_quash", kEventFields, "log_index position id cause"},
+    {"event_document_add", kDocumentEvents, "log_index position digest bytes type audience review"},
+    {"event_document_add_readers", kDocumentReaderEvents, "log_index position entry value"},
+    {"event_document_withdraw", kDocumentEvents, "log_index position digest cause"},
     {"event_evidence_report", kEventFields,
      "log_index position pair_first_kind pair_first_epoch pair_first_view pair_first_block pair_first_validator "
      "pair_first_signature pair_second_kind pair_second_epoch pair_second_view pair_second_block "

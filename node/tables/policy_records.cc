@@ -55,6 +55,12 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"controls", kMembersAndObservers, "key participant from buyers_sign"},
     {"convictions", kMembersAndObservers,
      "key id participant name_digest trader offence judged_date sentence quashed cause"},
+    {"document_balance", kMembersAndObservers, "key bytes at"},
+    {"documents", kDocuments,
+     "key party digest bytes type audience added withdrawn cause review reviewed review_leader review_team_size "
+     "review_published"},
+    {"documents_readers", kDocuments, "key entry value"},
+    {"documents_review_signers", kDocuments, "key entry value"},
     {"encrypted_totals", kMembersAndObservers,
      "key participant flow period commitment entries recorded_entries omitted_entries proven"},
     {"evidence", kMembersAndObservers, "key participant node_key epoch view log_size reported_by at envelope_id"},
@@ -111,7 +117,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "parameters_self_objection parameters_key_delay_days parameters_receipt_withdrawal_hours "
      "parameters_late_entry_days parameters_rule_notice_days parameters_daily_kilobytes development rules_number "
      "rules_before rules_block rules_release lists_traders began parameters_meeting_notice_days "
-     "parameters_motion_valid_days parameters_confidential_values"},
+     "parameters_motion_valid_days parameters_confidential_values parameters_document_megabytes"},
     {"network_departures", kPublic, "key entry participant at"},
     {"network_parameter_changes", kPublic, "key entry parameter value from motion"},
     {"node_change", kMembersAndObservers, "key at"},

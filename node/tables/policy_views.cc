@@ -18,6 +18,8 @@ constexpr TablePolicy kViewPolicies[] = {
 
     // Views.
     {"certificate_duties", kDerivedView, "participant duty about due partner remarks"},
+    {"citations", kCitations,
+     "digest action field record participant year party at public_key envelope_id log_index position"},
     {"counted", kDerivedView, "number entry what participant partner period kind centicarats", "cents"},
     {"decisions", kPublic, "id subject decided proposed_by used_for"},
     {"decisions_to_carry_out", kGovernmentView,
@@ -45,12 +47,14 @@ constexpr TablePolicy kViewPolicies[] = {
      "public_key participant kind holder status revoked recovery_key recovery_from"},
     {"latest_totals", kAssessment,
      "year issued issued_centicarats in_transit in_transit_centicarats imports imported_centicarats"},
+    {"library", kPublic, "key party digest bytes type added action field record participant year review"},
     {"matters", kGovernmentView, "record id participant state due text given needed"},
     {"papers", kDerivedView, "number exporter issued features digest used_from"},
     {"parameters_now", kPublic,
      "validity_days tolerance_basis_points confirmation_clock_days correction_percent issue_date_slack_days "
      "node_change_rest_hours objection_days written_quorum self_objection key_delay_days receipt_withdrawal_hours "
-     "late_entry_days rule_notice_days daily_kilobytes meeting_notice_days motion_valid_days confidential_values"},
+     "late_entry_days rule_notice_days daily_kilobytes meeting_notice_days motion_valid_days confidential_values "
+     "document_megabytes"},
     {"parcels", kDerivedView,
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
@@ -171,6 +175,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"asked_indications", kInternalView},
     {"case_handlers", kInternalView},
     {"certificate_sides", kInternalTable, "number exporter importer"},
+    {"cited_digests", kInternalView},
     {"confidentiality", kInternalSetting, "confidential_values"},
     {"connected_participants", kInternalView},
     {"contested_certificates", kInternalView},
@@ -267,6 +272,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"partial_coverage", kInternalView},
     {"presidency", kInternalView},
     {"proven_quarters", kInternalView},
+    {"public_citations", kInternalView},
     {"public_dollars", kInternalView},
     {"public_reports", kInternalView},
     {"recording_events", kUnfilteredInternalView},

@@ -162,8 +162,7 @@ Result<void> apply_row_filter(Database& database, const Reader& reader, const st
   const Result<bool> adds_own_prices =
       reader.is_local_trader && !opened.empty() ? attach_opened_tables(database, opened) : false;
   TRY(adds_own_prices);
-  if (!*adds_own_prices && (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kOpenRecords))
-    return {};
+  if (!*adds_own_prices && reader.scope == AccessScope::kEverything) return {};
   TRY(create_reader_table(database, reader));
   TRY_ASSIGN(const auto objects, read_schema(database));
   std::string statements = "BEGIN;" + std::string(audiences::kHelperViews);

@@ -132,6 +132,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .notes = [&node] { return node.notes(); },
       .office = [&node] { return node.office(); },
       .send_notice = notice_sender(node.mailer()),
+      .documents = &node.documents(),
       .chain_id = node.genesis().chain_id,
       .genesis_validators = node.genesis().validators,
       .operator_contact = node.operator_contact(),

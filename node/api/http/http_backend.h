@@ -23,7 +23,10 @@ struct Notice;
 
 namespace kimberlite::runtime {
 class Node;
+namespace documents {
+class DocumentService;
 }
+}  // namespace kimberlite::runtime
 
 namespace kimberlite::api {
 
@@ -82,6 +85,8 @@ struct HttpBackend {
   std::function<std::filesystem::path()> office = {};
   /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.
   std::function<bool(const office::Notice&)> send_notice = {};
+  /// The node's documents. Only the requests below kDocumentPathPrefix need them.
+  runtime::documents::DocumentService* documents = nullptr;
   Digest chain_id = {};
   /// The validators of epoch 1.
   ValidatorSet genesis_validators = {};

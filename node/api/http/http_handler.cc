@@ -8,6 +8,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/epoch_links.h"
 #include "node/api/http/html_page.h"
+#include "node/api/http/http_documents.h"
 #include "node/api/http/http_explorer.h"
 #include "node/api/http/http_ledger.h"
 #include "node/api/http/http_tables.h"
@@ -37,6 +38,15 @@ unsigned status_of(Reason reason) {
       return 403;
     case Reason::NOT_FOUND:
       return 404;
+    case Reason::DOCUMENT_WITHDRAWN:
+      return 410;
+    case Reason::DOCUMENT_TOO_LARGE:
+      return 413;
+    case Reason::DOCUMENT_REFUSED:
+      return 451;
+    case Reason::NO_SPACE:
+      return 507;
+    case Reason::DOCUMENT_MISSING:
     case Reason::OVERLOADED:
     case Reason::UNAVAILABLE:
     case Reason::STORE_IO:
@@ -148,6 +158,12 @@ ApiResponse error_response(const Error& error) {
 
 ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request) {
   const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?'));
+  if (path.starts_with(kDocumentPathPrefix)) {
+    ApiResponse response = handle_document_download(backend, request, path.substr(kDocumentPathPrefix.size()));
+    // Caches must keep neither a file nor a refusal, because a document's party can change who may read it.
+    response.cache_control = kCacheNoStore;
+    return response;
+  }
   if (path.starts_with(kApiPrefix)) {
     auto special = handle_ledger_request(backend, request, path);
     if (!special) special = handle_explorer_request(backend, request, path);

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -33,6 +35,8 @@ struct ApiResponse {
   /// For streamed responses, returns the next chunk after `body`, or an empty string at the end. Null if `body` is the
   /// whole response. An error resets the connection, so that the client can detect the truncation.
   std::function<Result<std::string>()> next_chunk = {};
+  /// The total size of a streamed document. The size of other streamed responses is not known in advance.
+  std::optional<std::uint64_t> streamed_bytes = {};
 };
 
 /// The parts of an HTTP request that the handlers use.
@@ -46,6 +50,9 @@ struct ApiRequest {
   std::int64_t table_wait_ms = 0;  ///< the header tables::kWaitHeader, limited to kHttpWaitMs
   bool is_post = false;
   std::string body = {};  ///< the body of a POST
+  bool is_head = false;
+  bool is_put = false;     ///< true only for the upload of a document, whose body the session streams
+  std::string range = {};  ///< the Range header
 };
 
 /// Returns the response to `request`. The query string is ignored outside /v1/. Error statuses:

@@ -28,13 +28,19 @@ inline constexpr std::int64_t kHttpRegisterTimeoutMs = 120'000;
 /// is replaced by a 503 (see slot_pool.h).
 inline constexpr std::size_t kHttpResponseBytesMax = 128 * 1024 * 1024;
 
-/// Number of HTTP threads. It exceeds the combined limits on table queries, downloads, blocking requests and register
-/// parsing, so that a thread remains free for tiles and health checks.
-inline constexpr int kHttpThreads = 18;
+/// Maximum number of documents that are being sent to clients. Each takes an open file and one piece of memory.
+inline constexpr int kDocumentDownloadsMax = 32;
+
+/// Number of HTTP threads. It exceeds the combined limits on table queries, table downloads, blocking requests, uploads
+/// of documents and register parsing, so that a thread remains free for tiles and health checks.
+inline constexpr int kHttpThreads = 22;
+inline constexpr int kDocumentUploadsMax = 4;
 inline constexpr int kTableQueriesMax = 6;    // concurrent table queries; as many as one browser sends
 inline constexpr int kTableDownloadsMax = 3;  // concurrent streamed downloads of all rows of a query
 inline constexpr int kBlockingRequestsMax = 4;
-static_assert(kTableQueriesMax + kTableDownloadsMax + kBlockingRequestsMax + registers::kReadersMax < kHttpThreads);
+static_assert(kTableQueriesMax + kTableDownloadsMax + kBlockingRequestsMax + kDocumentUploadsMax +
+                  registers::kReadersMax <
+              kHttpThreads);
 
 class HttpServer {
  public:

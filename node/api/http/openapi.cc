@@ -67,6 +67,13 @@ constexpr std::array kOperations{
               "Get the decrypted values of a certificate and their seeds, on a network with confidential values; only "
               "for the node's own government, and for its traders whom the certificate names",
               "", "", "Opening"},
+    Operation{"get", "/v1/document/{document}",
+              "Download the file of a document, named PARTY-DIGEST, if your key is in its audience. The header "
+              "Kimberlite-Copies has the number of nodes that are known to have the file",
+              "", "", kAnyBytes},
+    Operation{"put", "/v1/document/{document}",
+              "Upload a file of your own party, before you submit document.add or to repair a missing file", "",
+              kAnyBytes, kAnyJson},
     Operation{"post", "/v1/envelope", "Submit a SignedEnvelope protobuf message and wait for its outcome", "",
               kAnyBytes, "SubmitResponse"},
     Operation{"get", "/v1/envelope/{id}", "Get the outcome of a submitted envelope", "", "", "GetEnvelopeResponse"},

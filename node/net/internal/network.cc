@@ -116,7 +116,7 @@ std::vector<std::optional<std::size_t>> Network::set_peers(const std::vector<Pee
   std::vector<std::optional<std::size_t>> indices;
   for (const PeerAddress& peer : peers) {
     indices.push_back(index_for(peer.key));
-    if (indices.back()) peers_[*indices.back()]->link.configure(peer.participant, peer.address);
+    if (indices.back()) peers_[*indices.back()]->link.configure(peer);
   }
   asio::post(context_, [this, indices, peers] { apply_peer_list(indices, peers); });
   return indices;

@@ -19,10 +19,11 @@ void PeerLink::fill(std::string& out, std::size_t bytes_max) {
   fetch_due_ = out.size() > before;
 }
 
-void PeerLink::configure(const std::string& participant, const std::string& address) {
+void PeerLink::configure(const PeerAddress& peer) {
   const std::lock_guard lock(mutex_);
-  state_.participant = participant;
-  state_.address = address;
+  state_.participant = peer.participant;
+  state_.key = peer.key;
+  state_.address = peer.address;
   state_.configured = true;
 }
 

@@ -25,8 +25,8 @@ class PeerLink {
   /// push() tells its caller to wake the network thread.
   void fill(std::string& out, std::size_t bytes_max);
 
-  /// Marks the peer as configured and records its participant and address.
-  void configure(const std::string& participant, const std::string& address);
+  /// Marks the peer as configured and records its participant, key and address.
+  void configure(const PeerAddress& peer);
   /// Marks the peer as removed from the peer list.
   void unconfigure();
   /// Marks the peer as connected, so that push() accepts messages.

@@ -74,6 +74,16 @@ const std::vector<Setting>& settings() {
        "`mail.sendmail`. Messages contain links, and invitations are sent, only if `listen.public_address` is set."},
       {"mail.office", "none",
        "Address at which the office is notified of new enrolments, applications and discrepancies."},
+      {"documents.kilobytes_per_second", "`256`",
+       "Maximum rate at which the node fetches documents from other nodes, and separately at which it sends them, from "
+       "32 to 1000000. Keep it well below the speed of the node's connection. It does not limit clients."},
+      {"documents.free_megabytes_min", "`2048`",
+       "Disk space in MiB that documents must leave free, so that the ledger and the vote journal have room. Below it, "
+       "the node refuses uploads and stops fetching documents."},
+      {"documents.refuse", "none",
+       "SHA-256 digests of files that this node deletes, and neither keeps nor serves, such as `[\"9f86d0...\"]`. "
+       "Other "
+       "nodes are not affected."},
       {"log.level", "`info`", "Minimum severity of the messages to log: `debug`, `info`, `warn` or `error`."},
       {"log.format", "`text`", "Format of log messages: `text`, or `json` for one JSON object per line."},
       {"limits.pool_envelopes_max", "`20000`",
@@ -97,6 +107,10 @@ constexpr std::int64_t kPoolEnvelopesLimit = 1'000'000;
 constexpr std::int64_t kSubmissionsLimit = 100'000;
 constexpr std::int64_t kVerifyThreadsLimit = 64;
 constexpr std::int64_t kSnapshotBlocksLimit = 1'000'000'000;
+/// A slower node would not send its pieces within documents::kPieceTimeoutMs with a safe margin.
+constexpr std::int64_t kDocumentKilobytesLeast = 32;
+constexpr std::int64_t kDocumentKilobytesLimit = 1'000'000;
+constexpr std::int64_t kFreeMegabytesLimit = 1'000'000'000;
 constexpr std::size_t kOperatorContactBytesMax = 300;
 
 // Returns the default value of a setting, or an empty string if it has none.
@@ -253,6 +267,23 @@ class SettingsReader {
     }
   }
 
+  std::set<Digest> digests(std::string_view key) {
+    std::set<Digest> all;
+    const auto* node = find(key);
+    if (node == nullptr) return all;
+    const auto* entries = node->as_array();
+    if (entries == nullptr) {
+      fault(node, key, "expected a list of digests in square brackets, each in quotes");
+      return all;
+    }
+    for (const auto& entry : *entries)
+      if (const auto digest = Digest::from_hex(entry.value_exact<std::string>().value_or("")))
+        all.insert(*digest);
+      else
+        fault(&entry, key, "expected a SHA-256 digest, 64 hexadecimal digits in quotes");
+    return all;
+  }
+
   void report_missing_pair(std::string_view one, std::string_view other) {
     fault(find(one), one, "must be set together with " + std::string(other));
   }
@@ -314,7 +345,7 @@ std::string format_settings() {
       words.resize(std::max(words.size(), width), ' ');
       return words;
     };
-    text += plain(setting.key, 28) + " " + plain(setting.fallback, 14) + " " + plain(setting.meaning, 0) + "\n";
+    text += plain(setting.key, 30) + " " + plain(setting.fallback, 14) + " " + plain(setting.meaning, 0) + "\n";
   }
   return text;
 }
@@ -356,6 +387,9 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.mail = {reader.optional_path("mail.sendmail"), reader.email_address("mail.from"),
               reader.email_address("mail.office")};
   if (!out.mail.sendmail.empty() && out.mail.from.empty()) reader.report_missing_pair("mail.sendmail", "mail.from");
+  out.documents = {
+      1'000 * reader.number("documents.kilobytes_per_second", kDocumentKilobytesLeast, kDocumentKilobytesLimit),
+      reader.number("documents.free_megabytes_min", 0, kFreeMegabytesLimit) << 20, reader.digests("documents.refuse")};
   out.log_level = reader.text("log.level", {"debug", "info", "warn", "error"});
   out.log_format = reader.text("log.format", {"text", "json"});
   out.pool_envelopes_max = reader.number("limits.pool_envelopes_max", 1, kPoolEnvelopesLimit);

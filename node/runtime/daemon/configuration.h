@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "node/access/reader_addresses.h"
+#include "node/runtime/documents/document_settings.h"
 #include "node/runtime/mail/mail_settings.h"
 #include "proto/base/error.h"
 #include "proto/ed25519.h"
@@ -41,6 +42,7 @@ struct Configuration {
   bool sync_by_snapshot{};              ///< how a node without a store starts: from a snapshot, or else from genesis
   std::size_t snapshot_every_blocks{};  ///< 0 disables snapshots
   mail::Settings mail = {};
+  documents::Settings documents = {};
 };
 
 /// The documentation of one configuration key. Its texts are Markdown, with literal values in backticks.

@@ -29,6 +29,8 @@
 #include "node/runtime/daemon/start_mailer.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/table_writer.h"
+#include "node/runtime/documents/document_service.h"
+#include "node/runtime/documents/peer_channel.h"
 #include "node/runtime/machine/clock.h"
 #include "node/runtime/machine/log.h"
 #include "node/runtime/machine/thread_priority.h"
@@ -117,6 +119,7 @@ class RunningNode final : public Node {
     workers_.stop();
     workers_.join();
     for (auto& thread : worker_threads_) thread.join();
+    documents_.stop();
     network_.reset();
     engine_->checkpoints().close();
   }
@@ -149,7 +152,7 @@ class RunningNode final : public Node {
                   .journal_thread = journal_thread_.get_executor(),
                   .store_thread = store_thread_.get_executor(),
                   .committed = [this](auto snapshot) { publish(std::move(snapshot)); },
-                  .blocks_final = [this](const auto& blocks) { add_to_tables(blocks); },
+                  .blocks_final = [this](const auto& blocks) { pass_on_blocks(blocks); },
                   .on_unsupported_rules = ended_,
                   .recovery_conflicts = read_conflicts(configuration_.data_dir),
                   .keep_conflict = [this](const std::string& conflict) { keep_conflict(conflict); },
@@ -162,6 +165,7 @@ class RunningNode final : public Node {
     });
     TRY_ASSIGN(auto network, net::PeerNetwork::start(network_options(), startup_.key, handlers()));
     network_ = std::move(network);
+    documents_.start(*network_);
     boost::asio::post(journal_thread_, [] { name_thread("kimberlite-vote"); });
     boost::asio::post(store_thread_, [] { name_thread("kimberlite-disk"); });
     thread_ = std::thread([this] {
@@ -246,6 +250,7 @@ class RunningNode final : public Node {
   std::filesystem::path notes() const override { return configuration_.data_dir / "notes.sqlite"; }
   std::filesystem::path office() const override { return configuration_.data_dir / office::kStoreFileName; }
   mail::Mailer* mailer() override { return mailer_.get(); }
+  documents::DocumentService& documents() override { return documents_; }
 
   std::vector<std::string> evidence() const override { return startup_.store->evidence(); }
 
@@ -296,6 +301,9 @@ class RunningNode final : public Node {
     out.mail_failures = mails.failures;
     out.mail_dropped = mails.dropped;
     out.mail_waiting = mails.waiting;
+    out.documents_stored = now.documents.stored;
+    out.documents_missing = now.documents.missing;
+    out.documents_damaged = now.documents.damaged;
     return engine_->metrics().text(out);
   }
 
@@ -313,7 +321,8 @@ class RunningNode final : public Node {
  private:
   Core& core() { return engine_->core(); }
 
-  void add_to_tables(const std::vector<ExecutedPtr>& blocks) {
+  void pass_on_blocks(const std::vector<ExecutedPtr>& blocks) {
+    for (const ExecutedPtr& block : blocks) documents_.state_changed(block->state->changes());
     tables_->add(blocks);
     opened_tables_->add(blocks);
   }
@@ -369,13 +378,20 @@ class RunningNode final : public Node {
     return {.connected =
                 [this](std::size_t peer, const net::PeerHello& hello) {
                   boost::asio::post(context_, [this, peer, hello] { core().peer_connected(peer, hello); });
+                  documents_.peer_connected(peer, hello.rules);
                 },
             .disconnected =
                 [this](std::size_t peer, const Error& why) {
                   boost::asio::post(context_, [this, peer, why] { core().peer_disconnected(peer, why); });
+                  documents_.peer_disconnected(peer);
                 },
-            .received = [this](std::size_t peer,
-                               std::shared_ptr<const net::Frame> frame) { engine_->receive(peer, std::move(frame)); }};
+            .received =
+                [this](std::size_t peer, std::shared_ptr<const net::Frame> frame) {
+                  if (documents::is_document_frame(frame->bytes()))
+                    documents_.receive(peer, std::move(frame));
+                  else
+                    engine_->receive(peer, std::move(frame));
+                }};
   }
 
   // Adds a rejection to the refusals table, unless the signer is unknown or the node was overloaded or unavailable.
@@ -471,6 +487,8 @@ class RunningNode final : public Node {
     if (!office_warning_.empty()) out.warnings.push_back(office_warning_);
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
     if (auto why = mailer_ ? mailer_->warning() : ""; !why.empty()) out.warnings.push_back(std::move(why));
+    if (auto why = documents_.warning(); !why.empty()) out.warnings.push_back(std::move(why));
+    out.documents = documents_.counts();
     if (!store.damage.empty())
       out.warnings.push_back("the ledger is corrupted in " + (configuration_.data_dir / "store").string() + " (" +
                              store.damage +
@@ -512,6 +530,8 @@ class RunningNode final : public Node {
   std::unique_ptr<TableWriter> tables_;          // its thread reads `snapshot_`, so it must be destroyed first
   std::unique_ptr<OpenedTables> opened_tables_;  // so do its threads
   std::unique_ptr<mail::Mailer> mailer_;         // and this one's
+  documents::DocumentService documents_{configuration_.data_dir / "documents", configuration_.documents,
+                                        [this] { return snapshot(); }};
   std::unique_ptr<Engine> engine_;
   FairQueue<std::function<void()>> calls_{[this](auto work) { boost::asio::post(context_, std::move(work)); },
                                           [](std::size_t, auto& call) {

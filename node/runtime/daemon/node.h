@@ -14,6 +14,7 @@
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/daemon/configuration.h"
+#include "node/runtime/documents/document_counts.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "proto/genesis.h"
 
@@ -25,6 +26,9 @@ namespace kimberlite::runtime {
 
 namespace mail {
 class Mailer;
+}
+namespace documents {
+class DocumentService;
 }
 
 /// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
@@ -54,6 +58,7 @@ struct NodeStatus {
   std::vector<std::string> warnings;  ///< the core's warnings, plus those about the disk and the certificate
   std::string tables_stale_reason;    ///< why the query tables are stale; empty if they are current
   TimeMs certificate_expiry;          ///< the expiry of the client ports' TLS certificate; 0 if there is none
+  documents::Counts documents;
 };
 
 class Node {
@@ -127,6 +132,7 @@ class Node {
   virtual std::filesystem::path office() const = 0;
   /// Returns the sender of e-mail notifications, or null if the node sends none.
   virtual mail::Mailer* mailer() = 0;
+  virtual documents::DocumentService& documents() = 0;
   /// Returns all stored equivocation evidence, as serialised v1::EvidencePair messages.
   virtual std::vector<std::string> evidence() const = 0;
   /// Returns all stored recovery conflicts, as serialised v1::RecoveryConflict messages.

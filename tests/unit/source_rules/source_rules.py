@@ -49,6 +49,7 @@ add_layers(
         "node/runtime/blocks": {"storage", "consensus", "node/ledger"},
         "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"},
         "node/runtime/mail": {"node/tables", "node/office"},
+        "node/runtime/documents": {"storage", "node/ledger", "node/net", "node/access"},
     },
     {"node/runtime/sync": {"storage", "consensus", "node/ledger", "node/net"}},
     {"node/runtime/core": {"storage", "consensus", "node/ledger", "node/net", "node/access"}},
@@ -77,6 +78,7 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "node/registers",
     "node/runtime/machine",
     "node/runtime/mail",
+    "node/runtime/documents",
     "node/runtime/peers",
     "node/runtime/daemon",
 }

@@ -15,6 +15,7 @@
 #include "node/tables/query_result.h"
 #include "proto/access_token.h"
 #include "proto/base/http_url.h"
+#include "proto/document.h"
 
 namespace kimberlite::api {
 namespace {
@@ -103,7 +104,8 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
   if (!parsed_target) return refuse(400, "the request target must begin with / or http://");
   const std::string_view path = std::string_view(parsed_target->path).substr(0, parsed_target->path.find('?'));
   const bool posts = request.method() == http::verb::post && accepts_post(path);
-  if (!posts && request.method() != http::verb::get && request.method() != http::verb::head)
+  const bool puts = request.method() == http::verb::put && path.starts_with(kDocumentPathPrefix);
+  if (!posts && !puts && request.method() != http::verb::get && request.method() != http::verb::head)
     return refuse(405,
                   "this method is not allowed for this path; use GET or HEAD to read, or POST /v1/envelope to submit a "
                   "signed envelope");
@@ -123,7 +125,10 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
                     .forwarded_for = std::string(request["X-Forwarded-For"]),
                     .last_event_id = std::string(request["Last-Event-ID"]),
                     .table_wait_ms = std::min<std::int64_t>(wait_ms, kHttpWaitMs),
-                    .is_post = posts};
+                    .is_post = posts,
+                    .is_head = request.method() == http::verb::head,
+                    .is_put = puts,
+                    .range = std::string(request[http::field::range])};
 }
 
 }  // namespace kimberlite::api

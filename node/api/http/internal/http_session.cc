@@ -32,7 +32,7 @@ constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 /// Limits on discarding unread request data before a connection is closed. Closing with unread data would reset the
 /// connection, and the client could lose the error response.
 constexpr std::chrono::milliseconds kLingerTimeout{2'000};
-constexpr std::size_t kLingerBytesMax = registers::kReaderRequestBytesMax;
+constexpr std::size_t kLingerBytesMax = std::max<std::size_t>(registers::kReaderRequestBytesMax, kDocumentBytesMax);
 /// Text responses up to this size are not compressed.
 constexpr std::size_t kCompressionThresholdBytes = 1'000;
 /// How often an event stream polls for new leaves, and how long it may be idle before it sends a comment line to detect
@@ -131,12 +131,14 @@ std::function<void()> HttpSession::eviction_callback() {
   return [reset_if_current, executor = stream_.get_executor()] { boost::asio::post(executor, reset_if_current); };
 }
 
-// Reserves `bytes` for the response body and, for a streamed download, a download slot. Returns false if either is
+// Reserves memory for the response body and, for a streamed download, a download slot. Returns false if either is
 // unavailable.
-bool HttpSession::acquire_body_slots(std::size_t bytes, bool is_file) {
+bool HttpSession::acquire_body_slots(const ApiResponse& response) {
   ++response_count_;
-  body_slot_ = shared_.bodies.acquire(client_, bytes, eviction_callback());
-  if (body_slot_ && is_file) file_slot_ = shared_.files.acquire(client_, 1, eviction_callback());
+  const bool is_file = response.next_chunk != nullptr;
+  file_pool_ = response.streamed_bytes ? &shared_.documents : &shared_.files;
+  body_slot_ = shared_.bodies.acquire(client_, response.body.capacity(), eviction_callback());
+  if (body_slot_ && is_file) file_slot_ = file_pool_->acquire(client_, 1, eviction_callback());
   if (body_slot_ && (file_slot_ || !is_file)) return true;
   release_body();
   return false;
@@ -151,7 +153,8 @@ void HttpSession::reset_connection() {
 void HttpSession::record_progress() {
   shared_.connections.record_progress(*slot_);
   if (body_slot_) shared_.bodies.record_progress(*body_slot_);
-  if (file_slot_) shared_.files.record_progress(*file_slot_);
+  if (file_slot_) file_pool_->record_progress(*file_slot_);
+  if (upload_slot_) shared_.uploads.record_progress(*upload_slot_);
 }
 
 void HttpSession::read_request() {
@@ -175,6 +178,7 @@ void HttpSession::on_request(const error_code& error) {
   auto api_request = parse_request(parser_->get());
   if (api_request) api_request->caller.address = client_;
   if (api_request && api_request->is_post) return start_body(*std::move(api_request));
+  if (api_request && api_request->is_put) return start_upload(*api_request);
   const HttpRequest request = parser_->release();
   if (has_body && is_read_only(request.method()))
     return start_response(text_response(400, "a GET or HEAD request must not have a body"), request, false);
@@ -202,11 +206,13 @@ void HttpSession::start_body(ApiRequest api_request) {
     stream_.tcp().expires_after(kRegisterTimeout);
   }
   if (parser_->content_length().value_or(0) > bytes_max) return start_response(too_large(bytes_max), request, false);
-  body_.emplace(std::move(*parser_));
-  body_->body_limit(bytes_max);
-  auto read = [self = shared_from_this(), pending = std::move(api_request), slot = std::move(reader_slot),
-               bytes_max]() mutable { self->read_body(std::move(pending), std::move(slot), bytes_max); };
-  if (!boost::beast::iequals(request[http::field::expect], "100-continue")) return read();
+  send_continue([self = shared_from_this(), pending = std::move(api_request), slot = std::move(reader_slot),
+                 bytes_max]() mutable { self->read_body(std::move(pending), std::move(slot), bytes_max); });
+}
+
+// Calls `read`, after telling the client to send the body if it is waiting for that.
+void HttpSession::send_continue(std::move_only_function<void()> read) {
+  if (!boost::beast::iequals(parser_->get()[http::field::expect], "100-continue")) return read();
   boost::asio::async_write(
       stream_, boost::asio::buffer(kContinue),
       [self = shared_from_this(), read = std::move(read)](const error_code& error, std::size_t) mutable {
@@ -215,6 +221,8 @@ void HttpSession::start_body(ApiRequest api_request) {
 }
 
 void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max) {
+  body_.emplace(std::move(*parser_));
+  body_->body_limit(bytes_max);
   http::async_read(stream_, buffer_, *body_,
                    [self = shared_from_this(), pending = std::move(api_request), slot = std::move(reader_slot),
                     bytes_max](const error_code& error, std::size_t) mutable {
@@ -242,7 +250,7 @@ void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& requ
     response.vary = "Accept-Encoding";
   }
   const bool sends_body = request.method() != http::verb::head && !response.body.empty();
-  if (sends_body && !acquire_body_slots(response.body.capacity(), response.next_chunk != nullptr))
+  if (sends_body && !acquire_body_slots(response))
     response = text_response(503, "the node is sending too many large responses; try again in a moment");
   start_response(std::move(response), request, keep_alive);
 }
@@ -282,13 +290,15 @@ void HttpSession::write_piece() {
   });
 }
 
-// Starts a streamed download. Its length is unknown, so it uses chunked encoding. HTTP/1.0 (used by nginx with default
+// Starts a streamed download. If its length is unknown, it uses chunked encoding. HTTP/1.0 (used by nginx with default
 // settings) has no chunks, and the response ends when the connection closes. In that case an early close must be a TCP
 // reset, so that the client can detect the truncation.
 void HttpSession::start_file(ApiResponse response, bool has_body) {
-  const bool chunked = response_.version() >= kHttp11;
+  const bool chunked = !response.streamed_bytes && response_.version() >= kHttp11;
   response_.chunked(chunked);
-  if (!chunked) {
+  if (response.streamed_bytes) {
+    response_.content_length(*response.streamed_bytes);
+  } else if (!chunked) {
     response_.keep_alive(false);
     reset_on_close(stream_.tcp().socket(), true);
   }
@@ -395,7 +405,9 @@ void HttpSession::release_body() {
   std::string().swap(file_piece_);
   next_chunk_ = nullptr;
   if (const auto slot = std::exchange(body_slot_, std::nullopt)) shared_.bodies.release(*slot);
-  if (const auto slot = std::exchange(file_slot_, std::nullopt)) shared_.files.release(*slot);
+  if (const auto slot = std::exchange(file_slot_, std::nullopt)) file_pool_->release(*slot);
+  upload_.reset();
+  if (const auto slot = std::exchange(upload_slot_, std::nullopt)) shared_.uploads.release(*slot);
 }
 
 }  // namespace kimberlite::api

@@ -24,6 +24,7 @@
 #include "node/api/slot_pool.h"
 #include "node/api/stream_authorizer.h"
 #include "node/registers/process/reader_process.h"
+#include "node/runtime/documents/document_upload.h"
 
 namespace kimberlite::api {
 
@@ -32,7 +33,9 @@ struct HttpShared {
   HttpBackend backend;
   SlotPool connections{kHttpConnectionsMax};
   SlotPool bodies{kHttpResponseBytesMax};  ///< bytes of the responses being sent
-  SlotPool files{kTableDownloadsMax};      ///< streamed downloads
+  SlotPool files{kTableDownloadsMax};      ///< streamed downloads of tables
+  SlotPool documents{kDocumentDownloadsMax};
+  SlotPool uploads{kDocumentUploadsMax};
 };
 
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
@@ -55,6 +58,10 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void read_request();
   void on_request(const boost::system::error_code& error);
   void start_body(ApiRequest api_request);
+  void send_continue(std::move_only_function<void()> read);
+  void start_upload(const ApiRequest& api_request);
+  void add_upload_piece(std::size_t size, std::uint64_t remaining);
+  void end_upload(ApiResponse response);
   void read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max);
   void respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive);
   void start_response(ApiResponse response, const HttpRequest& request, bool keep_alive);
@@ -69,7 +76,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void linger(std::size_t bytes_read);
   std::function<void()> eviction_callback();
   void record_progress();
-  bool acquire_body_slots(std::size_t bytes, bool is_file);
+  bool acquire_body_slots(const ApiResponse& response);
   void release_body();
   void reset_connection();
 
@@ -81,17 +88,20 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> body_;
   Response response_;
   std::optional<Serializer> serializer_;
-  std::function<Result<std::string>()> next_chunk_;  ///< produces the chunks of a streamed download
-  std::string file_piece_;                           ///< the chunk being sent
-  std::optional<LogEvents> events_;                  ///< set while an event stream is open
-  std::optional<StreamAuthorizer> authorizer_;       ///< rechecks the event stream's access rights
-  std::string event_text_;                           ///< the events being sent
+  std::function<Result<std::string>()> next_chunk_;     ///< produces the chunks of a streamed download
+  std::string file_piece_;                              ///< the chunk being sent or received
+  std::unique_ptr<runtime::documents::Upload> upload_;  ///< set while a document is being received
+  std::optional<LogEvents> events_;                     ///< set while an event stream is open
+  std::optional<StreamAuthorizer> authorizer_;          ///< rechecks the event stream's access rights
+  std::string event_text_;                              ///< the events being sent
   boost::asio::steady_timer event_timer_;
   std::chrono::steady_clock::time_point event_time_;  ///< time of the last write to the event stream
   boost::asio::ip::address client_;
   std::optional<SlotPool::Id> slot_;
   std::optional<SlotPool::Id> body_slot_;
   std::optional<SlotPool::Id> file_slot_;
+  SlotPool* file_pool_{};  ///< the pool of `file_slot_`
+  std::optional<SlotPool::Id> upload_slot_;
   std::uint64_t response_count_{};
 };
 

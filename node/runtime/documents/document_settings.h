@@ -1,0 +1,17 @@
+// The section [documents] of the node's configuration.
+#pragma once
+
+#include <cstdint>
+#include <set>
+
+#include "proto/digest.h"
+
+namespace kimberlite::runtime::documents {
+
+struct Settings {
+  std::uint64_t bytes_per_second{};  ///< the limit for fetching from peers, and separately for sending to them
+  std::uint64_t free_bytes_min{};    ///< the node stores no file that would leave less free disk space
+  std::set<Digest> refused = {};     ///< files that this node neither keeps nor serves
+};
+
+}  // namespace kimberlite::runtime::documents

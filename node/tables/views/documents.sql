@@ -1,0 +1,90 @@
+-- Documents, and the events that cite them by their digest.
+
+-- These tables can have a row for every certificate. The other tables that cite documents are small.
+CREATE INDEX notes_by_document ON event_cert_note (digest) WHERE digest IS NOT NULL;
+CREATE INDEX recordings_by_document ON event_cert_record (scan_digest) WHERE scan_digest IS NOT NULL;
+CREATE INDEX amendments_by_document ON event_cert_amend_record (scan_digest) WHERE scan_digest IS NOT NULL;
+CREATE INDEX recorded_receipts_by_document ON event_receipt_record (scan_digest) WHERE scan_digest IS NOT NULL;
+CREATE INDEX inspections_by_document ON event_plan_inspect (photos_digest) WHERE photos_digest IS NOT NULL;
+CREATE INDEX documents_by_digest ON documents (digest);
+
+-- One row for each field of an event that the schema marks with `of_document`, and for each signature of a review's
+-- report. The record's key is `kind`, a slash and `id`. An @ in `id` stands for the party that signed the event.
+CREATE VIEW cited_digests(digest, field, kind, id, log_index, position) AS
+SELECT evidence_digest, 'evidence_digest', 'need', id, log_index, position FROM event_assistance_progress
+UNION ALL SELECT scan_digest, 'scan_digest', 'certificate', number, log_index, position FROM event_cert_amend_record
+UNION ALL SELECT digest, 'digest', 'incident', number, log_index, position FROM event_cert_close_incident
+UNION ALL SELECT digest, 'digest', 'certificate', number, log_index, position FROM event_cert_note
+UNION ALL SELECT scan_digest, 'scan_digest', 'certificate',
+  coalesce((SELECT r.number FROM certificates c CROSS JOIN recording_events r ON r.number = c.key
+            WHERE c.printed_number = t.number AND r.log_index = t.log_index AND r.position = t.position), number),
+  log_index, position FROM event_cert_record t
+UNION ALL SELECT evidence_digest, 'evidence_digest', 'indication', id, log_index, position FROM event_indication_note
+UNION ALL SELECT evidence_digest, 'evidence_digest', 'indication', id, log_index, position FROM event_indication_raise
+UNION ALL SELECT agenda_digest, 'agenda_digest', 'meeting', id, log_index, position FROM event_meeting_convene
+UNION ALL SELECT agenda_digest, 'agenda_digest', 'meeting', id, log_index, position FROM event_meeting_record
+UNION ALL SELECT communique_digest, 'communique_digest', 'meeting', id, log_index, position FROM event_meeting_record
+UNION ALL SELECT text_digest, 'text_digest', 'motion', id, log_index, position FROM event_motion_open
+UNION ALL SELECT photos_digest, 'photos_digest', 'inspection', number, log_index, position FROM event_plan_inspect
+UNION ALL SELECT evidence_digest, 'evidence_digest', 'plan', id, log_index, position FROM event_plan_progress
+UNION ALL SELECT scan_digest, 'scan_digest', 'certificate', number, log_index, position FROM event_receipt_record
+UNION ALL SELECT evidence_digest, 'evidence_digest', 'recommendation', id, log_index, position
+  FROM event_recommendation_progress
+UNION ALL SELECT digest, 'digest', 'annual-report', '@-' || year, log_index, position FROM event_report_annual
+UNION ALL SELECT s.digest, 'sections', 'annual-report', '@-' || year, s.log_index, s.position
+  FROM event_report_annual_sections s JOIN event_report_annual USING (log_index, position)
+UNION ALL SELECT digest, 'digest', 'annual-report', participant || '-' || year, log_index, position
+  FROM event_report_comment
+UNION ALL SELECT digest, 'digest', 'review', id, log_index, position FROM event_review_comment
+UNION ALL SELECT digest, 'digest', 'review', id, log_index, position FROM event_review_record
+UNION ALL SELECT digest, 'digest', 'review', id, log_index, position FROM event_review_report
+UNION ALL SELECT digest, 'digest', 'review', id, log_index, position FROM event_review_sign
+UNION ALL SELECT dissent_digest, 'dissent_digest', 'review', id, log_index, position FROM event_review_sign
+UNION ALL SELECT laws_digest, 'laws_digest', 'application', code, log_index, position FROM event_roll_apply
+UNION ALL SELECT specimen_digest, 'specimen_digest', 'application', code, log_index, position FROM event_roll_apply
+UNION ALL SELECT digest, 'digest', 'application', code, log_index, position FROM event_roll_assess
+UNION ALL SELECT digest, 'digest', 'specimens', '@', log_index, position FROM event_specimen_publish
+UNION ALL SELECT digest, 'digest', 'statistics-query', id, log_index, position FROM event_stats_answer
+UNION ALL SELECT digest, 'digest', 'statistics-query', id, log_index, position FROM event_stats_query;
+
+-- `participant` and `year` say whom and which year the record concerns. For a record without such a subject, they are
+-- the signing party and the year of the event.
+CREATE VIEW citations AS
+SELECT c.digest, e.action, c.field, c.kind || '/' || replace(c.id, '@', e.party) AS record,
+       coalesce(CASE c.kind WHEN 'review' THEN (SELECT participant FROM reviews WHERE key = c.id)
+                            WHEN 'plan' THEN (SELECT participant FROM plans WHERE key = c.id)
+                            WHEN 'annual-report' THEN replace(substr(c.id, 1, instr(c.id, '-') - 1), '@', e.party)
+                            WHEN 'application' THEN c.id END, e.party) AS participant,
+       CAST(substr(coalesce(CASE c.kind WHEN 'review' THEN (SELECT to_date FROM reviews WHERE key = c.id)
+                                        WHEN 'meeting' THEN (SELECT from_date FROM meetings WHERE key = c.id)
+                                        WHEN 'annual-report' THEN substr(c.id, instr(c.id, '-') + 1) END, e.at), 1, 4)
+            AS INTEGER) AS year,
+       e.party, e.at, e.public_key, e.envelope_id, c.log_index, c.position
+FROM cited_digests c CROSS JOIN events e ON e.log_index = c.log_index AND e.position = c.position
+WHERE c.digest IS NOT NULL;
+
+-- The citations that anybody may read: those of public records, those whose own party has published the file, and the
+-- submission and signatures of a review's report that a public document names. Another party's document discloses
+-- nothing, because that party need not even have the file.
+CREATE VIEW public_citations AS
+SELECT * FROM citations c
+WHERE record GLOB 'meeting/*' OR record GLOB 'application/*' OR EXISTS (
+  SELECT 1 FROM documents d WHERE d.digest = c.digest AND d.audience = 'public' AND d.withdrawn IS NULL AND (
+    d.party = c.party OR (c.record = 'review/' || d.review AND c.field = 'digest' AND (
+      c.action = 'review.record' OR c.party IN (SELECT value FROM documents_review_signers s WHERE s.key = d.key)))));
+
+-- The public documents. Each is described by the review whose report it is, or else by its party's latest citation.
+CREATE VIEW library AS
+SELECT key, party, digest, bytes, type, added, cited ->> 'action' AS action, cited ->> 'field' AS field,
+       cited ->> 'record' AS record, coalesce(cited ->> 'participant', party) AS participant,
+       coalesce(cited ->> 'year', CAST(substr(added, 1, 4) AS INTEGER)) AS year, review
+FROM (
+  SELECT *, (SELECT substr(max(printf('%020d', log_index) || json_object(
+                      'action', action, 'field', field, 'record', record, 'participant', participant, 'year', year)), 21)
+             FROM citations c
+             WHERE c.digest = d.digest
+               AND iif(d.review IS NULL, c.party = d.party,
+                       c.record = 'review/' || d.review AND c.action IN ('review.report', 'review.record'))) AS cited
+  FROM documents d WHERE audience = 'public' AND withdrawn IS NULL
+  LIMIT -1  -- keeps SQLite from evaluating `cited` once for each column
+);
