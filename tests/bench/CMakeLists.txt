@@ -5,7 +5,7 @@ target_link_libraries(bench_load PUBLIC cluster_network PRIVATE kimberlite_warni
 
 add_executable(kimberlite-bench
   costs.cc machine_limits.cc main.cc network_study.cc loss_study.cc recovery_study.cc rules_study.cc sizes_study.cc soak_checker.cc soak_study.cc
-  import_study.cc tables_study.cc trace_study.cc years_study.cc)
+  documents_study.cc import_study.cc tables_study.cc trace_study.cc years_study.cc)
 target_link_libraries(kimberlite-bench PRIVATE
   kimberlite_warnings bench_load RocksDB::rocksdb-shared OpenSSL::SSL CLI11::CLI11 absl::synchronization PkgConfig::zip)
 # Use the same allocator as the nodes, because the clients compete with them for the machine.

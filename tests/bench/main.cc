@@ -50,6 +50,7 @@ struct Options {
   SizesStudy sizes;
   RecoveryStudy recovery;
   LossStudy loss;
+  DocumentsStudy documents;
   SoakStudy soak;
   RulesStudy rules;
   VersionsStudy versions;
@@ -77,6 +78,22 @@ CLI::App* add_trace_study(CLI::App& app, TraceStudy& study) {
       ->check(CLI::Range(static_cast<int>(kTraceLedgerMin), 9'000'000))
       ->capture_default_str();
   return trace;
+}
+
+CLI::App* add_documents_study(CLI::App& app, DocumentsStudy& study) {
+  auto* documents = app.add_subcommand("documents", "Measure latency while the nodes replicate a large document");
+  documents->add_option("--rate", study.rate, "Envelopes per second")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
+  documents->add_option("--seconds", study.seconds, "Duration of each measurement")
+      ->check(CLI::Range(1.0, 600.0))
+      ->capture_default_str();
+  documents->add_option("--rounds", study.rounds, "Number of documents; the default quota allows five")
+      ->check(CLI::Range(1, 5))
+      ->capture_default_str();
+  documents->add_option("--kilobytes-per-second", study.kilobytes_per_second, "The nodes' limit for replication")
+      ->capture_default_str();
+  return documents;
 }
 
 void add_options(CLI::App& app, Options& options) {
@@ -155,7 +172,8 @@ void add_options(CLI::App& app, Options& options) {
   imports->add_option("--rows", options.imports.rows, "Number of certificates")
       ->check(CLI::Range(1, 500'000))
       ->capture_default_str();
-  for (auto* study : {sizes, recovery, loss, soak, rules, versions, tables, trace, years, imports})
+  for (auto* study : {sizes, recovery, loss, add_documents_study(app, options.documents), soak, rules, versions, tables,
+                      trace, years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -175,6 +193,7 @@ bool run(const Options& options, ReportText& text) {
     return study_recovery(options.recovery, text);
   }
   if (options.study == "loss") return study_losses(options.loss, text);
+  if (options.study == "documents") return study_documents(options.documents, text);
   if (options.study == "rules") return study_rules(options.rules, text);
   if (options.study == "versions") return study_versions(options.versions, text);
   if (options.study == "tables") return study_tables(options.tables, text);

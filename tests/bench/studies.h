@@ -45,6 +45,15 @@ struct LossStudy {
 /// Measures client latency under steady load when one of four nodes is killed, and again when one is stopped cleanly.
 bool study_losses(const LossStudy& study, ReportText& text);
 
+struct DocumentsStudy {
+  double rate = 200;    ///< Envelopes per second.
+  double seconds = 10;  ///< Duration of each measurement.
+  std::size_t rounds = 5;
+  std::size_t kilobytes_per_second = 256;  ///< The nodes' setting documents.kilobytes_per_second.
+};
+/// Measures client latency under steady load, alternately without and during the replication of a 32 MiB document.
+bool study_documents(const DocumentsStudy& study, ReportText& text);
+
 struct SoakStudy {
   std::size_t minutes = 60;
   std::size_t events = 1;  ///< Events per envelope.

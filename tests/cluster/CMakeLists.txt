@@ -28,7 +28,7 @@ add_executable(cluster_tests
   ../unit/api/http_client.cc ../unit/net/raw_peer.cc reading/applicant_test.cc
   upgrade/newest_rules_test.cc reading/download_test.cc reading/reader_clock_test.cc
   reading/confidential_tables_test.cc submitting/recording_test.cc reading/office_access_test.cc
-  reading/office_mail_and_names_test.cc)
+  reading/office_mail_and_names_test.cc documents/access_test.cc documents/replication_test.cc)
 target_link_libraries(cluster_tests PRIVATE
   kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gmock
   GTest::gtest_main)

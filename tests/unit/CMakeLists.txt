@@ -48,7 +48,7 @@ kimberlite_unit_test(registers 1 kimberlite_registers test_world PkgConfig::zip)
 kimberlite_unit_test(net 3 kimberlite_net)
 # This test replaces a function of the C library, so it must be compiled separately.
 set_source_files_properties(net/outlived_certificate_test.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-kimberlite_unit_test(runtime 4 kimberlite_runtime test_world RocksDB::rocksdb-shared)
+kimberlite_unit_test(runtime 4 kimberlite_runtime test_ledger RocksDB::rocksdb-shared)
 # The Core tests wire up a core in the same way as the whole-node simulator.
 target_sources(unit_runtime PRIVATE ${CMAKE_SOURCE_DIR}/tests/simulation/whole_node/process.cc)
 kimberlite_unit_test(api 1 kimberlite_api)

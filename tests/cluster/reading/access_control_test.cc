@@ -58,6 +58,7 @@ enum class Audience {
   kEverybody,
   kAnyKey,
   kCertificates,  ///< Any key. Observers see no prices, and traders only certificates that name them.
+  kDocuments,     ///< Everybody, but only the rows about documents that the requester may read.
   kMembers,       ///< Participants and observers.
 };
 
@@ -69,7 +70,8 @@ const std::map<std::string, Audience>& named_tables() {
       std::istringstream words(names);
       for (std::string name; words >> name;) all.emplace(name, readers);
     };
-    add(Audience::kEverybody, "public_recommendations public_reviews visits");
+    add(Audience::kEverybody, "library public_recommendations public_reviews visits");
+    add(Audience::kDocuments, "citations documents documents_readers documents_review_signers");
     add(Audience::kEverybody, "check decisions duties indicators issuing_keys parameters_now published review_terms");
     add(Audience::kCertificates,
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
@@ -109,7 +111,7 @@ std::optional<Audience> audience_of(const std::string& table) {
 /// Returns the most that the requester may see of a resource, given what an office sees.
 Exposure max_exposure(Audience readers, Requester requester, Exposure office) {
   if (requester == kExpiredToken) return Exposure::kRefused;
-  if (readers == Audience::kEverybody) return office;
+  if (readers == Audience::kEverybody || readers == Audience::kDocuments) return office;
   if (requester == kAnonymous) return Exposure::kRefused;
   if (requester == kObserver) return std::min(office, Exposure::kSomething);
   if (readers == Audience::kMembers) return Exposure::kRefused;
