@@ -1,6 +1,7 @@
 // Entry point of the full web console: routes each URL to its page, and redraws live pages when the ledger changes. The
 // public page has a smaller entry point, public.ts.
 import {Ledger, openLedger, Refusal} from './api/ledger';
+import {onFileDrop} from './documents/file_digest';
 import {showSignInForm} from './enrolment/sign_in_form';
 import {showFront} from './front/front_page';
 import {showApplication} from './pages/application';
@@ -12,6 +13,7 @@ import {showCertificateList} from './pages/certificates';
 import {showCompany} from './pages/company';
 import {showContacts} from './pages/contacts';
 import {showCustody} from './pages/custody';
+import {showDocument} from './pages/document';
 import {showEnrolment} from './pages/enrol';
 import {showEnvelope} from './pages/envelope';
 import {showEpoch} from './pages/epoch';
@@ -21,6 +23,7 @@ import {showFigures} from './pages/figures';
 import {showLayoutEditor} from './pages/form';
 import {showImport} from './pages/import';
 import {showIndicators} from './pages/indicators';
+import {checkDroppedFile, showLibrary} from './pages/library';
 import {showMeasures} from './pages/measures';
 import {showParcels} from './pages/my';
 import {showNew} from './pages/new';
@@ -77,6 +80,8 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   figures: {show: showFigures, title: 'nav_figures'},
   reviews: {show: showReviews, under: 'participants'},
   contacts: {show: showContacts, under: 'participants'},
+  library: {show: showLibrary, title: 'nav_library'},
+  document: {show: showDocument, title: 'kind_document', under: 'library'},
   explorer: {show: showExplorer, title: 'nav_explorer'},
   node: {show: showNode, title: 'nav_explorer', under: 'explorer'},
   block: {show: showBlock, under: 'explorer'},
@@ -103,6 +108,9 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
 /// Delay before a page is loaded again after the node did not respond.
 const retryDelayMs = 5_000;
 
+/// The ledger of the page that is shown, with its signed-in key.
+let shownLedger: Ledger|undefined;
+
 function pageOf(path: string): {here: string, subject: string} {
   if (path.startsWith('/%23')) return {here: '', subject: ''};
   const [here = '', ...rest] = path.split('/').slice(1);
@@ -117,6 +125,7 @@ async function showDuties(ledger: Ledger): Promise<void> {
 
 async function start(): Promise<void> {
   const signal = navigationSignal();
+  shownLedger = undefined;
   const page = await beginPage('public', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
@@ -124,6 +133,7 @@ async function start(): Promise<void> {
   try {
     const ledger = await openLedger();
     const account = await openAccount(ledger);
+    if (!signal.aborted) shownLedger = ledger;
     const {key} = ledger;
     // if this fails, errors show only the node's own message, without advice on a fix
     if (key) void loadRemedies().catch(() => undefined);
@@ -176,6 +186,9 @@ function showUnhandled(event: PromiseRejectionEvent): void {
 }
 
 addEventListener('unhandledrejection', showUnhandled);
+onFileDrop(
+    window, (file) => shownLedger && void checkDroppedFile(shownLedger, file),
+    () => shownLedger?.hasDocuments ?? false);
 useEnglish(english);
 addEventListener('popstate', clearNotice);
 followLinks(({pathname}) => pageOf(pathname).here in pages, clearNotice);

@@ -1,6 +1,7 @@
 // Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
 // parts/offline_cache.ts).
 import {openLedger} from './api/ledger';
+import {digestOf, hashedBytesMax, onFileDrop} from './documents/file_digest';
 import {showFront} from './front/front_page';
 import {hasSignInMarker, servedByLocalConsole} from './keys/sign_in_marker';
 import {addFrame, beginPage, publicNavigation} from './parts/header';
@@ -11,9 +12,18 @@ import {translate} from './words/words';
 /// Holds the URLs of the files that this page loads later.
 const offices = document.querySelector<HTMLMetaElement>('meta[name=offices]');
 
+let hasDocuments = false;
+
+/// Opens the library's report on a dropped file. Only the file's digest leaves the browser.
+async function checkDroppedFile(file: File): Promise<void> {
+  const digest = file.size > hashedBytesMax ? '' : await digestOf(new Uint8Array(await file.arrayBuffer()));
+  location.assign(`/library/${digest}`);
+}
+
 async function start(): Promise<void> {
   const page = await beginPage('public');
   const opening = openLedger();
+  opening.then((ledger) => hasDocuments = ledger.hasDocuments, () => undefined);  // showFront() reports the error
   const account = h('a', {href: '/signin'}, translate('sign_in'));
   await showFront(opening, page, (ledger) => addFrame(ledger, page, {navigation: publicNavigation, here: '', account}))
       .catch((error: Error) => append(page, h('p', {class: 'warning', role: 'status'}, error.message)));
@@ -24,6 +34,7 @@ async function start(): Promise<void> {
 
 function begin(): void {
   addEventListener('online', redraw);
+  onFileDrop(window, (file) => void checkDroppedFile(file), () => hasDocuments);
   startRouter(start);
 }
 

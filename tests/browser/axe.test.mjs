@@ -31,6 +31,7 @@ const ofOffices = [
 ];
 const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
 const reexported = 'IN-0000021';
+const digest = 'ab'.repeat(32);
 /// The observers' pages, each with an element that appears when its data has arrived. ID stands for an envelope's id.
 const ofObservers = new Map([
   ['explorer', 'main a[href^="/envelope/"]'],
@@ -45,6 +46,8 @@ const ofObservers = new Map([
   ['reviews?participant=BW', 'main h2'],
   ['figures?list=published', 'main tbody tr'],
   ['contacts', '#contacts'],
+  ['library', 'main tbody tr'],
+  [`document/BW-${digest}`, '#report'],
 ]);
 /// Addresses from earlier releases, which show one of the pages above.
 const aliases = ['node'];
@@ -151,7 +154,7 @@ test('public pages have no violations', {skip: leftOut}, async () => {
   await check(nodes.AE, ofAnybody);
 });
 
-/// Records a chain of custody from a mine to a re-export, a review, a published figure and a contact.
+/// Records a chain of custody from a mine to a re-export, a review with its report, a published figure and a contact.
 function recordObservedTrade() {
   const source = 'BW-0000021';
   const mined = new Date().toISOString().slice(0, 10);
@@ -164,9 +167,10 @@ function recordObservedTrade() {
   send('IN', {action: 'receipt.confirm', number: source});
   const sources = [{number: source, carats: '1000.00'}, {number: 'OPEN-IN-03', carats: '500.00'}];
   issue(reexported, 'AE', {basis: 'reexport', origin: '', sources});
-  const visit = {id: 'RV-21', round: 1, from_date: '2004-06-14', to_date: '2004-06-18', leader: 'IN'};
+  const visit = {id: 'RV-21', round: 1, from_date: '2004-06-14', to_date: '2004-06-18', leader: 'IN', digest};
   send('BW', {action: 'review.record', ...visit});
   send('IN', {action: 'review.confirm', id: visit.id});
+  send('BW', {action: 'document.add', digest, bytes: 90_000, type: 'pdf', audience: 'public', review: visit.id});
   send('BW', {action: 'stats.production', period: '2005', carats: '31890000.00', source: 'yearbook'});
   kimberlite('contact', 'publish', 'BW', '--as', 'BW', '--name', 'Ministry of Mines', '--email', 'kp@example.org');
 }

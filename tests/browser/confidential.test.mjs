@@ -255,6 +255,7 @@ test('findings and a dissent stay in the browser until the report is published',
   await act('BW', 'review.publish');
   await browser.type('#published-findings', findings);
   await see('Mines keep no records');
+  await browser.choose('publish-report', 'unchanged');
   await preview();
   await sign();
   await browser.until('the review is published', async () => !(await browser.text()).includes('until publication'));

@@ -17,11 +17,13 @@ const visibleLinks = () => browser.run(
 test('each role has its own navigation, and starts on its first link', async () => {
   await browser.go(`http://${nodes.AE}/`);
   await browser.find('.nav');
-  assert.deepEqual(await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/explorer', '/audit']);
+  assert.deepEqual(
+      await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/library', '/explorer', '/audit']);
   for (const [party, key, links] of [
            ['AE', 'trader-AE-TRADER-01', ['/my', '/stock', '/', '/company']],
            [
-             'WDC', 'observer', ['/today', '/certificates', '/indicators', '/figures', '/scheme', '/explorer', '/audit']
+             'WDC', 'observer',
+             ['/today', '/certificates', '/indicators', '/figures', '/scheme', '/library', '/explorer', '/audit']
            ],
            [
              'AE', 'body-AE-AUTHORITY',
@@ -50,5 +52,5 @@ test('after moving between pages there is one footer, which names the operator',
   await browser.see('Operator of this server: United Arab Emirates. All times are in UTC.');
   assert.deepEqual(
       await browser.run('return [...document.querySelectorAll("body > footer a")].map((one) => one.pathname)'),
-      ['/contacts', '/audit']);
+      ['/library', '/contacts', '/audit']);
 });

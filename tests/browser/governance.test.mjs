@@ -71,8 +71,11 @@ test('every event that a person signs is offered on a list, or on a listed recor
   const roles = [
     ['root', ['own_key', 'chair', 'delegate']], ['body-EC-AUTHORITY', ['any_body', 'exporting_body', 'importing_body']]
   ];
-  // The first four have their own pages, and only an observer signs the last.
-  const elsewhere = ['cert.issue', 'cert.record', 'contact.publish', 'contact.withdraw', 'observer.leave'];
+  // The first six have their own pages, and only an observer signs the last.
+  const elsewhere = [
+    'cert.issue', 'cert.record', 'contact.publish', 'contact.withdraw', 'document.add', 'document.withdraw',
+    'observer.leave'
+  ];
   for (const [key, signers] of roles) {
     await signIn('EC', key);
     const {offered, listed} = await explore();

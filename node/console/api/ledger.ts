@@ -101,6 +101,11 @@ export class Ledger {
     return since <= this.status.rules;
   }
 
+  /// True if the network's rules version has documents. The public page cannot afford to load the schema for this.
+  get hasDocuments(): boolean {
+    return this.supports({since: 4});
+  }
+
   /// Returns true if `time`, a timestamp from a table or a record, is set and not later than the ledger's time. For
   /// example, a participant whose `withdrawn` time has not passed is still a member.
   hasPassed(time: Json|undefined): boolean {
@@ -118,9 +123,10 @@ export class Ledger {
     this.accessToken = undefined;
   }
 
-  private async headers(): Promise<Record<string, string>> {
-    // A delegate's key gives no read access, and the node would refuse its token even for public data.
-    if (!this.key || this.key.kind === 'delegate') return {};
+  private async headers(path: string): Promise<Record<string, string>> {
+    // A delegate's key gives access only to documents' files. Elsewhere the node refuses its token, even for public
+    // data.
+    if (!this.key || (this.key.kind === 'delegate' && !path.startsWith('/v1/document/'))) return {};
     if (!this.accessToken || Date.now() > this.tokenRenewalMs || this.tokenNode !== this.status.participant) {
       this.tokenNode = this.status.participant;
       this.accessToken = createAccessToken(this.key, this.status.chain_id, this.status.participant, nowMs());
@@ -133,18 +139,18 @@ export class Ledger {
     return {Authorization: `Bearer ${token}`};
   }
 
-  /// Calls the callback `send` with the access token's header. A token is valid at one node only, and the local console
-  /// may switch to another node at any time. If the token is rejected after such a switch, calls `send` once more with
-  /// a new token.
-  private async authorized<T>(send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+  /// Calls the callback `send` with the access token's header for a request to `path`. A token is valid at one node
+  /// only, and the local console may switch to another node at any time. If the token is rejected after such a switch,
+  /// calls `send` once more with a new token.
+  async authorized<T>(path: string, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
     const node = this.status.participant;
     try {
-      return await send(await this.headers());
+      return await send(await this.headers(path));
     } catch (error) {
       if (!(error instanceof Refusal) || error.reason !== 'PASS_REFUSED') throw error;
       await this.refresh();
       if (this.status.participant === node) throw error;
-      return send(await this.headers());
+      return send(await this.headers(path));
     }
   }
 
@@ -153,7 +159,7 @@ export class Ledger {
     headers?: Record<string, string>,
     timeoutMs?: number
   } = {}): Promise<Json> {
-    return this.authorized((token) => {
+    return this.authorized(path, (token) => {
       const all = {...headers, ...token};
       return fetchJson(path, body ? {method: 'POST', body, headers: all} : {headers: all}, timeoutMs);
     });
@@ -161,7 +167,7 @@ export class Ledger {
 
   /// GETs `path` and returns the response with its body unread, for streaming. Throws Refusal.
   async open(path: string, more: Record<string, string> = {}, signal?: AbortSignal): Promise<Response> {
-    return this.authorized(async (token) => {
+    return this.authorized(path, async (token) => {
       const headers = {...more, ...token};
       const response = await fetch(path, {headers, cache: cacheOf(path), ...signal ? {signal} : {}}).catch(() => {
         throw noResponse();
@@ -198,7 +204,7 @@ export class Ledger {
 
   /// GETs `path` and returns the raw response body. Throws Refusal.
   async bytes(path: string): Promise<Uint8Array> {
-    return this.authorized(async (headers) => {
+    return this.authorized(path, async (headers) => {
       const {ok, status, body} = await fetchWhole(path, {headers}, defaultTimeoutMs);
       if (!ok) throw refusalOf(status, jsonIn(body), headers);
       return body;
@@ -340,12 +346,12 @@ function cacheOf(path: string): RequestCache {
   return path.startsWith('/v1/') ? 'no-store' : 'default';
 }
 
-function noResponse(): Refusal {
+export function noResponse(): Refusal {
   return new Refusal('UNAVAILABLE', '', translate('no_answer'));
 }
 
 /// Parses the bytes as JSON. Returns undefined if they are invalid or truncated.
-function jsonIn(body: Uint8Array): Json|undefined {
+export function jsonIn(body: Uint8Array): Json|undefined {
   try {
     return JSON.parse(new TextDecoder().decode(body)) as Json;
   } catch {
@@ -380,7 +386,8 @@ async function fetchWhole(path: string, request: RequestInit, silenceMsMax: numb
   }
 }
 
-function refusalOf(status: number, content: Json|undefined, headers: HeadersInit = {}): Refusal {
+/// Converts the node's response with an error status to a Refusal. `headers` are those of the request.
+export function refusalOf(status: number, content: Json|undefined, headers: HeadersInit = {}): Refusal {
   const error = (content ?? {}) as Fields;
   // A proxy responds with 502, 503 or 504 when it cannot reach the node.
   const reason = String(error['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));

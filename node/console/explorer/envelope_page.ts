@@ -1,5 +1,6 @@
 // The page of one envelope: /envelope/ID. It shows the outcome to everybody, and the events to those who may read them.
 import {Ledger, RefusalJson, refusalMessage, Row} from '../api/ledger';
+import {linkedDigest} from '../documents/records';
 import {eventTable} from '../parts/event_table';
 import {pause} from '../parts/log_stream';
 import {isDigest, recordMatch} from '../parts/search';
@@ -57,7 +58,8 @@ async function signer(context: Context, {party, public_key: publicKey}: Row): Pr
   return [who, h('small', {}, link(`/record/key/${publicKey}`, kind, holder))];
 }
 
-function eventCard(context: Context, schema: Schema, {action}: Row, {kind, fields, hidesPrice}: StoredEvent): Child {
+function eventCard(
+    context: Context, schema: Schema, {action, party}: Row, {kind, fields, hidesPrice}: StoredEvent): Child {
   const title = eventName(String(action));
   if (!kind || !fields) return card(title, emptyState(translate(kind ? 'event_hidden' : 'event_of_newer_release')));
   const codes = [...context.participants, ...context.observers].map(({code}) => String(code));
@@ -65,8 +67,9 @@ function eventCard(context: Context, schema: Schema, {action}: Row, {kind, field
   const links = recordKeysOf(schema, kind, fields)
                     .map(recordMatch)
                     .map((match) => h('li', {}, link(match.address, match.kind, ' ', h('bdi', {}, match.name))));
+  const digestCell = (name: string, hex: string) => linkedDigest(context.ledger, name, hex, {party: String(party)});
   return card(title, [
-    eventTable(schema, kind, fields, names),
+    eventTable(schema, kind, fields, names, undefined, digestCell),
     hidesPrice ? h('footer', {class: 'soft'}, translate('event_price_hidden')) : null,
     links.length > 0 ? h('footer', {}, h('h3', {}, translate('event_records')), h('ul', {class: 'row'}, links)) : null
   ]);

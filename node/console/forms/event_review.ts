@@ -1,6 +1,7 @@
 // Prepares typed events for the review step, and signs them in one envelope.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal} from '../api/ledger';
+import {additionOf, Attachment, attachmentCard, audienceWarning, uploadAll, uploadedLines} from '../documents/attachments';
 import {stateTag} from '../parts/certificate_link';
 import {localizedNames} from '../parts/check';
 import {complete} from '../parts/completion';
@@ -9,14 +10,14 @@ import {shareDraft} from '../parts/drafts';
 import {EncryptionCheck} from '../parts/encryption';
 import {eventTable} from '../parts/event_table';
 import {isIrreversible} from '../parts/irreversible';
-import {showReview} from '../parts/review';
+import {Progress, showReview} from '../parts/review';
 import {PrivateText, savePrivateText, withoutPrivateText} from '../parts/review_texts';
 import {kindOf, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
 import {card} from '../ui/layout';
 import {alertBox} from '../ui/status';
-import {closeStep, openStep, showNotice} from '../ui/step';
+import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
 import {jsonPath} from './refusals';
@@ -38,6 +39,7 @@ export interface ReviewOptions {
   hasNoDraft?: boolean;  ///< true if a colleague cannot sign in the user's place
   draftFields?: Fields;  ///< further keys to store with a draft
   isWide?: boolean;
+  attachments?: Attachment[];  ///< documents to upload, and to add in the same envelope after the events
 }
 
 /// An event that is ready to be signed.
@@ -46,7 +48,8 @@ interface Prepared {
   event: Fields;   ///< the event in plaintext
   signed: Fields;  ///< the event as it goes into the envelope
   shown?: Fields;  ///< the fields to show, if they differ from `event`
-  warnings: string[];
+  card?: Child;    ///< replaces the table of the event's fields
+  warnings: Child[];
   text?: PrivateText|undefined;  ///< a text that is saved as a file when the user signs
 }
 
@@ -65,6 +68,7 @@ function checkReason(schema: Schema, event: Fields): void {
 
 /// Completes typed events, and encrypts their prices if the network requires that. Throws Refusal.
 async function prepare(ledger: Ledger, schema: Schema, typed: Fields[]): Promise<Prepared[]> {
+  if (typed.length === 0) return [];
   for (const event of typed) checkReason(schema, event);
   const sent = await Promise.all(typed.map((event) => withoutPrivateText(ledger, event)));
   const all = await complete(ledger, sent.map(({event}) => event));
@@ -88,6 +92,12 @@ async function prepare(ledger: Ledger, schema: Schema, typed: Fields[]): Promise
   }));
 }
 
+function prepareAttachment(schema: Schema, attachment: Attachment): Prepared {
+  const event = additionOf(attachment);
+  const warnings = [audienceWarning(attachment)];
+  return {kind: eventKind(schema, event), event, signed: event, card: attachmentCard(attachment), warnings};
+}
+
 /// Returns the state of the event's certificate in the `records` of a dry run. The id of a newly recorded certificate
 /// is the last entry in the list of its number's records.
 function stateAfter({action, number}: Fields, records: Record<string, Fields>): Json|undefined {
@@ -95,12 +105,20 @@ function stateAfter({action, number}: Fields, records: Record<string, Fields>): 
   return records[`certificate/${entries[entries.length - 1]?.['id'] ?? number}`]?.['state'];
 }
 
+/// Dry-runs the events. A delegate on a members-only network may not do that, but may add documents, and the node
+/// checks an upload's size and quota before it reads the file. Throws Refusal.
+async function dryRun(ledger: Ledger, all: Prepared[]): Promise<{records: Record<string, Fields>}> {
+  const isForbidden = ledger.key?.kind === 'delegate' && ledger.status.log_readers === 'members';
+  if (isForbidden && all.every(({kind}) => kind.name === 'document.add')) return {records: {}};
+  return ledger.dryRun(all.map(({signed}) => signed));
+}
+
 /// Dry-runs the events, and renders a card with the fields of each. Throws Refusal.
 async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}: ReviewOptions): Promise<Child> {
-  const [schema, known, companies, {records}] = await Promise.all([
-    ledger.schema(), localizedNames(ledger), loadCompanyNames(ledger), ledger.dryRun(all.map(({signed}) => signed))
-  ]);
-  return all.map(({kind, event, signed, shown = event}) => {
+  const [schema, known, companies, {records}] =
+      await Promise.all([ledger.schema(), localizedNames(ledger), loadCompanyNames(ledger), dryRun(ledger, all)]);
+  return all.map(({kind, event, signed, shown = event, card: ownCard}) => {
+    if (ownCard) return ownCard;
     const state = stateAfter(event, records);
     const table = eventTable(schema, kind, shown, known, (trader) => companies.ofTrader(trader));
     const after =
@@ -133,17 +151,22 @@ async function reviewPrepared(
     replace(step);
     showNotice(notice);
   };
-  const send = async () => {
+  const {attachments = []} = options;
+  const send = async (progress: Progress) => {
     await options.beforeSigning?.();
+    await uploadAll(ledger, attachments, progress);
     texts.forEach(savePrivateText);
     await submission.send();
     // The notice comes first. If the callback's redraw fails, the user still sees that the event is on the ledger.
     leave(translate('sent'));
     options.done(first.event);
+    extendNotice(uploadedLines(ledger, attachments));
   };
   const saveDraft = async () => {
     if (await shareDraft(ledger, {...first.event, ...options.draftFields})) leave(translate('draft_shared'));
   };
+  // A draft cannot carry a file.
+  const hasDraft = all.length === 1 && attachments.length === 0 && !options.hasNoDraft && ledger.key?.kind !== 'trader';
   const key = first.kind.name.replace('.', '_');
   const action = options.action ?? actionLabel(first.kind.name);
   showReview(ledger, step, {
@@ -161,7 +184,7 @@ async function reviewPrepared(
       isIrreversible: all.some(({kind}) => isIrreversible(kind.name)),
       send,
       mayBeRecorded: () => submission.isUnanswered(),
-      saveDraft: all.length > 1 || options.hasNoDraft || ledger.key?.kind === 'trader' ? undefined : saveDraft,
+      saveDraft: hasDraft ? saveDraft : undefined,
     },
   });
 }
@@ -171,7 +194,8 @@ async function reviewPrepared(
 export async function reviewEvents(ledger: Ledger, typed: Fields[], options: ReviewOptions): Promise<void> {
   const schema = await ledger.schema();
   try {
-    await reviewPrepared(ledger, await prepare(ledger, schema, typed), options);
+    const additions = (options.attachments ?? []).map((attachment) => prepareAttachment(schema, attachment));
+    await reviewPrepared(ledger, [...await prepare(ledger, schema, typed), ...additions], options);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const event = typed[Number(/^events\[(\d+)\]/.exec(error.field)?.[1] ?? 0)];

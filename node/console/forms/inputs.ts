@@ -1,5 +1,6 @@
 // The labelled control for a single value of a generated form, and the parsing of what the user typed into it.
 import {Ledger, Row} from '../api/ledger';
+import {Attachment} from '../documents/attachments';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
 import {isConfidential} from '../parts/confidentiality';
@@ -10,6 +11,7 @@ import {Child, h, replace} from '../ui/dom';
 import {choiceField, field as labelled, FieldError, messageOf} from '../ui/fields';
 import {moment, optionalText, participantName, translate} from '../words/words';
 
+import {isFileDigest, withFileChooser} from './file_input';
 import {choiceLabel, fieldHint, fieldLabel} from './labels';
 import {partnerChoices, recentTraders, sourceChoices, suggest, Suggestion} from './suggestions';
 
@@ -19,6 +21,9 @@ export interface FormContext {
   event: string;
   participants: Row[];    ///< empty until they are loaded; country codes can be parsed without them
   current: () => Fields;  ///< returns the valid values that the form has now
+  hidden: Fields;         ///< the preset values that the form does not show
+  /// One function for each file chooser. It returns the file if the user has chosen to upload it.
+  attachments: (() => Attachment | undefined)[];
 }
 
 /// A field at its place in a form.
@@ -231,7 +236,8 @@ function textInput(context: FormContext, slot: Slot): Input {
     inputmode,
     size: inputmode && 12
   });
-  const element = labelled(fieldLabel(scope, field.json), input, decorations(slot, text));
+  const hint = isFileDigest(context.event, field) ? {hint: translate('attach_hint')} : {};
+  const element = labelled(fieldLabel(scope, field.json), input, {...decorations(slot, text), ...hint});
   if (field.kind === 'hundredths') addUnit(input, field);
   input.after(suggest(input, () => suggestionsFor(context, field)));
   element.append(h('div', {}, echo(context, field, input)));
@@ -251,5 +257,6 @@ export function valueInput(context: FormContext, slot: Slot): Input {
   const choices = choicesOf(context, slot.field);
   if (choices.length > 0) return choiceInput(context, slot, choices);
   if (slot.field.kind === 'flag') return slot.isRequired ? yesOrNoInput(slot) : checkboxInput(slot);
-  return textInput(context, slot);
+  const text = textInput(context, slot);
+  return isFileDigest(context.event, slot.field) ? withFileChooser(context, slot, text) : text;
 }

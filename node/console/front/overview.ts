@@ -101,13 +101,14 @@ function measuresCard(inForce: Row[], nameOf: NameOf): HTMLElement {
       link('/measures', translate('front_measures_all', {count: count(inForce.length)})));
 }
 
-function nextSteps({key}: Ledger): HTMLElement {
+function nextSteps({key, hasDocuments}: Ledger): HTMLElement {
   const step = (address: string, title: TextKey, text: TextKey) =>
       h('section', {class: 'card pad'}, h('h2', {}, link(address, translate(title))),
         h('p', {class: 'soft'}, translate(text)));
   return h(
-      'div', {class: 'cols onward'}, step('/explorer', 'front_explore', 'front_explore_text'),
-      step('/audit', 'front_audit', 'front_audit_text'), step('/verify', 'front_verify', 'front_verify_text'),
+      'div', {class: 'cols onward'}, hasDocuments ? step('/library', 'nav_library', 'front_library_text') : null,
+      step('/explorer', 'front_explore', 'front_explore_text'), step('/audit', 'front_audit', 'front_audit_text'),
+      step('/verify', 'front_verify', 'front_verify_text'),
       key ? null : step('/signin', 'front_sign_in', 'front_sign_in_text'));
 }
 

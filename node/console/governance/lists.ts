@@ -124,14 +124,14 @@ export function tabBar(path: string, all: ListTab[], current: ListTab, selection
 const governancePages: [string, TextKey][] = [
   ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ['measures', 'nav_measures'],
   ['participants', 'nav_participants'], ['reviews', 'nav_reviews'], ['figures', 'nav_figures'],
-  ['indicators', 'nav_indicators']
+  ['indicators', 'nav_indicators'], ['library', 'nav_library']
 ];
 
 /// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`. A key that signs
 /// also gets its own page, and the control that opens a draft file.
 export function relatedPages(context: Context, here: string): HTMLElement {
   const {key} = context.ledger;
-  const shown = [here, ...navigationOf(key).map(([path]) => path)];
+  const shown = [here, ...navigationOf(key).map(([path]) => path), context.ledger.hasDocuments ? '' : 'library'];
   const links =
       governancePages.filter(([path]) => !shown.includes(path)).map(([path,
                                                                       text]) => link(`/${path}`, translate(text)));

@@ -1,4 +1,5 @@
 // Renders the fields of any ledger record, using the schema's description of its message.
+import {linkedDigest} from '../documents/records';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../parts/certificate_link';
 import {Field, Fields, hundredths, Json, Schema} from '../proof/wire';
@@ -49,7 +50,12 @@ const referredRecords: Record<string, string> = {
 const keywordFields = ['kind', 'goods', 'source', 'parameter', 'hs_codes'];
 
 export class RecordFields {
-  constructor(private readonly context: Context, private readonly schema: Schema, private readonly kind: string) {}
+  private readonly kind: string;
+
+  /// `key` is the record's state key.
+  constructor(private readonly context: Context, private readonly schema: Schema, private readonly key: string) {
+    this.kind = key.split('/')[0] ?? '';
+  }
 
   /// Renders a card with the record's plain fields, and a card for each of its lists of entries.
   cards(message: string, record: Fields): Child {
@@ -99,7 +105,7 @@ export class RecordFields {
       case 'flag':
         return capitalized(translate(value ? 'yes' : 'no'));
       case 'bytes':
-        return h('code', {dir: 'ltr'}, text);
+        return linkedDigest(this.context.ledger, field.json, text, {record: this.key});
       case 'choice':
         return this.choice(field.json, text);
       default:

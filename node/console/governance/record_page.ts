@@ -1,6 +1,7 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
-import {Ledger} from '../api/ledger';
+import {Ledger, Row} from '../api/ledger';
+import {documentRows, linkedDigest} from '../documents/records';
 import {actionButtons, actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
 import {eventTable} from '../parts/event_table';
@@ -14,6 +15,7 @@ import {Child, h, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
+import {dataTable} from '../ui/table';
 import {actionLabel, day, moment, optionalText, TextKey, translate} from '../words/words';
 
 import {labelOf, statusTag, subjectText} from './cells';
@@ -71,13 +73,32 @@ async function motionParts(ledger: Ledger, schema: Schema, motion: string): Prom
   const event = record?.['event'] as Fields | undefined;
   const kind = schema.events.find(({name}) => name === event?.['action']);
   const counted = supports && {given: Number(supports['given']), needed: Number(supports['needed'])};
+  const digestCell = (name: string, digest: string) => linkedDigest(ledger, name, digest, {record: `motion/${motion}`});
   return [
     counted ? alertBox('progress', translate('scheme_supports', counted)) : null,
-    event && kind ? card(
-                        translate('motion_allows'),
-                        [padded(h('h3', {}, actionLabel(kind.name))), eventTable(schema, kind, event, known)]) :
-                    null
+    event && kind ?
+        card(
+            translate('motion_allows'),
+            [
+              padded(h('h3', {}, actionLabel(kind.name))), eventTable(schema, kind, event, known, undefined, digestCell)
+            ]) :
+        null
   ];
+}
+
+/// Renders the sections of an annual report with their documents. Only the report's event has them, and not its record.
+async function sectionsCard(ledger: Ledger, key: string, report: Fields): Promise<Child> {
+  const query = {field: 'sections', record: key, envelope_id: String(report['envelope_id']), limit: 1};
+  const [cited] = await documentRows(ledger, 'citations', query);
+  if (!cited) return null;
+  const {log_index: index = 0, position = 0, party} = cited;
+  const sections = await documentRows(ledger, 'event_report_annual_sections', {log_index: index, position});
+  const documentCell = ({digest}: Row) => linkedDigest(ledger, 'digest', String(digest), {party: String(party)});
+  const columns = [
+    {label: translate('file_role_sections'), isUnlabelled: true, cell: ({title}: Row) => h('bdi', {}, title)},
+    {label: translate('kind_document'), cell: documentCell}
+  ];
+  return card(translate('field_sections'), dataTable(columns, sections));
 }
 
 /// Renders a notice if the record cannot be relied on as it stands, or only for a limited time.
@@ -154,8 +175,8 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   if (!record) return showAbsence(context, page, kind, id, translate('no_such_record'), notes);
   const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
   const state = stateOf(ledger, kind, record);
-  const [actions, ofMotion] = await Promise.all([
-    actionsOf(context, kind, id, key),
+  const [actions, sections, ofMotion] = await Promise.all([
+    actionsOf(context, kind, id, key), kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
     kind === 'motion' ? motionParts(ledger, schema, id).catch((error: unknown) => {
       if (!isForbidden(error)) throw error;
       return null;
@@ -166,6 +187,6 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
       notice(ledger, kind, record), ofMotion, kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
-      new RecordFields(context, schema, kind).cards(message, record), notes,
+      new RecordFields(context, schema, key).cards(message, record), sections, notes,
       h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
 }

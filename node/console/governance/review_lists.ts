@@ -2,11 +2,12 @@
 // anybody else.
 import {Row} from '../api/ledger';
 import {notReported} from '../charts/chart';
-import {Child, h, link} from '../ui/dom';
+import {documentLink, documentRows, preferredDocument} from '../documents/records';
+import {Child, h, link, replace} from '../ui/dom';
 import {tag} from '../ui/status';
 import {day, language, translate} from '../words/words';
 
-import {choiceColumn, column, dayColumn, deadline, partyColumn, recordColumn, statusColumn, textColumn} from './cells';
+import {choiceColumn, column, dayColumn, deadline, labelOf, ListColumn, partyColumn, recordColumn, statusColumn, textColumn} from './cells';
 import {Context} from './context';
 import {List} from './lists';
 
@@ -50,9 +51,26 @@ export const visits: List = {
   ]
 };
 
+/// The column that links the report of each published review, once the node has responded.
+const reportColumn: ListColumn = ({ledger}) => {
+  // Every id sorts after "-", so this selects the documents that name a review. The list is usable without them.
+  const reports = documentRows(ledger, 'documents', {'review.from': '-'}).catch(() => []);
+  const cell = ({id, state, leader}: Row) => {
+    if (state !== 'published' || !ledger.hasDocuments) return null;
+    const place = h('div');
+    void reports.then((rows) => {
+      const report = preferredDocument(rows.filter(({review}) => review === id), leader);
+      replace(
+          place, report ? documentLink(report, translate('report_open')) : h('small', {}, translate('document_none')));
+    });
+    return place;
+  };
+  return {label: labelOf('report'), cell};
+};
+
 const reviewColumns = [
   partyColumn('participant'), choiceColumn('kind'), statusColumn(), dayColumn('from_date'), dayColumn('to_date'),
-  partyColumn('leader')
+  partyColumn('leader'), reportColumn
 ];
 
 export const reviews: List = {

@@ -4,6 +4,7 @@ import {certificateActions} from '../certificate/actions';
 import {Contents, loadContents} from '../certificate/contents';
 import {detailsCard} from '../certificate/details';
 import {disputeAlert, remarksCard} from '../certificate/disagreements';
+import {documentsCard} from '../certificate/documents';
 import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
 import {originsCard} from '../certificate/origins';
@@ -35,13 +36,14 @@ function heading(ledger: Ledger, {certificate, participants}: Contents, verifica
   ];
 }
 
-function columns(ledger: Ledger, contents: Contents, done: () => void): HTMLElement {
+function columns(ledger: Ledger, contents: Contents, documents: Child, done: () => void): HTMLElement {
   const {certificate} = contents;
   return h(
       'div', {class: 'cols side'},
       h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done), detailsCard(contents),
         originsCard(contents)),
-      h('div', {class: 'stack'}, historyCard(contents), notesSection(ledger, String(certificate['number']))));
+      h('div', {class: 'stack'}, historyCard(contents), documents,
+        notesSection(ledger, String(certificate['number']))));
 }
 
 /// Opens the form that confirms receipt if the URL asks for it, as it does after a certificate has been recorded. Goods
@@ -76,13 +78,14 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const hasProof = ledger.key?.kind !== 'observer' || isConfidential(ledger) || stored['value_cents'] !== undefined;
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
-    const buttons = await certificateActions(ledger, contents, hasProof, done);
+    const [buttons, documents] =
+        await Promise.all([certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, stored)]);
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
     replace(
         page, heading(ledger, contents, verification), recordWarnings(stored, checked), values.advice(ledger),
         hasProof ? null : alertBox('progress', translate('observer_no_proof')), disputeAlert(stored),
-        progressCard(ledger, contents, buttons), columns(ledger, contents, done));
+        progressCard(ledger, contents, buttons), columns(ledger, contents, documents, done));
     openConfirmation(page, stored);
     const reload = async () => {
       const next = await loadCertificate(ledger, number);

@@ -13,7 +13,9 @@ const eventPages: Record<string, string> = {
   'cert.issue': '/new',
   'cert.record': '/import?record',
   'contact.publish': '/contacts',
-  'contact.withdraw': '/contacts'
+  'contact.withdraw': '/contacts',
+  'document.add': '/library?add',
+  'document.withdraw': '/library?list=own'
 };
 /// Where /events leads without an event, by kind of key. All other keys go to the page Decisions.
 const startPages: Record<string, string> = {

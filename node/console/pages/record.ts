@@ -2,7 +2,9 @@
 import {Ledger} from '../api/ledger';
 import {contextOf} from '../governance/context';
 import {showLedgerRecord} from '../governance/record_page';
+import {redirect} from '../ui/router';
 
 export async function showRecord(ledger: Ledger, page: HTMLElement, key: string): Promise<void> {
+  if (key.startsWith('document/')) return redirect(`/${key}`);
   await showLedgerRecord(await contextOf(ledger), page, key);
 }

@@ -5,13 +5,13 @@ import {Child, h} from '../ui/dom';
 import {actionLabel, carats, day, dollars, moment, translate} from '../words/words';
 
 /// Renders an event's fields as a table. `names` maps participant codes to names, and `companyOf` returns the name
-/// for the pseudonym of one of the node's own traders.
+/// for the pseudonym of one of the node's own traders. `digestCell` renders the digest in the field `name`.
 export function eventTable(
-    schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>,
-    companyOf = (trader: string) => trader): HTMLElement {
+    schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>, companyOf = (trader: string) => trader,
+    digestCell = (_name: string, digest: string): Child => digest): HTMLElement {
   const eventWithin = (inner: Fields): Child => {
     const its = schema.events.find(({name}) => name === inner['action']);
-    return its && [actionLabel(its.name), eventTable(schema, its, inner, names)];
+    return its && [actionLabel(its.name), eventTable(schema, its, inner, names, undefined, digestCell)];
   };
   // A bare count, answer or digest would not explain itself within a line.
   const part = (parent: Field, [field, shown]: [Field, Child]):
@@ -21,6 +21,7 @@ export function eventTable(
   const one = (field: Field, value: Json): Child => {
     if (field.form === 'event') return eventWithin(value as Fields);
     const text = String(value);
+    if (field.form === 'digest') return digestCell(field.json, text);
     switch (field.kind) {
       case 'message':
         return rows(field.message ?? '', value as Fields).map((row, at) => [at > 0 ? ' · ' : '', part(field, row)]);

@@ -1,5 +1,6 @@
 // The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
 import {Ledger} from '../api/ledger';
+import {publicationOffer} from '../documents/reports';
 import {reviewEvent, reviewExactEvents} from '../forms/event_review';
 import {loadFigures, withoutMeasurements} from '../forms/receipts';
 import {carriesValue} from '../proof/prices';
@@ -42,8 +43,10 @@ export async function startEvent(
   const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
   const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
   const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});
-  const [saved, figures] = await Promise.all(
-      [SavedInput.open(ledger, name, given.about ?? number), loadFigures(ledger, name, given.values['number'])]);
+  const [saved, figures, documents] = await Promise.all([
+    SavedInput.open(ledger, name, given.about ?? number), loadFigures(ledger, name, given.values['number']),
+    name === 'review.publish' && subject ? publicationOffer(ledger, subject) : given.documents
+  ]);
   const signed = (event: Fields) => {
     saved.forget();
     closeForm(place);
@@ -51,10 +54,11 @@ export async function startEvent(
   };
   const review = async (filled: EventForm) => {
     const typed = given.finish ? given.finish(filled.read()) : filled.read();
-    await reviewEvent(ledger, typed, {done: signed, action: given.label, content: figures?.(typed)});
+    const attachments = await filled.attachments();
+    await reviewEvent(ledger, typed, {done: signed, action: given.label, content: figures?.(typed), attachments});
   };
   const open = (before: Fields) => {
-    const form = eventForm(ledger, schema, kind, {...given, values: {...given.values, ...before}}, review);
+    const form = eventForm(ledger, schema, kind, {...given, documents, values: {...given.values, ...before}}, review);
     const above = figures && h('div', {}, figures(form.read()));
     form.element.addEventListener('input', () => {
       if (!given.draft) saved.save({...before, ...form.typed()});
@@ -84,7 +88,8 @@ export async function propose(
   const form = eventForm(ledger, schema, kind, {values, hidden: ['motion']}, async (filled) => {
     const [[completed], closes] = await Promise.all([complete(ledger, [filled.read()]), earliestClosingTime(ledger)]);
     const finish = (motion: Fields) => ({...motion, event: {...completed?.event, motion: motion['id'] ?? ''}});
-    await startEvent(ledger, openStep(), 'motion.open', {values: {closes}, hidden: ['subject'], finish}, signed);
+    const presets = {values: {closes}, hidden: ['subject'], finish, documents: {attachments: filled.attachments}};
+    await startEvent(ledger, openStep(), 'motion.open', presets, signed);
   });
   showForm(place, pageHead(actionLabel(kind.name), {lead: translate('motion_follows')}), form);
 }

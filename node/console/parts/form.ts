@@ -1,5 +1,6 @@
 // Generates an event's form from the schema. The labels and hints come from words/en/fields.ts.
 import {Ledger} from '../api/ledger';
+import {Attachment, AttachmentSource, distinctAttachments} from '../documents/attachments';
 import {inputFor} from '../forms/groups';
 import {FormContext, Input, isMandatory, valueInput} from '../forms/inputs';
 import {fieldErrorOf} from '../forms/refusals';
@@ -24,7 +25,8 @@ export interface Presets {
   extra?: HTMLElement;  ///< further controls to show below the fields
   about?: string;       ///< the subject under which unfinished input is saved; the default is a hidden number
   draft?: boolean;      ///< true if the values come from a colleague's draft
-  finish?: (typed: Fields) => Fields;  ///< derives further fields from the visible ones
+  documents?: AttachmentSource|undefined;  ///< adds documents that no field of the event cites
+  finish?: (typed: Fields) => Fields;      ///< derives further fields from the visible ones
 }
 
 /// If a list of goods has a single entry that gives only the HS code, copies the event's total weight and value into
@@ -86,6 +88,8 @@ export interface EventForm {
   read(): Fields;
   /// Returns the unparsed input of the fields that the user has changed.
   typed(): Fields;
+  /// Returns the documents that the user has chosen to add. Throws if their choices conflict or a file is unavailable.
+  attachments(): Promise<Attachment[]>;
 }
 
 /// The fields that the ledger accepts empty, although an empty answer would state something: no consent, or no
@@ -98,8 +102,8 @@ function isRequired(kind: EventKind, field: Field, presets: Presets): boolean {
       alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && isIrreversible(kind.name));
 }
 
-function contextOf(ledger: Ledger, event: string, current: () => Fields): FormContext {
-  const context: FormContext = {ledger, event, participants: [], current};
+function contextOf(ledger: Ledger, event: string, current: () => Fields, hidden: Fields = {}): FormContext {
+  const context: FormContext = {ledger, event, participants: [], current, hidden, attachments: []};
   void ledger.query('participants').then((rows) => context.participants = rows, () => undefined);
   return context;
 }
@@ -144,7 +148,7 @@ export function eventForm(
     ledger: Ledger, schema: Schema, kind: EventKind, presets: Presets,
     done: (form: EventForm) => Promise<void>): EventForm {
   const current = (): Fields => Object.fromEntries(inputs.map(([{json}, input]) => [json, input.read([]) ?? null]));
-  const context = contextOf(ledger, kind.name, current);
+  const context = contextOf(ledger, kind.name, current, readEvent(schema, kind, presets, [], []));
   const partsOf = ({message = ''}: Field) => typedFields(ledger, schema, kind, message);
   // The node fills in the office of the user's key.
   const isShown = ({json}: Field) => !presets.hidden?.includes(json) && !(json === 'body' && ledger.key?.holder);
@@ -155,14 +159,16 @@ export function eventForm(
   const submit = async(): Promise<FieldError[]> => {
     const errors: FieldError[] = [];
     readEvent(schema, kind, presets, inputs, errors);
+    presets.documents?.check?.(errors);
     if (errors.length > 0) return errors;
     const controls = Object.fromEntries(inputs.flatMap(([{json}, input]) => input.controls(json)));
     return done(form).then(() => [], (error: unknown) => [fieldErrorOf(error, controls)]);
   };
   const content: Child = [
     presets.notice ? alertBox('attention', presets.notice) : null, presets.info ? h('p', {}, presets.info) : null,
-    inputs.length === 0 && !presets.extra ? h('p', {}, translate('nothing_to_fill_in')) : null,
-    inputs.map(([field, {element}]) => [element, isKeyProof(field) ? keyProofHelp(ledger, kind) : null]), presets.extra
+    inputs.length === 0 && !presets.extra && !presets.documents ? h('p', {}, translate('nothing_to_fill_in')) : null,
+    inputs.map(([field, {element}]) => [element, isKeyProof(field) ? keyProofHelp(ledger, kind) : null]), presets.extra,
+    presets.documents?.element
   ];
   const element = formCard(content, translate('go_on'), submit, translate('check_follows'));
   element.classList.add('event');
@@ -173,6 +179,8 @@ export function eventForm(
     element,
     typed: () => Object.fromEntries(typed().filter(([name, value]) => JSON.stringify(value) !== first.get(name))),
     read: () => readEvent(schema, kind, presets, inputs, []),
+    attachments: async () => distinctAttachments(
+        [...context.attachments.flatMap((chosen) => chosen() ?? []), ...await presets.documents?.attachments() ?? []]),
   };
   return form;
 }

@@ -12,7 +12,7 @@ export type Navigation = [string, TextKey][];
 
 export const publicNavigation: Navigation = [
   ['', 'nav_front'], ['figures', 'nav_figures'], ['measures', 'nav_measures'], ['participants', 'nav_participants'],
-  ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
+  ['library', 'nav_library'], ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
 ];
 
 const product = 'Kimberlite';
@@ -88,8 +88,8 @@ function footer(ledger: Ledger): HTMLElement {
   return h(
       'footer', {class: 'foot noprint'},
       h('div', {class: 'wrap row'}, h('p', {}, operatedBy, ' ', translate('times_utc')),
-        h('p', {class: 'row end'}, link('/contacts', translate('nav_contacts')),
-          link('/audit', translate('front_audit')))));
+        h('p', {class: 'row end'}, ledger.hasDocuments ? link('/library', translate('nav_library')) : null,
+          link('/contacts', translate('nav_contacts')), link('/audit', translate('front_audit')))));
 }
 
 /// Inserts the header above `page`, and the footer below it. The link to the page `here` is marked as current.
@@ -102,8 +102,9 @@ export function addFrame(
   const opener: HTMLElement =
       h('button', {type: 'button', class: 'phone end', 'aria-expanded': 'false', click: toggle}, icon('menu'),
         translate('menu'));
-  const links = navigation.map(
-      ([path, text]) => h('a', {href: `/${path}`, 'aria-current': path === here && 'page'}, translate(text)));
+  const links =
+      navigation.filter(([path]) => path !== 'library' || ledger.hasDocuments)
+          .map(([path, text]) => h('a', {href: `/${path}`, 'aria-current': path === here && 'page'}, translate(text)));
   const frame: HTMLElement =
       h('header', {class: 'frame'},
         h('button', {type: 'button', class: 'sr', click: () => page.focus()}, translate('skip')),

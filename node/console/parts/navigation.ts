@@ -13,11 +13,12 @@ const officer: Navigation = [
 /// The navigation by kind of key.
 const navigations: Record<string, Navigation> = {
   body: officer,
-  root: officer,
+  root: [...officer, ['library', 'nav_library']],
   trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
   observer: [
     ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
-    ['figures', 'nav_figures'], ['scheme', 'nav_scheme'], ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
+    ['figures', 'nav_figures'], ['scheme', 'nav_scheme'], ['library', 'nav_library'], ['explorer', 'nav_explorer'],
+    ['audit', 'nav_audit']
   ],
 };
 

@@ -18,8 +18,8 @@ export interface OmittedRow {
   actions?: Child;  ///< buttons
 }
 
-/// Reports that `done` of `total` rows have been sent.
-export type Progress = (done: number, total: number) => void;
+/// Reports that `done` of `total` rows have been sent. `text` replaces the usual words, for other units than rows.
+export type Progress = (done: number, total: number, text?: string) => void;
 
 export interface Signing {
   label: string;    ///< the button's text, which begins with "Sign" and names the action
@@ -84,8 +84,9 @@ async function failure({mayBeRecorded}: Signing, error: unknown): Promise<HTMLEl
       h('p', {class: 'reason'}, messageOf(error)));
 }
 
-function progressBar(done: number, total: number): Child {
-  const text = translate('sending_progress', {done: count(done), total: count(total)});
+export function progressBar(
+    done: number, total: number,
+    text = translate('sending_progress', {done: count(done), total: count(total)})): Child {
   return h('label', {class: 'row'}, h('progress', {value: done, max: total}), text);
 }
 
@@ -101,7 +102,7 @@ function signButton(signing: Signing, status: HTMLElement, problem: HTMLElement)
     replace(problem);
     replace(status, translate('sending'));
     try {
-      await signing.send((done, total) => replace(status, progressBar(done, total)));
+      await signing.send((...progress) => replace(status, progressBar(...progress)));
     } catch (error) {
       replace(problem, await failure(signing, error));
       for (const control of controls) control.disabled = false;

@@ -18,6 +18,7 @@ export interface Field {
   since?: number;
   price?: boolean;              ///< true for dollars that a network with confidential values refuses in plaintext
   confidential_only?: boolean;  ///< true if only a network with confidential values accepts the field
+  of_document?: boolean;        ///< true for a digest whose file the user can add as a document
   bytes_max?: number;
   help?: string;
   default?: string;  ///< a description of the value that the node fills in if the field is empty

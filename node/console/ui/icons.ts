@@ -9,6 +9,7 @@ const paths = {
   clock: 'M8 2a6 6 0 1 0 .01 0ZM8 5v3.2l2 1.3',
   down: 'm4 6 4 4 4-4',
   download: 'M8 2v8M4.5 7 8 10.5 11.5 7M2.5 13.5h11',
+  file: 'M3.5 1.8h5.7l3.3 3.3v9.1h-9ZM9 2v3.3h3.3',
   forward: 'M2.5 8h11M9.5 4l4 4-4 4',
   info: 'M8 2a6 6 0 1 0 .01 0ZM8 7.5V11M8 5v.1',
   lock: 'M3.5 7h9v7h-9ZM5.5 7V4.5a2.5 2.5 0 0 1 5 0V7',

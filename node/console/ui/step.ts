@@ -2,7 +2,7 @@
 // reaches the browser's history. A notice reports the result above the next page.
 import {translate} from '../words/words';
 
-import {Child, h} from './dom';
+import {append, Child, h} from './dom';
 import {icon} from './icons';
 import {alertBox} from './status';
 
@@ -37,6 +37,12 @@ export function showNotice(...content: Child[]): void {
       h('section', {id: 'notice', class: 'wrap noprint', 'aria-label': translate('notice')},
         h('div', {role: 'status'}, alertBox('done', content))));
   scrollTo(0, 0);
+}
+
+/// Appends to the notice that is shown, if there is one.
+export function extendNotice(content: Child): void {
+  const notice = document.querySelector('#notice .alert > div');
+  if (notice) append(notice, content);
 }
 
 export function clearNotice(): void {

@@ -191,6 +191,12 @@ export function dollars(cents: string|number): string {
 export function count(value: string|number|undefined): string {
   return numbers.counts.format(Number(value ?? 0));
 }
+/// Formats the size of a file as file managers do, in multiples of 1,024 bytes. A small file is rounded up to 1 kB.
+export function fileSize(bytes: number): string {
+  const kilobytes = Math.ceil(bytes / 1024);
+  const [size, unit] = kilobytes < 1024 ? [kilobytes, 'kilobyte'] : [kilobytes / 1024, 'megabyte'];
+  return size.toLocaleString(regionalTag(), {style: 'unit', unit, maximumFractionDigits: 1});
+}
 /// Formats hundredths of a percent as a percentage with two decimals.
 export function percent(basisPoints: string|number|undefined): string {
   return (Number(basisPoints ?? 0) / 10_000)

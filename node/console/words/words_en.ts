@@ -8,6 +8,7 @@ import {confidentialityTexts} from './en/confidentiality';
 import {contactsTexts} from './en/contacts';
 import {custodyTexts} from './en/custody';
 import {custodyPageTexts} from './en/custody_page';
+import {documentTexts} from './en/documents';
 import {dutyTexts} from './en/duties';
 import {enrolmentTexts} from './en/enrolment';
 import {evidenceTexts} from './en/evidence';
@@ -67,4 +68,5 @@ export const english = {
   ...auditTexts,
   ...processTexts,
   ...contactsTexts,
+  ...documentTexts,
 };

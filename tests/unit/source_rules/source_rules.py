@@ -109,8 +109,8 @@ add_layers(
 PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
-SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts", "forms"}
-TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "queue", "trader"}
+SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts", "forms", "documents"}
+TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "library", "queue", "trader"}
 FEATURES = {"bulk", "charts", "confidential", "custody", "evidence"}
 MAY_IMPORT = {
     "words": {"words/en"},
@@ -121,6 +121,7 @@ MAY_IMPORT = {
     "api": {"words", "proof", "keys"},
     "parts": SHARED_LAYERS,
     "forms": SHARED_LAYERS,
+    "documents": SHARED_LAYERS - {"forms"},
     "printing": {"words", "formats", "ui", "api", "parts"},
     "bulk": {"words", "proof", "formats", "ui", "api", "parts", "forms"},
     "charts": {"words", "formats", "ui", "api", "parts"},

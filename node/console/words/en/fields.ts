@@ -1,19 +1,16 @@
 // The English labels (field_), hints (hint_) and choices (option_) of the fields of events. forms/labels.ts explains
 // the keys. A hint must add to its label, and must suit a web form.
-const fileDigestHint = 'Calculate this code from the file, for example with the command “sha256sum FILE”. The ' +
-    'ledger stores only the code, not the file.';
-
 export const fieldTexts = {
   // Fields that many events have.
   field_about: 'Participant concerned',
   field_addressee: 'Addressed to',
   hint_addressee: 'Enter a participant, or the code of a working group, such as WGS for statistics.',
   field_agenda_digest: 'Digital fingerprint of the agenda file (SHA-256)',
-  hint_agenda_digest: fileDigestHint,
   field_approvers: 'Experts who may approve exports',
   hint_approvers: 'Enter the code of each observer or participant, such as WDC for the World Diamond Council.',
   field_area: 'Mining area',
   field_attendance: 'Participants and observers that attended',
+  field_audience: 'Who can read it',
   field_authorities: 'Applicant’s offices that will handle exports and imports',
   field_basis: 'Source of the goods',
   field_begins: 'Start of the meeting',
@@ -22,6 +19,7 @@ export const fieldTexts = {
   field_bodies: 'Offices',
   field_body: 'Office',
   field_buyers_sign: 'Buyers must also sign the record of each purchase',
+  field_bytes: 'Size in bytes',
   field_carats: 'Weight',
   field_cause: 'Reason',
   field_chair: 'Chair of the group',
@@ -30,7 +28,6 @@ export const fieldTexts = {
   field_closes: 'Deadline for objections',
   field_code: 'Participant',
   field_communique_digest: 'Digital fingerprint of the communiqué file (SHA-256)',
-  hint_communique_digest: fileDigestHint,
   field_consents: 'Do you accept the review mission?',
   field_covers_exports: 'Also ban all diamonds exported from this country, no matter where they were mined',
   field_covers_unknown: 'Also ban goods that contain diamonds of unknown origin',
@@ -38,7 +35,6 @@ export const fieldTexts = {
   hint_decision: 'Enter the text or the reference of the decision.',
   field_decisions: 'Decisions',
   field_digest: 'Digital fingerprint of the document file (SHA-256)',
-  hint_digest: fileDigestHint,
   field_digits: 'Number of digits in each certificate number',
   hint_digits: 'Enter 7 or 8. The usual number is 7.',
   field_dissent: 'Dissenting opinion',
@@ -50,7 +46,6 @@ export const fieldTexts = {
   field_ends: 'End of the meeting',
   field_event: 'Proposed action',
   field_evidence_digest: 'Digital fingerprint of the evidence file (SHA-256)',
-  hint_evidence_digest: fileDigestHint,
   field_expiry_date: 'Expiry date',
   field_exporter: 'Exporting country',
   field_exporter_trader: 'Exporting trader',
@@ -103,7 +98,6 @@ export const fieldTexts = {
   field_kind: 'Type',
   field_late_cause: 'Reason for late entry',
   field_laws_digest: 'Digital fingerprint of the laws and procedures (SHA-256)',
-  hint_laws_digest: fileDigestHint,
   field_leader: 'Participant that leads the team',
   field_licence: 'Licence ID',
   field_measure: 'ID of the measure',
@@ -155,7 +149,6 @@ export const fieldTexts = {
   hint_periods: 'For example, 2007Q1 or 2007H1.',
   field_photos: 'Number of photographs',
   field_photos_digest: 'Digital fingerprint of the file with the photographs (SHA-256)',
-  hint_photos_digest: fileDigestHint,
   field_place: 'Place',
   field_policy: 'Who confirms imports?',
   field_prefix: 'Prefix of certificate numbers',
@@ -170,6 +163,7 @@ export const fieldTexts = {
   hint_public_key:
       'This 64-character code identifies the key. The key’s owner can display it with the command “kimberlite keys ' +
       'show”.',
+  field_readers: 'Further readers (observers or applicants)',
   field_receipt_date: 'Date of receipt',
   field_receipt_policy: 'Who confirms imports?',
   field_recommendation: 'ID of the recommendation',
@@ -188,7 +182,6 @@ export const fieldTexts = {
   hint_round: 'For example, 2.',
   field_sampled_date: 'Date of the sample',
   field_scan_digest: 'Digital fingerprint of the scanned file (SHA-256)',
-  hint_scan_digest: fileDigestHint,
   field_seals: 'Seal numbers',
   field_seals_intact: 'Were the seals intact?',
   field_sections: 'Sections of the report',
@@ -199,7 +192,6 @@ export const fieldTexts = {
   field_source: 'Source of the information',
   field_sources: 'Sources',
   field_specimen_digest: 'Digital fingerprint of the specimen certificate file (SHA-256)',
-  hint_specimen_digest: fileDigestHint,
   field_splits_from: 'Participant from which the new participant is separating',
   field_state: 'New status',
   field_step: 'Step number',
@@ -216,7 +208,6 @@ export const fieldTexts = {
   field_territory: 'Territory',
   field_text: 'Description',
   field_text_digest: 'Digital fingerprint of the file with the full text (SHA-256)',
-  hint_text_digest: fileDigestHint,
   field_to: 'Valid until',
   field_to_date: 'Last day',
   field_trader: 'Trader ID',
@@ -231,7 +222,9 @@ export const fieldTexts = {
   hint_value: 'Enter a whole number. For yes or no, enter 1 or 0.',
   field_verdict: 'Conclusion',
   field_warranty_digest: 'Digital fingerprint of the file with the seller’s warranty (SHA-256)',
-  hint_warranty_digest: fileDigestHint,
+  hint_warranty_digest:
+      'Calculate this code from the file, for example with the command “sha256sum FILE”. The ledger stores only the' +
+      ' code, not the file.',
   field_year: 'Year',
   field_zone: 'Mining zone',
   field_zones: 'Mining zones that may still export',
@@ -302,6 +295,10 @@ export const fieldTexts = {
   hint_measure_impose_id: 'Choose a new ID, such as M-GH-2006A.',
   hint_measure_impose_zones: 'Needed only for a partial export ban.',
   hint_meeting_convene_id: 'Choose a new ID, such as PLENARY-2006.',
+  field_document_review: 'Review whose report this is',
+  field_document_type: 'File format',
+  field_document_withdraw_cause: 'Reason for withdrawing the document',
+  hint_document_withdraw_cause: 'Everyone who could read the document will see this text.',
   field_meeting_record_cause: 'Reason for replacing the earlier minutes',
   hint_motion_open_id: 'Choose a new ID, such as MO-2007-04.',
   hint_motion_open_subject:
@@ -386,6 +383,9 @@ export const fieldTexts = {
   option_mission: 'Review mission',
   option_monitoring: 'Monitoring of an action plan',
   option_experts: 'Technical assistance by experts',
+  option_pdf: 'PDF',
+  option_jpeg: 'JPEG',
+  option_png: 'PNG',
   option_partly: 'Partly compliant',
   option_not: 'Not compliant',
   option_asked: 'Response requested',

@@ -16,8 +16,9 @@ export const processTexts = {
       'In a review visit, a team from other governments, industry and civil society examines how a participant ' +
       'controls its diamond trade. Each participant is visited once in each round.',
   reviews_restricted:
-      'On this network, only participants and observers can read reports and the text of recommendations. This ' +
-      'page lists routine visits, other reviews whose report is final, and the status of published recommendations.',
+      'On this network, only participants and observers can read the text of recommendations, and reports that ' +
+      'are not public. This page lists routine visits, other reviews whose report is final, and the status of ' +
+      'published recommendations.',
   reviews_view: 'View reviews and recommendations',
   list_visits: 'Review visits by participant',
   list_visits_empty: 'No current participant matches this selection.',

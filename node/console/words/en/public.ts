@@ -143,6 +143,8 @@ export const publicEnglish = {
   front_basis: 'Decided by: {who}. Recorded on {day}.',
   front_explore: 'Explore the ledger',
   front_explore_text: 'See the validators and the latest records.',
+  nav_library: 'Library',
+  front_library_text: 'Read the published reports.',
   front_audit: 'Audit the ledger',
   front_audit_text: 'Check the records yourself, without trusting this server.',
   front_verify: 'Verify an evidence file',

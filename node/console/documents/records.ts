@@ -1,0 +1,100 @@
+// Reads the records and tables of documents, and links digests to them.
+import {Ledger, Query, Refusal, Row} from '../api/ledger';
+import {Fields} from '../proof/wire';
+import {Child, h, link, replace} from '../ui/dom';
+import {icon} from '../ui/icons';
+import {fileSize, optionalText, translate} from '../words/words';
+
+import {idText} from './transfer';
+
+/// Returns `fallback` if the node refuses a request because the reader may not see its subject, or there is none.
+export function unlessHidden<T>(request: Promise<T>, fallback: T): Promise<T> {
+  return request.catch((error: unknown) => {
+    if (error instanceof Refusal && ['NOT_A_PARTICIPANT', 'NOT_FOUND'].includes(error.reason)) return fallback;
+    throw error;
+  });
+}
+
+/// Returns the rows of a table of documents that the reader may see. A network without documents has none.
+export async function documentRows(ledger: Ledger, table: string, query: Query): Promise<Row[]> {
+  return ledger.hasDocuments ? unlessHidden(ledger.query(table, query), []) : [];
+}
+
+/// Returns true if the signed-in key can add documents. Traders and applicants cannot.
+export async function mayAddDocuments(ledger: Ledger): Promise<boolean> {
+  const {kind = '', party = ''} = ledger.key ?? {};
+  if (!ledger.hasDocuments || !['root', 'body', 'delegate', 'observer'].includes(kind)) return false;
+  const [row] = await ledger.query(kind === 'observer' ? 'observers' : 'participants', {code: party});
+  return row !== undefined && !ledger.hasPassed(row['withdrawn'] ?? row['left']);
+}
+
+/// Returns the record of the signed-in party's document with this digest, unless there is none or it is withdrawn.
+export async function ownDocument(ledger: Ledger, digest: string): Promise<Fields|undefined> {
+  const key = `document/${idText({party: ledger.key?.party ?? '', digest})}`;
+  const record = await unlessHidden(ledger.record(key), undefined);
+  return record?.['withdrawn'] ? undefined : record;
+}
+
+/// Returns the document of `party` among rows of the table `documents`, or else any. It prefers a document that is not
+/// withdrawn.
+export function preferredDocument(rows: Row[], party: Row[string]): Row|undefined {
+  const rank = (row: Row) => (row['withdrawn'] ? 2 : 0) + (row['party'] === party ? 0 : 1);
+  return [...rows].sort((one, other) => rank(one) - rank(other))[0];
+}
+
+/// Returns a document's format and size, such as "PDF · 1.2 MB".
+export function formatAndSize({type, bytes}: Row|Fields): Child {
+  return [optionalText(`format_${type}`), ' · ', h('bdi', {class: 'whole'}, fileSize(Number(bytes)))];
+}
+
+export const documentAddress = ({party, digest}: Row) => `/document/${party}-${digest}`;
+
+/// Renders the link to a row of the table `documents`.
+export function documentLink(row: Row, text = translate('document_open')): HTMLElement {
+  return h(
+      'div', {class: 'document-link'}, link(documentAddress(row), icon('file'), text),
+      h('small', {}, row['withdrawn'] ? translate('document_withdrawn') : formatAndSize(row)));
+}
+
+/// Names the event that cites a digest, by its signer or by the state key of its record.
+export type Citing = {
+  party: string
+}|{record: string};
+
+/// Returns the link to the citing party's document, or else to any that the reader may have. If there is none, it
+/// offers the citing party to add the file.
+export async function linkForDigest(ledger: Ledger, digest: string, citing: Citing): Promise<Child> {
+  const [documents, citations] = await Promise.all([
+    documentRows(ledger, 'documents', {digest}),
+    'party' in citing ? [citing] : documentRows(ledger, 'citations', {digest, ...citing, order: 'log_index'})
+  ]);
+  const party = citations[0]?.['party'];
+  const found = preferredDocument(documents, party);
+  if (found) return documentLink(found);
+  if (!ledger.hasDocuments) return null;
+  const mayAdd = party === ledger.key?.party && await mayAddDocuments(ledger);
+  return h(
+      'small', {}, translate('document_none'),
+      mayAdd ? [' ', link(`/library/${digest}?add`, translate('document_add_file'))] : null);
+}
+
+/// The fields whose digest is of a key or of a confidential text, and never of a document.
+const otherDigests = /^(private|name|warranty|findings|next|next_root|later)_digest$/;
+
+/// Renders the value of the field `name`. If it is a digest that can be a document's, its link appears above it once
+/// the node has responded.
+export function linkedDigest(ledger: Ledger, name: string, digest: string, citing: Citing): Child {
+  const code = h('code', {dir: 'ltr'}, digest);
+  if (!name.endsWith('digest') || otherDigests.test(name)) return code;
+  const place = h('div', {class: 'cited'});
+  // The digest is complete without its link, and the page itself reports a node that does not respond.
+  void linkForDigest(ledger, digest, citing).then((found) => replace(place, found), () => undefined);
+  return [place, code];
+}
+
+/// Returns the name of the file's role in an event, such as "Agenda", for a row of `citations` or `library`. Returns
+/// undefined for a record's main document.
+export function roleOfFile({action, field}: Row): string|undefined {
+  return optionalText(`file_role_${/^[a-z]*/.exec(String(field))?.[0]}`) ??
+      optionalText(`file_role_${String(action).split('.')[1]}`);
+}

@@ -1,0 +1,83 @@
+// The forms that add a document, change its audience, withdraw it, and upload its file again. Each opens as a step.
+import {Ledger} from '../api/ledger';
+import {Attachment, uploadAll, uploadedLines} from '../documents/attachments';
+import {audienceChoice} from '../documents/audience';
+import {FileField} from '../documents/file_field';
+import {FilePicker} from '../documents/file_picker';
+import {publishedReviewOf} from '../documents/reports';
+import {fieldErrorOf, reviewEvents, startEvent} from '../parts/event_workflow';
+import {progressBar} from '../parts/review';
+import {Fields} from '../proof/wire';
+import {Child, h, replace} from '../ui/dom';
+import {FieldError, formCard} from '../ui/fields';
+import {pageHead} from '../ui/layout';
+import {navigate, redraw} from '../ui/router';
+import {openStep, showNotice} from '../ui/step';
+import {actionLabel, translate} from '../words/words';
+
+function showForm(title: string, lead: Child, form: HTMLElement): void {
+  const head = pageHead(title, {lead});
+  replace(openStep(), h('div', {class: 'narrow stack'}, head, form));
+  head.querySelector('h1')?.focus();
+}
+
+/// Renders a form that leads to the review of one `document.add`, and then to the document's page.
+function additionForm(
+    ledger: Ledger, action: string, content: Child,
+    source: {check(errors: FieldError[]): void, attachment(): Attachment|undefined}): HTMLElement {
+  const submit = async () => {
+    const errors: FieldError[] = [];
+    source.check(errors);
+    const attachment = source.attachment();
+    if (errors.length > 0 || !attachment) return errors;
+    const {digest} = attachment;
+    const attachments = [{...attachment, review: await publishedReviewOf(ledger, digest)}];
+    const done = () => navigate(`/document/${ledger.key?.party}-${digest}`);
+    return reviewEvents(ledger, [], {attachments, action, done}).catch((error: unknown) => [fieldErrorOf(error, {})]);
+  };
+  return formCard(content, translate('go_on'), submit, translate('check_follows'));
+}
+
+/// Opens the form that adds a document. `expected` is the digest that the file must have, and `file` is a file that
+/// the user has already chosen.
+export function openAddition(ledger: Ledger, expected?: string, file?: File): void {
+  const field = new FileField(ledger, {name: 'document', upload: 'always', expected});
+  const action = actionLabel('document.add');
+  const form = additionForm(ledger, action, h('div', {class: 'attach'}, field.picker.element, field.details), field);
+  field.picker.acceptDrops(form);
+  showForm(action, translate(expected ? 'document_add_expected' : 'document_add_lead'), form);
+  if (file) field.picker.choose(file);
+}
+
+/// Opens the form that changes who may read the party's own document. Throws Refusal.
+export async function openAudienceChange(ledger: Ledger, name: string, {digest, bytes, type}: Fields): Promise<void> {
+  const file = {name, digest: String(digest), bytes: Number(bytes), type: String(type), content: undefined};
+  const choice = await audienceChoice(ledger, file, {name: 'document-audience'});
+  const action = translate('document_change');
+  showForm(action, h('bdi', {}, name), additionForm(ledger, action, choice.element, choice));
+}
+
+export function openWithdrawal(ledger: Ledger, digest: string): Promise<void> {
+  const presets = {values: {digest}, hidden: ['digest'], about: digest, notice: translate('document_withdraw_notice')};
+  return startEvent(ledger, openStep(), 'document.withdraw', presets, redraw);
+}
+
+/// Opens the form that uploads a missing file again. It signs nothing, because the ledger already lists the document.
+export function openRepair(ledger: Ledger, digest: string): void {
+  const picker = new FilePicker({name: 'document-file', expected: digest});
+  const status = h('div', {role: 'status'});
+  const submit = async () => {
+    const errors: FieldError[] = [];
+    picker.check(errors, true);
+    if (errors.length > 0 || !picker.file) return errors;
+    const files = [picker.file];
+    await uploadAll(ledger, files, (...progress) => replace(status, progressBar(...progress)))
+        .finally(() => replace(status));
+    showNotice(translate('document_uploaded'), uploadedLines(ledger, files));
+    redraw();
+    return [];
+  };
+  const form = formCard([picker.element, status], translate('document_upload_again'), submit);
+  picker.acceptDrops(form);
+  showForm(translate('document_upload_again'), translate('document_add_expected'), form);
+}
