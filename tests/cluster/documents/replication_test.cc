@@ -63,7 +63,7 @@ TEST(DocumentReplication, ReachesEveryNodeAndRefillsAWipedOne) {
 
 TEST(DocumentReplication, AKillAtAnyStepLeavesAWholeFileOrNone) {
   DocumentNetwork network;
-  network.reconfigure("IN", "= 100000", "= 200");
+  network.reconfigure("IN", "= 100000", "= 32");
   start_ready(network);
   const std::string report = random_bytes(600'000);
   using Sizes = std::vector<std::uintmax_t>;
@@ -93,6 +93,7 @@ TEST(DocumentReplication, AKillAtAnyStepLeavesAWholeFileOrNone) {
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return has_partial_file(network, "IN"); }));
   network.signal("IN", SIGKILL);
   EXPECT_FALSE(std::filesystem::exists(network.file_at("IN", "BW", report))) << "killed during the download";
+  network.reconfigure("IN", "= 32", "= 100000");
   network.restart("IN", SIGKILL);
   network.restart("BW", SIGKILL);
   for (const std::string& code : network.codes()) {

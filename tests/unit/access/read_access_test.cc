@@ -10,6 +10,7 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
+#include "node/access/document_access.h"
 #include "proto/access_token.h"
 #include "proto/base/encoding.h"
 #include "tests/world/confidential.h"
@@ -65,6 +66,26 @@ TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
   EXPECT_EQ(own->scope, AccessScope::kOwnParcels);
   EXPECT_EQ(own->participant, "EC");
   EXPECT_EQ(own->trader, default_trader("EC"));
+}
+
+TEST_F(ReadAccessTest, ADelegateUploadsAndReadsOnlyItsOwnPartysDocuments) {
+  world_ = new_world(4);
+  const SecretKey key = sample_key(77);
+  const test::Signer delegate{"BW", &key};
+  accept(world_, root("BW"),
+         with(R"({"action":"key.register","kind":"delegate","holder":"BW-DELEGATE","to":"2099-01-01T00:00:00Z"})",
+              {{"public_key", key.public_key().hex()}}));
+  expect_refused(make_token(delegate), "does not give read access");
+  const Reader uploader = reader({.access_token = make_token(delegate), .accepts_delegates = true}, {}).value();
+  EXPECT_EQ(uploader.scope, AccessScope::kOpenRecords);
+  EXPECT_FALSE(uploader.is_local);
+  for (const std::string party : {"BW", "IN"}) {
+    v1::DocumentRecord document;
+    document.set_party(party);
+    document.set_audience(v1::DOCUMENT_AUDIENCE_MEMBERS);
+    EXPECT_EQ(may_upload_document(uploader, party).has_value(), party == "BW");
+    EXPECT_EQ(may_read_document(uploader, document), party == "BW");
+  }
 }
 
 v1::Event application_of(const test::Signer& applicant) {

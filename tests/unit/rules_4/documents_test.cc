@@ -25,7 +25,9 @@ TEST(Documents, NeedVersion4AndAnAudience) {
   World world = world_under(3);
   expect_refused(world, root("BW"), add_document('a', "public"), Reason::NOT_YET_IN_FORCE);
   upgrade_to_4(world);
-  expect_refused(world, root("BW"), add_document('a', "public", {{"audience", nullptr}}), Reason::MISSING_FIELD);
+  expect_refused(world, root("BW"),
+                 with(R"({"action":"document.add","bytes":1,"type":"pdf"})", {{"digest", digest_of('a')}}),
+                 Reason::MISSING_FIELD);
   accept(world, root("BW"), add_document('a', "public"));
 }
 
@@ -54,7 +56,7 @@ TEST(Documents, HaveAtMost32MiB) {
   World world = world_under(4);
   accept(world, root("BW"), add_document('a', "public", {{"bytes", 33'554'432}}));
   expect_refused(world, root("BW"), add_document('b', "public", {{"bytes", 33'554'433}}), Reason::DOCUMENT_TOO_LARGE);
-  expect_refused(world, root("BW"), add_document('b', "public", {{"bytes", 0}}), Reason::MISSING_FIELD);
+  expect_refused(world, root("BW"), add_document('b', "public", {{"bytes", 0}}), Reason::FIELD_OUT_OF_RANGE);
 }
 
 TEST(Documents, ListOnlyObserversAndApplicantsAsReaders) {

@@ -35,7 +35,7 @@ class DocumentViews : public testing::Test {
     return {.scope = AccessScope::kWithoutDollars, .participant = code, .role = KeyRole::kObserver, .party = code};
   }
   std::vector<std::string> citing_parties(const access::Reader& reader, char letter) const {
-    return tables.served_column(reader, "/v1/citations?digest=" + digest_of(letter), "party");
+    return tables.served_column(reader, "citations?digest=" + digest_of(letter), "party");
   }
 
   LedgerWithTables tables{genesis()};
@@ -81,7 +81,7 @@ TEST_F(DocumentViews, LibraryListsPublicDocumentsByParticipantAndYear) {
   accept(world, root("EC"), ledger::kPublishReview, add_document('r', "public", {{"review", "RV-ZA-2007"}}));
   EXPECT_THAT(tables.rows("SELECT party, participant, year, coalesce(record, '-') FROM library"),
               UnorderedElementsAre("BW BW 2006 annual-report/BW-2006", "BW BW 2007 -", "EC ZA 2007 review/RV-ZA-2007"));
-  EXPECT_THAT(tables.served_column({}, "/v1/library?participant=ZA&year=2007", "review"), ElementsAre("RV-ZA-2007"));
+  EXPECT_THAT(tables.served_column({}, "library?participant=ZA&year=2007", "review"), ElementsAre("RV-ZA-2007"));
   EXPECT_THAT(citing_parties({}, 'r'), UnorderedElementsAre("BW", "IN", "AE", "WDC")) << "GW dissented";
   EXPECT_THAT(citing_parties({}, 'c'), IsEmpty()) << "the comment is not public";
 }
@@ -114,9 +114,9 @@ TEST_F(DocumentViews, EachReaderSeesTheDocumentsThatItMayRead) {
       EXPECT_EQ(access::may_read_document(reader, ledger::document_in(world, party, letter)), reads) << letter;
       EXPECT_EQ(access::may_read_record(reader, key, world.state().get(key)).has_value(), reads) << letter;
     }
-    EXPECT_THAT(tables.served_column(reader, "/v1/documents", "digest"), testing::UnorderedElementsAreArray(expected));
+    EXPECT_THAT(tables.served_column(reader, "documents", "digest"), testing::UnorderedElementsAreArray(expected));
     if (reader.role == KeyRole::kObserver)
-      EXPECT_THAT(tables.served_column(reader, "/v1/event_document_add", "digest"),
+      EXPECT_THAT(tables.served_column(reader, "event_document_add", "digest"),
                   testing::UnorderedElementsAreArray(expected));
   };
   expect_reads({}, "1");
