@@ -44,6 +44,11 @@ groups:
         expr: kimberlite_disk_free_bytes > 0 and kimberlite_disk_free_bytes < 1073741824
         annotations:
           summary: "{{ $labels.instance }} has less than 1 GiB of free disk space, and stops at 64 MiB. Free some space."
+      - alert: KimberliteDocumentDamaged
+        expr: kimberlite_documents_damaged > 0
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged document that no peer has replaced. Check its disk, and run 'kimberlite audit --documents'."
       - alert: KimberliteToMend
         expr: kimberlite_warnings > 0
         for: 5m

@@ -198,12 +198,16 @@ TEST(DocumentReplication, AWithdrawnFileLeavesEveryDiskAfterThirtyDays) {
 /// Connects to a node in the place of a validator whose release supports rules versions up to `rules`.
 std::unique_ptr<net::RawPeer> connect_with_rules(DocumentNetwork& network, const ByzantinePeer& validator,
                                                  const std::string& node, std::uint32_t rules) {
-  auto peer = std::make_unique<net::RawPeer>(port_of(network.peer_address(node)));
+  std::unique_ptr<net::RawPeer> peer;
   const TimeMs now{network.client(node).status()->ledger_time_ms()};
   const std::string hello =
       net::encode_hello(network.genesis().chain_id, net::software_with_rules("test", rules), now, 0);
-  if (!peer->handshake(validator.key()) || !peer->write_frame(hello) || !peer->read_frame())
-    throw std::runtime_error("the node refused the connection");
+  // A node refuses a peer for a moment after its previous connection.
+  const auto connects = [&] {
+    peer = std::make_unique<net::RawPeer>(port_of(network.peer_address(node)));
+    return peer->handshake(validator.key()) && peer->write_frame(hello) && peer->read_frame();
+  };
+  if (!wait_until(kWaitTimeoutMs, connects)) throw std::runtime_error("the node refused the connection");
   return peer;
 }
 
