@@ -70,7 +70,7 @@ TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
 
 TEST_F(ReadAccessTest, ADelegateUploadsAndReadsOnlyItsOwnPartysDocuments) {
   world_ = new_world(4);
-  const SecretKey key = sample_key(77);
+  const SecretKey& key = key_named("BW/delegate");
   const test::Signer delegate{"BW", &key};
   accept(world_, root("BW"),
          with(R"({"action":"key.register","kind":"delegate","holder":"BW-DELEGATE","to":"2099-01-01T00:00:00Z"})",

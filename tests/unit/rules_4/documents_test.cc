@@ -7,9 +7,11 @@
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/document.h"
+#include "proto/forms.h"
 #include "proto/key_file.h"
 #include "proto/schema.h"
 #include "tests/unit/rules_4/document_events.h"
+#include "tests/world/must.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -21,14 +23,21 @@ World world_with_document_quota(int megabytes) {
   return world_under(4, [=](v1::Genesis& genesis) { genesis.mutable_parameters()->set_document_megabytes(megabytes); });
 }
 
-TEST(Documents, NeedVersion4AndAnAudience) {
+TEST(Documents, NeedVersion4) {
   World world = world_under(3);
   expect_refused(world, root("BW"), add_document('a', "public"), Reason::NOT_YET_IN_FORCE);
   upgrade_to_4(world);
-  expect_refused(world, root("BW"),
-                 with(R"({"action":"document.add","bytes":1,"type":"pdf"})", {{"digest", digest_of('a')}}),
-                 Reason::MISSING_FIELD);
   accept(world, root("BW"), add_document('a', "public"));
+}
+
+TEST(Documents, HaveNoDefaultAudience) {
+  v1::DocumentAdd event;
+  event.set_digest(std::string(Digest::kSize, 'a'));
+  event.set_bytes(1);
+  event.set_type(v1::DOCUMENT_TYPE_PDF);
+  EXPECT_EQ(error_of(check_forms(event)).field, "audience");
+  event.set_audience(v1::DOCUMENT_AUDIENCE_PUBLIC);
+  EXPECT_TRUE(check_forms(event));
 }
 
 TEST(Documents, AreAddedByGovernmentsAndObserversOnly) {

@@ -166,7 +166,9 @@ TEST(TablePolicies, AgreeWithTheAccessRulesForRecords) {
   const Visibility observer(AccessScope::kWithoutDollars);
   for (const RecordKind& kind : record_kinds())
     for (const MessageTable& table : record_tables(kind)) {
-      EXPECT_EQ(may_query({}, {.table = table.name}).has_value(), kind.option->open()) << table.name;
+      // Each document has its own audience. documents_test.cc compares the two ways row by row.
+      const bool has_public_rows = kind.option->open() || kind.prefix == "document/";
+      EXPECT_EQ(may_query({}, {.table = table.name}).has_value(), has_public_rows) << table.name;
       for (const Column& column : table.columns)
         EXPECT_EQ(observer.column_access(table.name, column.name) == ColumnAccess::kMasked,
                   access::is_dollar_field(*column.path.back()))
@@ -194,14 +196,16 @@ TEST(TablePolicies, DeclareEveryAmountInCentsAsDollars) {
     }
 }
 
-// The row filter skips members and anonymous clients, and derives views only for traders and observers.
+// The row filter skips members, and derives views only for traders and observers.
 TEST(TablePolicies, UseOnlyRulesThatTheRowFilterEnforces) {
   using enum RowRule::Kind;
   for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
     for (const TablePolicy& policy : policies) {
       EXPECT_THAT(policy.audience.member.kind, testing::AnyOf(kDenied, kUnfiltered)) << policy.name;
-      EXPECT_THAT(policy.audience.anonymous.kind, testing::AnyOf(kDenied, kUnfiltered)) << policy.name;
-      EXPECT_THAT(policy.audience.applicant.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere)) << policy.name;
+      EXPECT_THAT(policy.audience.anonymous.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere, kSubstitute))
+          << policy.name;
+      EXPECT_THAT(policy.audience.applicant.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere, kSubstitute))
+          << policy.name;
     }
 }
 
