@@ -73,6 +73,7 @@ void add_all_commands(CLI::App& app, Context& context) {
   add_node_key_command(app, context);
   add_viewing_key_command(app, context);
   add_publish_totals_command(app, context);
+  add_document_commands(app, context);
   add_due_command(app, context);
   add_table_commands(app, context);
   add_local_console_command(app, context);

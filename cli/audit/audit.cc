@@ -37,7 +37,7 @@ class Auditor {
         genesis_(genesis),
         replay_(std::make_unique<Replay>(genesis, sink)) {}
 
-  Result<AuditReport> run();
+  Result<AuditReport> run(const DiskMap::RecordVisitor& visit_record);
 
  private:
   void add(Finding finding);
@@ -287,7 +287,7 @@ void Auditor::check_signing_set(const ValidatorSet& signing) {
                 "of an earlier epoch"});
 }
 
-Result<AuditReport> Auditor::run() {
+Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   TRY_ASSIGN(auto note, source_.get("checkpoint"));
   const auto epochs = read_epochs(source_, genesis_);
   if (!epochs) {
@@ -339,6 +339,7 @@ Result<AuditReport> Auditor::run() {
   report_.proven_totals = counts.proven_totals;
   report_.last_block_time_ms = replay_->last_block() ? replay_->last_block()->time_ms : TimeMs{};
   if (report_.finding_count > 0) return std::move(report_);
+  if (visit_record) replay_->state().for_each(visit_record);
   if (sink_ != nullptr) {
     sink_->set_recoveries(report_.recoveries);
     sink_->set_final_state(replay_->state());
@@ -350,8 +351,9 @@ Result<AuditReport> Auditor::run() {
 }  // namespace
 
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
-                              AuditSink* sink, std::filesystem::path resume_file) {
-  return Auditor(source, genesis, progress, sink, std::move(resume_file)).run();
+                              AuditSink* sink, std::filesystem::path resume_file,
+                              const DiskMap::RecordVisitor& visit_record) {
+  return Auditor(source, genesis, progress, sink, std::move(resume_file)).run(visit_record);
 }
 
 }  // namespace kimberlite::cli

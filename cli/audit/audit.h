@@ -56,8 +56,11 @@ using AuditProgress = std::function<void(std::uint64_t done, std::uint64_t total
 /// audit without findings saves its end point there. Fails with BAD_REQUEST if the file exists but is not a resume
 /// file.
 ///
+/// `visit_record` may be empty. If the log is valid, it receives each record of the final state.
+///
 /// REQUIRES: `sink` and `resume_file` are not both set, because a sink needs the whole log.
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
-                              AuditSink* sink = nullptr, std::filesystem::path resume_file = {});
+                              AuditSink* sink = nullptr, std::filesystem::path resume_file = {},
+                              const DiskMap::RecordVisitor& visit_record = {});
 
 }  // namespace kimberlite::cli

@@ -5,28 +5,35 @@
 #include <absl/strings/str_replace.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <utility>
+#include <vector>
 
 #include "cli/audit/audit.h"
 #include "cli/audit/checkpoint_check.h"
 #include "cli/audit/mirror.h"
 #include "cli/audit/table_file.h"
 #include "cli/commands/commands.h"
+#include "cli/documents/document_audit.h"
+#include "cli/documents/document_transfer.h"
 #include "cli/home/access_key.h"
 #include "cli/home/home.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/network/genesis_review.h"
+#include "cli/nodes/http_get.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 #include "proto/confidential/genesis_setting.h"
@@ -47,6 +54,7 @@ struct AuditOptions {
   std::string fingerprint;
   std::string out;
   bool libsodium_only{};
+  bool documents{};
 };
 
 /// Returns a tile source for the default node, or for the first other node that responds over HTTP.
@@ -132,13 +140,39 @@ Result<std::shared_ptr<const Keyring>> keyring_for_tables(const GlobalOptions& o
   return std::make_shared<const Keyring>(std::move(keyring));
 }
 
+/// Returns the node whose files --documents checks: the one that --http names, or the first configured node that
+/// responds.
+Result<NodeAddress> node_for_documents(const Context& context, const GenesisDocument& genesis) {
+  TRY_ASSIGN(const auto key, load_document_access_key(context.options, genesis));
+  if (!context.options.http.empty()) return NodeAddress{"node", "", context.options.http, context.options.tls, key};
+  const auto config = load_client_config(context.options, false);
+  if (!config)
+    return fail(config.error().reason, "--documents",
+                "a copy of the log has no documents, and no node is configured. Name a node with --http. (" +
+                    config.error().without_remedy() + ")");
+  TRY_ASSIGN(auto nodes, http_nodes(*config));
+  const auto responding = std::ranges::find_if(nodes, [&](const NodeAddress& node) {
+    return HttpGet(node.http, context.timeout_ms(), {}, node.tls).get("/v1/status").has_value();
+  });
+  NodeAddress& node = responding == nodes.end() ? nodes.front() : *responding;
+  node.access_key = key;
+  return std::move(node);
+}
+
+/// Returns a callback that appends each document of the audited state to `documents`.
+DiskMap::RecordVisitor document_collector(std::vector<v1::DocumentRecord>& documents) {
+  return [&documents, prefix = ledger::key_of<v1::DocumentRecord>()](std::string_view key, std::string_view value) {
+    if (key.starts_with(prefix)) documents.emplace_back().ParseFromArray(value.data(), static_cast<int>(value.size()));
+  };
+}
+
 json::object finding_to_json(const Finding& finding) {
   return {{"reason", reason_name(finding.reason)}, {"link", finding.link},   {"place", finding.place},
           {"expected", finding.expected},          {"found", finding.found}, {"cause", finding.cause}};
 }
 
 void print_json(const Context& context, const GenesisDocument& genesis, const AuditReport& report,
-                const std::string& source, double seconds) {
+                const std::string& source, double seconds, const std::optional<DocumentAudit>& documents) {
   json::array findings;
   for (const auto& finding : report.findings) findings.push_back(finding_to_json(finding));
   json::object certificates;
@@ -170,6 +204,7 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                        {"findings", std::move(findings)},
                        {"seconds", seconds}};
   if (has_confidential_values(genesis)) summary["proven_totals"] = report.proven_totals;
+  if (documents) summary["documents"] = documents->to_json();
   context.out << summary << '\n';
 }
 
@@ -244,6 +279,8 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   const auto source = open_source(context, options);
   if (!source) return context.report(source.error());
+  const auto document_node = options.documents ? node_for_documents(context, *genesis) : NodeAddress();
+  if (!document_node) return context.report(document_node.error());
   std::unique_ptr<TableFile> tables;
   bool decrypts_values = false;
   if (!options.sqlite.empty()) {
@@ -260,7 +297,9 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
       progress = std::make_unique<Progress>(context.err, "log entries", total, Progress::stderr_is_terminal());
     progress->update(done);
   };
-  const auto report = audit_log(**source, *genesis, on_progress, tables.get(), options.keep);
+  std::vector<v1::DocumentRecord> listed;
+  const auto report = audit_log(**source, *genesis, on_progress, tables.get(), options.keep,
+                                options.documents ? document_collector(listed) : nullptr);
   progress->finish();
   const Result<void> written = tables ? tables->finish() : Result<void>();
   if (!report) return context.report(report.error());
@@ -268,7 +307,8 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   if (!report->resume_file_error.empty())
     context.err << "warning: the whole log was audited, because the audit could not resume from "
                 << printable(options.keep) << ": " << printable(report->resume_file_error) << '\n';
-  if (context.options.json) print_json(context, *genesis, *report, (*source)->name(), progress->seconds());
+  if (context.options.json && (!options.documents || report->finding_count > 0))
+    print_json(context, *genesis, *report, (*source)->name(), progress->seconds(), {});
   if (report->finding_count > 0) {
     print_findings(context, *report);
     return ExitCode::kVerificationFailed;
@@ -282,7 +322,15 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
                   ? "It contains the confidential values that your keys decrypt, so only your account may read it.\n"
                   : "The confidential values in it are NULL. To decrypt your own, add --viewing-keys FOLDER.\n");
   }
-  return ExitCode::kOk;
+  if (!options.documents) return ExitCode::kOk;
+  const double seconds = progress->seconds();
+  const auto documents = audit_documents(context, *document_node, listed);
+  if (context.options.json)
+    print_json(context, *genesis, *report, (*source)->name(), seconds,
+               documents ? std::optional(*documents) : std::nullopt);
+  else if (documents)
+    documents->print(context.out);
+  return documents ? documents->exit_code() : context.report(documents.error());
 }
 
 ExitCode mirror(const Context& context, const AuditOptions& options) {
@@ -398,6 +446,8 @@ void add_audit_commands(CLI::App& app, Context& context) {
                      ->type_name("FILE"));
   audit_command->add_flag("--libsodium-only", audit_options->libsodium_only,
                           "Verify every signature with libsodium instead of the faster built-in verifier");
+  audit_command->add_flag("--documents", audit_options->documents,
+                          "Also fetch and hash every document that your key may read, from one node");
   audit_command->footer(
       "The audit verifies the signatures on the checkpoint, the hashes of all log entries and tiles, and the signature "
       "of every envelope. It replays every event to check the rules and each block's state root. For each failed "
@@ -406,7 +456,10 @@ void add_audit_commands(CLI::App& app, Context& context) {
       "the file is damaged, "
       "the whole log is audited again.\nOn a network with confidential values, the audit also checks every proven "
       "total, which needs no key. With --sqlite, the database has the values that the keys and exports in "
-      "--viewing-keys decrypt (default: viewing-keys in the home folder). All other prices in it are NULL.");
+      "--viewing-keys decrypt (default: viewing-keys in the home folder). All other prices in it are NULL.\nWith "
+      "--documents, the files come from the node that --http names, or else from the first configured node that "
+      "responds. The exit code is 4 if a file is damaged, and 5 if the node lacks or refuses one. Documents that your "
+      "key may not read are listed, but do not change the exit code.");
   audit_command->callback([&context, audit_options] {
     context.action = [&context, audit_options] { return audit(context, *audit_options); };
   });

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 
+#include "cli/commands/command_documents.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/event_groups.h"
 #include "cli/event/event_submission.h"
@@ -20,6 +21,7 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/reports.pb.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/rules_features.h"
@@ -63,6 +65,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
       if (const std::string id = dry_run ? "" : submission.created_id(); !id.empty()) object["created_id"] = id;
       if (const std::string id = dry_run ? "" : submission.certificate_id(); is_recorded_id(id)) object["id"] = id;
     }
+    if (!verdict.refusal && !submission.attachments().empty()) object["documents"] = submission.attachments().to_json();
     object.insert(more.begin(), more.end());
     context.out << object << '\n';
   }
@@ -81,6 +84,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
                 << verdict.height << ", log entry " << verdict.log_index << "\nenvelope " << verdict.id.hex() << '\n';
     if (const std::string next_step_text = submission.next_step_text(); !next_step_text.empty())
       context.out << next_step_text << '\n';
+    submission.attachments().print_result(context.out);
   }
   if (!context.out.flush())
     // Standard output failed, so report the envelope id on standard error.
@@ -106,6 +110,21 @@ ExitCode report_key_replacement(const Context& context, EventSubmission& submiss
   return ExitCode::kOk;
 }
 
+/// Prints the result of a `document add` that needed no event.
+ExitCode print_unchanged_document(const Context& context, const EventSubmission& submission, bool dry_run) {
+  const Attachments& added = submission.attachments();
+  if (context.options.json) {
+    context.out << json::object{{"outcome", "unchanged"},
+                                {"action", submission.action()},
+                                {"documents", added.to_json()}}
+                << '\n';
+    return ExitCode::kOk;
+  }
+  context.out << "The ledger already lists this document with these readers, so no event is needed.\n";
+  if (!dry_run) added.print_result(context.out);
+  return ExitCode::kOk;
+}
+
 using Submit = std::function<Result<Verdict>(EventSubmission& submission, const EventArguments& arguments)>;
 
 ExitCode submit_one(const Context& context, const Submit& submit, const EventArguments& arguments) {
@@ -118,6 +137,7 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
   if (submission.saved()) {
     context.err << "Saved the signed event to " << arguments.save
                 << " without submitting it. The file is valid for one day.\n";
+    submission.attachments().print_upload_instructions(context.err);
     return ExitCode::kOk;
   }
   if (submission.declined()) {
@@ -131,6 +151,7 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
     const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
     return context.report(verdict.error(), own ? ExitCode::kUsage : code);
   }
+  if (submission.was_unnecessary()) return print_unchanged_document(context, submission, arguments.dry_run);
   if (submission.action() == kReplaceEvent && !verdict->refusal && !arguments.dry_run &&
       has_feature(submission.rules_version(), RulesFeature::kRecoveryUndoesRecentActs))
     return report_key_replacement(context, submission, *verdict, arguments);
@@ -204,6 +225,10 @@ std::string_view input_hint(const FieldDescriptor& field) {
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && option.help().starts_with("the id "))
     return "; the printed number is enough unless it has several records";
   if (field.name() == "blind" || field.name() == "findings_salt") return "; give it in hexadecimal";
+  if (field.name() == "review" && field.containing_type() == v1::DocumentAdd::descriptor())
+    return " (default: the published review that cites the file, if you may name it)";
+  if (field.message_type() == v1::ReportSection::descriptor())
+    return ". In place of DIGEST, you can name a file to hash";
   // A digest of private details needs a salt, which hashing a file does not add.
   if (option.form() == v1::FieldOption::DIGEST && field.name() != "private_digest")
     return "; give it in hexadecimal, or name a file to hash";
@@ -365,6 +390,8 @@ void add_holder_option(CLI::App& command, const EventVerb& verb, std::string& ho
   if (by_trader)
     help = is_about_certificate(verb) ? "Trader that signs (default: the trader named on the certificate)"
                                       : "Trader that signs (default: the trader whose key is in the home folder)";
+  else if (verb.group == kDocumentGroup)
+    help = "Office that signs (default: the root key, a delegate or the first office whose key is in the home folder)";
   else if (verb.group == "key")
     help = "Office that signs instead of the root key, which is possible only for the key of a trader";
   command.add_option(by_trader ? "--trader,--body" : "--office,--body", holder, help)->type_name("NAME");
@@ -434,17 +461,27 @@ void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
   command->footer("Signed by: " + signer_description(*verb.event) + "." + std::string(stand_in_note(*verb.event)) +
                   (event.confidential_only() ? " Only a network with confidential values accepts this event." : ""));
   const auto arguments = std::make_shared<EventArguments>();
-  command->add_option(absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first, argument_help(*verb.first))
+  const bool is_document = verb.group == kDocumentGroup;
+  const std::string document_help =
+      verb.event->name == kDocumentAddEvent
+          ? "The file to add. To change who may read a document, its id or digest is enough"
+          : "The document's file, its id (PARTY-DIGEST) or its digest";
+  command
+      ->add_option(is_document ? "FILE" : absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first,
+                   is_document ? document_help : argument_help(*verb.first))
       ->required();
   const bool named = needs_signing_party(verb);
+  const std::string default_party =
+      is_document ? "the only party whose keys are in the home folder" : "the party responsible for this event";
   command
-      ->add_option("--as", arguments->party,
-                   std::string("Code of the party that signs, such as BW") +
-                       (named ? "" : " (default: the party responsible for this event)"))
+      ->add_option(
+          "--as", arguments->party,
+          std::string("Code of the party that signs, such as BW") + (named ? "" : " (default: " + default_party + ")"))
       ->type_name("CODE")
       ->required(named);
   add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
+  add_attach_options(*command, verb, arguments->attach);
   if (verb.event->name == kAdmissionEvent) {
     for (const EventOption& option : verb.options)
       if (option.flag != kDecisionFlag) command->get_option(option.flag)->required(false);

@@ -10,6 +10,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/event/confirmation.h"
+#include "cli/event/event_verbs.h"
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
@@ -259,6 +260,13 @@ void print_dropped_prices(const Context& context, const ImportFile& file, const 
                 << (lines == 1 ? " row" : " rows") << " of " << event << ".\n";
 }
 
+/// Prints how to upload the files of document.add lines, because an import sends only events.
+void print_documents_notice(const Context& context, const ImportFile& file) {
+  if (std::ranges::any_of(file.lines, [](const auto& line) { return line.action == kDocumentAddEvent; }))
+    context.err << "An import uploads no files. For each row of document.add, run `kimberlite document add FILE` "
+                   "afterwards with the row's audience, or the nodes report its file as missing.\n";
+}
+
 /// Imports the file through `backend`, which is either the real ledger or a dry run.
 ImportOutcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
                          const GenesisDocument& genesis, LedgerBackend& backend, const ClientConfig& config,
@@ -274,6 +282,7 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
       return {{}, added.error()};
     print_dropped_prices(context, file, options);
   }
+  print_documents_notice(context, file);
   Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
                     std::move(options));
   Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::stderr_is_terminal());

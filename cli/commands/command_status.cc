@@ -101,6 +101,10 @@ json::object status_to_json(const NodeStatusResponse& response) {
   object["tables_old"] = status.tables_old();
   object["synced_writes"] = status.synced_writes();
   object["peer_bytes_sent"] = status.peer_bytes_sent();
+  object["documents_stored"] = status.documents_stored();
+  object["documents_missing"] = status.documents_missing();
+  object["documents_damaged"] = status.documents_damaged();
+  object["documents_refused"] = status.documents_refused();
   if (is_confidential_network(response.address)) object["confidential_values"] = true;
   if (response.write_quota) object["balance_bytes"] = response.write_quota->bytes;
   return object;
@@ -149,6 +153,25 @@ void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
   }
   out << "\nValidators, as reported by node " << printable(status.participant()) << ":\n";
   table.print(out);
+}
+
+/// Prints a line about the files of each node whose ledger lists documents.
+void print_document_counts(std::ostream& out, const std::vector<NodeStatusResponse>& responses) {
+  bool lacks_files = false;
+  for (const auto& response : responses) {
+    if (!response.status) continue;
+    const auto& status = *response.status;
+    const bool lacks_file = status.documents_missing() > 0 || status.documents_damaged() > 0;
+    if (!lacks_file && status.documents_stored() == 0 && status.documents_refused() == 0) continue;
+    lacks_files = lacks_files || lacks_file;
+    out << "Documents at " << printable(status.participant()) << ": " << format_count(status.documents_stored())
+        << " stored, " << format_count(status.documents_missing()) << " missing, "
+        << format_count(status.documents_damaged()) << " damaged, " << format_count(status.documents_refused())
+        << " refused.\n";
+  }
+  if (lacks_files)
+    out << "A node fetches missing and damaged files from its peers. To list them, run `kimberlite audit "
+           "--documents`.\n";
 }
 
 void print_status_table(const Context& context, const std::vector<NodeStatusResponse>& responses) {
@@ -200,6 +223,7 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
                   << format_count(static_cast<std::uint64_t>(response.write_quota->bytes))
                   << " bytes available, refilled by "
                   << format_count(static_cast<std::uint64_t>(response.write_quota->daily_bytes)) << " bytes per day.\n";
+  print_document_counts(context.out, responses);
   print_reported_participants(context.out, responses, &v1::GetStatusResponse::away,
                               "cannot vote, because its node is unreachable or is not voting");
   print_reported_participants(

@@ -28,6 +28,8 @@ void add_node_key_command(CLI::App& app, Context& context);
 void add_viewing_key_command(CLI::App& app, Context& context);
 /// Adds `stats publish`. Call it after add_event_commands, which creates the `stats` group.
 void add_publish_totals_command(CLI::App& app, Context& context);
+/// Adds `document get` and `document check`. Call it after add_event_commands, which creates the `document` group.
+void add_document_commands(CLI::App& app, Context& context);
 /// Adds `show`, `list` and `tx`.
 void add_query_commands(CLI::App& app, Context& context);
 /// Adds `membership show`. Call it after add_event_commands, which creates the `membership` group.

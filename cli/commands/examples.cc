@@ -101,6 +101,10 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"node retire", "node retire 'no machine available' --as BW"},
     {"participant withdraw", "participant withdraw 'decision of the government' --as BW"},
     {"acknowledge", "acknowledge BW-0002601 --carats 8.00 --seals-intact"},
+    {"document add", "document add report.pdf --audience members --as BW"},
+    {"document get", "document get review/RV-BW-2007 --out report.pdf"},
+    {"document check", "document check report.pdf"},
+    {"document withdraw", "document withdraw report.pdf --cause 'it names a private person' --as BW"},
     {"log-keys", "log-keys"},
     {"log-policy", "log-policy"},
 });

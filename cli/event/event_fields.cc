@@ -25,15 +25,16 @@ Result<std::string> resolve_argument(const FieldDescriptor& field, const std::st
   return value;
 }
 
-/// Replaces each key file in a list entry, such as "LR-AUTHORITY:office.key", with its public key.
-Result<void> resolve_key_files(const FieldDescriptor& list, json::value& entry, ProofSources& sources) {
+/// Replaces each key file in a list entry, such as "LR-AUTHORITY:office.key", with its public key, and each
+/// document with its digest.
+Result<void> resolve_entry_files(const FieldDescriptor& list, json::value& entry, ProofSources& sources) {
   const auto* type = list.message_type();
   for (int index = 0; type != nullptr && index < type->field_count(); ++index) {
     const FieldDescriptor& part = *type->field(index);
-    if (field_option(part).form() != v1::FieldOption::PUBLIC_KEY) continue;
-    json::value& key = entry.as_object()[json_name(part)];
-    TRY_ASSIGN(const auto resolved, resolve_argument(part, json_text(key), sources));
-    key = resolved;
+    if (field_option(part).form() != v1::FieldOption::PUBLIC_KEY && !field_option(part).of_document()) continue;
+    json::value& value = entry.as_object()[json_name(part)];
+    TRY_ASSIGN(const auto resolved, resolve_argument(part, json_text(value), sources));
+    value = resolved;
   }
   return {};
 }
@@ -46,7 +47,41 @@ std::string with_omitted_price(const FieldDescriptor& list, const std::string& e
   return omits_price ? entry + ":0" : entry;
 }
 
+/// Returns the part of a list's entries that cites a document, or null.
+const FieldDescriptor* document_part_of(const FieldDescriptor& list) {
+  const auto* type = list.message_type();
+  for (int index = 0; type != nullptr && index < type->field_count(); ++index)
+    if (field_option(*type->field(index)).of_document()) return type->field(index);
+  return nullptr;
+}
+
 }  // namespace
+
+bool cites_documents(const EventVerb& verb) {
+  const auto cites = [](const EventOption& option) {
+    return field_option(*option.field).of_document() || document_part_of(*option.field) != nullptr;
+  };
+  return field_option(*verb.first).of_document() || std::ranges::any_of(verb.options, cites);
+}
+
+std::vector<std::string> document_arguments(const EventVerb& verb, const EventArguments& arguments) {
+  std::vector<std::string> values;
+  if (verb.event->name == kDocumentAddEvent || field_option(*verb.first).of_document())
+    values.push_back(arguments.first);
+  for (const EventOption& option : verb.options) {
+    const auto text = arguments.texts.find(option.flag);
+    if (field_option(*option.field).of_document() && text != arguments.texts.end() && !text->second.empty())
+      values.push_back(text->second);
+    const FieldDescriptor* part = document_part_of(*option.field);
+    const auto list = arguments.lists.find(option.flag);
+    if (part == nullptr || list == arguments.lists.end()) continue;
+    // fields_for() reports the entries that have a wrong form.
+    for (const std::string& entry : list->second)
+      if (const auto parts = entry_from_text(*option.field, entry))
+        values.push_back(text_at(parts->as_object(), json_name(*part)));
+  }
+  return values;
+}
 
 Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments) {
   if (field_option(*verb.first).form() == v1::FieldOption::HOST_PORT && is_host_port(arguments.first))
@@ -83,7 +118,7 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
         const bool drops_prices = is_confidential && verb.event->encrypted_value_field == nullptr;
         auto value = entry_from_text(*option.field, drops_prices ? with_omitted_price(*option.field, entry) : entry);
         if (!value) return fail(value.error().reason, option.flag, value.error().message);
-        TRY(resolve_key_files(*option.field, *value, sources));
+        TRY(resolve_entry_files(*option.field, *value, sources));
         list.push_back(std::move(*value));
       }
       if (!list.empty()) fields[json_name(*option.field)] = std::move(list);

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <string>
+#include <vector>
 
 #include "cli/event/event_verbs.h"
 #include "cli/event/possession_proofs.h"
@@ -14,6 +16,11 @@ struct EventArguments;
 
 /// Fails if the arguments contain a node address to which no node can connect. The ledger checks only its form.
 Result<void> check_node_address(const EventVerb& verb, const EventArguments& arguments);
+
+/// Returns whether the event has a field that cites a document, directly or in the entries of a list.
+bool cites_documents(const EventVerb& verb);
+/// Returns the file names and digests that the user gave for those fields, or for a new document.
+std::vector<std::string> document_arguments(const EventVerb& verb, const EventArguments& arguments);
 
 /// Converts the arguments to the event's JSON form, and adds the key files among them to `sources`. Fails if a file
 /// cannot be read, or if a list entry has the wrong form. If `is_confidential` is set, a list entry may omit a price

@@ -69,7 +69,8 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor),
       pending_(std::filesystem::path(context.options.home) / "unanswered"),
       completion_(submitter_, make_usual_figures_lookup(config_)),
-      encryption_(context, config_, genesis_) {}
+      encryption_(context, config_, genesis_),
+      attachments_(context, genesis_, config_) {}
 
 Result<std::string> EventSubmission::chair() {
   const auto value =
@@ -134,6 +135,18 @@ Result<std::string> EventSubmission::recording_party(const EventArguments& argum
               "the importer does not follow from the keys in the home folder. Name the importer with --as.");
 }
 
+Result<std::string> EventSubmission::document_party(EventArguments& arguments) const {
+  const auto id = DocumentId::parse(arguments.first);
+  if (std::error_code status; id && !std::filesystem::exists(arguments.first, status)) {
+    arguments.first = id->digest.hex();
+    if (arguments.party.empty()) return id->party;
+  }
+  if (!arguments.party.empty()) return arguments.party;
+  if (const auto parties = wallet_.parties(); parties.size() == 1) return parties.front();
+  return fail(Reason::BAD_REQUEST, "--as",
+              "the home folder does not have the keys of exactly one party. Name the signing party with --as.");
+}
+
 Result<CertificateSigner> EventSubmission::certificate_signer(const EventKind& event, const std::string& number,
                                                               const std::string& party) {
   const SignerRequest request{.number = number, .party = party, .held = wallet_.parties()};
@@ -161,7 +174,7 @@ Result<void> EventSubmission::require_importer_trader(const v1::Event& event) {
 
 Result<std::string> EventSubmission::choose_party(const EventVerb& verb, EventArguments& arguments) {
   if (!has_certificate_signer(*verb.event)) {
-    TRY_ASSIGN(auto party, party_for(verb, arguments));
+    TRY_ASSIGN(auto party, verb.group == kDocumentGroup ? document_party(arguments) : party_for(verb, arguments));
     TRY(fetch_ledger_time(arguments.rules));
     return party;
   }
@@ -229,6 +242,8 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
                                            rules_assumed_ ? kNewestRulesVersion : rules_version_, !acts_for_.empty());
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
   TRY(prepare_confidential_event(party, event));
+  const AttachNetwork network{ledger_time_, rules_assumed_ ? std::nullopt : std::optional(rules_version_), !status_};
+  TRY_ASSIGN(auto events, attachments_.prepare(*signer, network, event));
   TRY_ASSIGN(auto completed, status_ ? completion_.complete(*signer, ledger_time_, event, typed)
                                      : complete_offline(genesis_, *signer, ledger_time_, event, typed));
   event = std::move(completed);
@@ -238,7 +253,8 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   action_ = event_name(event);
   number_ = event_certificate_number(event);
   TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
-  return sign_event(genesis_.chain_id, *signer, event_, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
+  events.insert(events.begin(), event_);
+  return sign_events(genesis_.chain_id, *signer, events, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
 }
 
 Result<void> EventSubmission::prepare_confidential_event(const std::string& party, v1::Event& event) {
@@ -317,7 +333,9 @@ void EventSubmission::warn_about_quorum(const std::string& party, const SignedBy
 
 Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v1::Event& event,
                                                const SignedBytes& envelope) {
+  if (attachments_.needs_no_event() && save_.empty()) return repair_document(envelope);
   show_to_signer(party, event);
+  if ((prompts_user_ || dry_run_) && !context_.options.json) attachments_.print_plan(context_.err);
   if (prompts_user_)
     if (const std::string effect = effect_for_signer(party, event, acts_for_); !effect.empty())
       context_.err << effect << '\n';
@@ -336,8 +354,8 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
                 "the event was not sent, because --save writes it to a file instead. To send it, run the command "
                 "without --save.");
   }
-  // A refused publication would still have shown the findings to a node.
-  if (values_ && action_ == "review.publish" && !pending_.find_equivalent(envelope))
+  // A refused publication would still have shown the findings to a node, and a refused document its file.
+  if (((values_ && action_ == "review.publish") || !attachments_.empty()) && !pending_.find_equivalent(envelope))
     if (auto verdict = run_dry_run(envelope); !verdict || verdict->refusal) return verdict;
   declined_ = prompts_user_ && !confirm_sending(context_);
   if (declined_)
@@ -345,7 +363,9 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
         Reason::BAD_REQUEST, "",
         "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
   const std::string trader_message = unknown_trader_message(party, event);
+  TRY(attachments_.upload());
   auto verdict = submit_deduplicated(envelope, party);
+  if (verdict && !verdict->refusal) attachments_.count_copies();
   if (verdict) encryption_.forget_retry();
   if (verdict && !verdict->refusal) completion_.note_accepted(event);
   if (!trader_message.empty() && verdict) {
@@ -396,9 +416,19 @@ Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope
   return verdict;
 }
 
+Result<Verdict> EventSubmission::repair_document(const SignedBytes& envelope) {
+  if (dry_run_) return Verdict{};
+  // An earlier command that got no response has taken effect, so its envelope must not replace a later one.
+  pending_.remove(envelope);
+  TRY(attachments_.upload());
+  attachments_.count_copies();
+  return Verdict{};
+}
+
 Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   std::optional<NodeAddress> responding_node;
-  const auto status = call_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) {
+  const ClientConfig& nodes = attachments_.empty() ? config_ : attachments_.signer_config();
+  const auto status = call_any_node(nodes, context_.timeout_ms(), [&](NodeClient& node) {
     responding_node = node.address();
     return node.status();
   });
@@ -500,6 +530,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
     sources.from_offer = std::move(offered);
   }
   TRY(check_node_address(verb, arguments));
+  TRY(attachments_.open(arguments.attach, document_arguments(verb, arguments)));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
   const bool accepts_id = !field_option(*verb.first).as_printed();
   if (is_number && !(accepts_id ? is_certificate_id(arguments.first) : is_certificate_number(arguments.first)))

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/documents/attachments.h"
 #include "cli/event/certificate_signer.h"
 #include "cli/event/event_verbs.h"
 #include "cli/event/possession_proofs.h"
@@ -49,6 +50,7 @@ struct EventArguments {
   std::string revoke_since;        ///< --revoke-since of `key replace`
   std::vector<std::string> proof_files = {};  ///< --with-proof: proofs of the records that encryption needs offline
   std::string findings_file = {};             ///< --findings of the review commands
+  AttachOptions attach = {};                  ///< --audience, --reader and --no-readers
 };
 
 class EventSubmission {
@@ -88,12 +90,20 @@ class EventSubmission {
   [[nodiscard]] bool declined() const { return declined_; }
   /// Returns whether the envelope was written to a file instead of being sent.
   [[nodiscard]] bool saved() const { return saved_; }
+  /// Returns whether no event was sent, because the document is already on the ledger as requested. The verdict is then
+  /// empty.
+  [[nodiscard]] bool was_unnecessary() const { return attachments_.needs_no_event() && !saved_; }
+  /// Returns the documents that the envelope adds.
+  [[nodiscard]] const Attachments& attachments() const { return attachments_; }
 
  private:
   /// Returns the party that signs, and replaces a printed number in `arguments.first` with the id of its record. Also
   /// calls fetch_ledger_time().
   Result<std::string> choose_party(const EventVerb& verb, EventArguments& arguments);
   Result<std::string> party_for(const EventVerb& verb, const EventArguments& arguments);
+  /// Returns the party that adds or withdraws a document. Replaces a document's id in `arguments.first` with its
+  /// digest.
+  Result<std::string> document_party(EventArguments& arguments) const;
   Result<std::string> recording_party(const EventArguments& arguments) const;
   Result<CertificateSigner> certificate_signer(const EventKind& event, const std::string& number,
                                                const std::string& party);
@@ -132,6 +142,8 @@ class EventSubmission {
   /// Submits the envelope. If an earlier command sent the same event and got no outcome, resends the earlier envelope
   /// instead, so that the event takes effect only once.
   Result<Verdict> submit_deduplicated(const SignedBytes& envelope, const std::string& party);
+  /// Uploads the file of an unchanged document if the signer's node lacks it, and sends no event.
+  Result<Verdict> repair_document(const SignedBytes& envelope);
   Result<Verdict> run_dry_run(const SignedBytes& envelope);
 
   const Context& context_;
@@ -143,6 +155,7 @@ class EventSubmission {
   PendingEnvelopes pending_;
   EventCompletion completion_;
   PriceEncryption encryption_;
+  Attachments attachments_;
   std::optional<ValueReader> values_;  ///< nullopt on a network with plaintext values
   std::vector<std::string> proof_files_;
   std::string findings_file_;

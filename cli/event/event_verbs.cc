@@ -72,6 +72,8 @@ EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
     const auto* field = event.type->field(index);
     // The signing office (`body` in the schema) is set by the common --office option.
     if (field->name() == "body" || !is_typed_by_users(*field)) continue;
+    // The file and the options of AttachOptions supply the other fields of a new document.
+    if (event.name == kDocumentAddEvent && field->name() != "review") continue;
     const v1::FieldOption& option = field_option(*field);
     std::string flag = "--" + with_hyphens(option.entry().empty() ? json_name(*field) : option.entry());
     const std::string alias = use_standard_name(flag, flag);
@@ -141,6 +143,7 @@ bool is_about_certificate(const EventVerb& verb) {
 }
 
 bool needs_signing_party(const EventVerb& verb) {
+  if (verb.group == kDocumentGroup) return false;
   const v1::EventOption::Signer signer = verb.event->option->signed_by();
   // An office's party follows from a certificate number or a record's id, but not from a public key.
   const bool by_office_on_key =

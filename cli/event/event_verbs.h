@@ -10,6 +10,11 @@
 
 namespace kimberlite::cli {
 
+/// The command for this event takes a file, from which it derives the digest, the size and the type.
+inline constexpr std::string_view kDocumentAddEvent = "document.add";
+/// The group of commands whose default signer is the only party that has keys in the home folder.
+inline constexpr std::string_view kDocumentGroup = "document";
+
 /// A command-line option that sets one field of an event.
 struct EventOption {
   const google::protobuf::FieldDescriptor* field{};

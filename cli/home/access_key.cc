@@ -89,6 +89,12 @@ std::int64_t node_clock_ahead_ms(TimeMs node_time) {
   return std::clamp(node_time.value, now_ms - kClockCorrectionMaxMs, now_ms + kClockCorrectionMaxMs) - now_ms;
 }
 
+AccessKey::AccessKey(std::string party, const SecretKey& key, Digest chain_id)
+    : party_(std::move(party)), chain_id_(chain_id) {
+  const auto sign = [&key](std::string_view message) { return key.sign(message); };
+  std::call_once(opened_, [&] { key_.emplace(SecretKey::from_external_signer(key.public_key(), sign)); });
+}
+
 Result<std::string> AccessKey::authorization(std::string_view node, std::int64_t clock_ahead_ms) const {
   std::call_once(opened_, [this] { key_.emplace(load_key(file_)); });
   if (!*key_) return std::unexpected(key_->error());
@@ -99,6 +105,11 @@ Result<std::string> AccessKey::authorization(std::string_view node, std::int64_t
 Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& options, const GenesisDocument& genesis) {
   const bool members = genesis.genesis->log_readers() == v1::LOG_READERS_MEMBERS;
   if (options.read_as.empty() && !members) return nullptr;
+  return load_document_access_key(options, genesis);
+}
+
+Result<std::shared_ptr<const AccessKey>> load_document_access_key(const GlobalOptions& options,
+                                                                  const GenesisDocument& genesis) {
   const std::filesystem::path keys = std::filesystem::path(options.home) / "keys";
   if (options.read_as.empty()) {
     const auto first = default_key_location(keys, *genesis.genesis);

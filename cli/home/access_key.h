@@ -28,6 +28,8 @@ class AccessKey {
   /// The key in `file` is loaded on first use, because loading may prompt for a passphrase.
   AccessKey(std::string party, std::filesystem::path file, Digest chain_id)
       : party_(std::move(party)), file_(std::move(file)), chain_id_(chain_id) {}
+  /// Signs with a key that is already unlocked. REQUIRES: `key` outlives this object.
+  AccessKey(std::string party, const SecretKey& key, Digest chain_id);
 
   /// Returns an "authorization" header value with a newly signed access token. `node` is the participant whose node
   /// gets the request. That node's clock is `clock_ahead_ms` ahead of this machine's, and the token's expiry is shifted
@@ -46,5 +48,8 @@ class AccessKey {
 /// BAD_REQUEST. Otherwise picks a key from the home folder, preferring one without a passphrase, and returns null if
 /// the log is public or there is no key.
 Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& options, const GenesisDocument& genesis);
+/// Like load_access_key(), but also picks a key if the log is public, because a public log does not open the documents.
+Result<std::shared_ptr<const AccessKey>> load_document_access_key(const GlobalOptions& options,
+                                                                  const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "cli/home/files.h"
+#include "cli/home/open_file.h"
 #include "cli/home/stored_key.h"
 #include "cli/home/viewing_keys.h"
 #include "kimberlite/v1/options.pb.h"
@@ -31,8 +31,9 @@ Result<std::string> resolve_file_value(const google::protobuf::FieldDescriptor& 
     TRY_ASSIGN(const auto key, load_key(text));
     return is_key ? key.public_key().hex() : sha256(key.public_key().view()).hex();
   }
-  const auto document = read_file(text);
-  return document ? Result<std::string>(sha256(*document).hex()) : std::unexpected(document.error());
+  TRY_ASSIGN(const auto file, OpenFile::open(text));
+  TRY_ASSIGN(const Digest digest, file.digest());
+  return digest.hex();
 }
 
 }  // namespace kimberlite::cli

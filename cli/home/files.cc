@@ -16,13 +16,11 @@
 
 namespace kimberlite::cli {
 
-namespace {
-
 std::unexpected<Error> io_failure(const std::filesystem::path& path, std::string_view what, int error) {
   return fail(Reason::STORE_IO, path.string(), std::string(what) + ": " + std::strerror(error));
 }
 
-Result<void> write_all(int descriptor, const std::filesystem::path& path, std::string_view bytes) {
+Result<void> write_to_descriptor(int descriptor, const std::filesystem::path& path, std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t written = ::write(descriptor, bytes.data(), bytes.size());
     if (written < 0) return io_failure(path, "cannot write", errno);
@@ -30,8 +28,6 @@ Result<void> write_all(int descriptor, const std::filesystem::path& path, std::s
   }
   return {};
 }
-
-}  // namespace
 
 Result<void> check_file(const std::filesystem::path& path, std::size_t bytes_max) {
   std::error_code status;
@@ -86,29 +82,35 @@ Result<void> write_new_file(const std::filesystem::path& path, std::string_view 
     }
     return io_failure(path, "cannot create", errno);
   }
-  auto written = write_all(descriptor, path, bytes);
+  auto written = write_to_descriptor(descriptor, path, bytes);
   if (written && ::fsync(descriptor) != 0) written = io_failure(path, "cannot sync", errno);
   ::close(descriptor);
   if (!written) ::unlink(path.c_str());  // A partial file would block the next attempt.
   return written;
 }
 
-Result<void> replace_file(const std::filesystem::path& path, std::string_view bytes) {
+Result<void> check_replaceable(const std::filesystem::path& path) {
   std::error_code ignored;
   const auto there = std::filesystem::status(path, ignored);
   if (std::filesystem::exists(there) && !std::filesystem::is_regular_file(there))
     return fail(Reason::BAD_REQUEST, path.string(),
                 "this is not a regular file, so it will not be replaced. Choose another file name.");
+  if (std::ostringstream warnings; read_stored_key(path, warnings) || is_viewing_key_file(path))
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "this file contains a key and will not be overwritten. Choose another file name.");
+  return {};
+}
+
+Result<void> replace_file(const std::filesystem::path& path, std::string_view bytes) {
+  TRY(check_replaceable(path));
+  std::error_code ignored;
   if (std::filesystem::is_symlink(path, ignored)) {
-    if (!std::filesystem::exists(there))
+    if (!std::filesystem::exists(path, ignored))
       return fail(
           Reason::BAD_REQUEST, path.string(),
           "this symbolic link points to a file that does not exist. Remove the link or choose another file name.");
     return replace_file(std::filesystem::canonical(path), bytes);
   }
-  if (std::ostringstream warnings; read_stored_key(path, warnings) || is_viewing_key_file(path))
-    return fail(Reason::BAD_REQUEST, path.string(),
-                "this file contains a key and will not be overwritten. Choose another file name.");
   const std::filesystem::path beside = path.string() + ".new";
   std::filesystem::remove(beside, ignored);
   TRY(write_new_file(beside, bytes));

@@ -16,6 +16,11 @@ inline constexpr std::size_t kFileBytesMax = 256UL * 1024 * 1024;
 inline constexpr mode_t kPublicMode = 0644;
 inline constexpr mode_t kSecretMode = 0600;
 
+/// Returns a STORE_IO error for a failed system call. `error` is its errno.
+std::unexpected<Error> io_failure(const std::filesystem::path& path, std::string_view what, int error);
+/// Writes all bytes to an open file. Fails with STORE_IO.
+Result<void> write_to_descriptor(int descriptor, const std::filesystem::path& path, std::string_view bytes);
+
 /// Fails with NOT_FOUND if the file does not exist, and with BAD_REQUEST if it is not a regular file or exceeds
 /// `bytes_max`.
 Result<void> check_file(const std::filesystem::path& path, std::size_t bytes_max);
@@ -27,6 +32,8 @@ Result<std::string> read_text_file(const std::filesystem::path& path, std::size_
 Result<std::string> read_standard_input(std::size_t bytes_max = kFileBytesMax);
 /// Creates, writes and syncs a new file. Fails with BAD_REQUEST if the file exists, or with STORE_IO.
 Result<void> write_new_file(const std::filesystem::path& path, std::string_view bytes, mode_t mode = kPublicMode);
+/// Fails with BAD_REQUEST if the path exists and is not a regular file, or holds a key.
+Result<void> check_replaceable(const std::filesystem::path& path);
 /// Atomically creates or replaces a file, by writing a temporary file and renaming it. For a symlink, replaces the
 /// target. Fails with BAD_REQUEST if the path is not a regular file, is a dangling symlink or holds a key, and
 /// otherwise with STORE_IO.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/home/token_key.h"
+#include "kimberlite/v1/documents.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/keys.pb.h"
@@ -133,7 +134,11 @@ Result<Signer> SignerChoice::root_or_substitute(const std::string& party, const 
   auto own = wallet_.top_level_key(party);
   if (own || !delegate_may_sign(kind, event, rules_version)) return own;
   auto delegate = wallet_.only_key_of_kind(party, "delegate");
-  return delegate ? delegate : own;
+  if (delegate) return delegate;
+  // Any office may manage its party's documents, and most home folders have only an office's key.
+  const bool is_about_document = kind.type->file() == v1::DocumentAdd::descriptor()->file();
+  auto any_office = is_about_document ? office_with_role(party, OfficeRole::kAny, "") : own;
+  return any_office ? any_office : own;
 }
 
 Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event& event, const std::string& holder,

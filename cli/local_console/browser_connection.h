@@ -48,6 +48,7 @@ class BrowserConnection {
   // The following methods send a response. Each returns false if the browser has disconnected or timed out.
   bool write(ConsoleResponse response);
   bool begin_stream(ConsoleResponseHead head);
+  /// Before begin_stream(), sends the bytes unchanged, which an interim (1xx) response needs.
   bool write_piece(std::string_view bytes);
   /// Ends a streamed response. If this is not called, the browser treats a chunked response as truncated.
   bool end_stream();

@@ -173,6 +173,7 @@ Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, Br
   if (!bytes)
     return fail(Reason::BAD_REQUEST, "Content-Length", "the upload does not state its size. Send this header.");
   TRY(check_document_size(*bytes));
+  if (head.count(http::field::expect) > 0) browser.write_piece("HTTP/1.1 100 Continue\r\n\r\n");
   std::uint64_t unread = *bytes;
   const auto read_piece = [&] {
     const std::uint64_t size = std::min<std::uint64_t>(unread, kRelayPieceBytes);

@@ -25,7 +25,8 @@ namespace {
 
 constexpr std::size_t kPieceBytes = 64UL * 1024;
 
-/// Parses a node's JSON error response. Returns nullopt for any other body.
+}  // namespace
+
 std::optional<Error> parse_error_body(const std::string& body) {
   boost::system::error_code no_json;
   const auto value = boost::json::parse(body, no_json);
@@ -34,8 +35,6 @@ std::optional<Error> parse_error_body(const std::string& body) {
   if (!reason) return std::nullopt;
   return Error{*reason, text_at(value.get_object(), "field"), text_at(value.get_object(), "message")};
 }
-
-}  // namespace
 
 HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const AccessKey> access_key,
                  std::string tls)
@@ -62,57 +61,87 @@ void HttpGet::fetch_node_identity() {
 Result<std::string> HttpGet::get(const std::string& target) {
   fetch_node_identity();
   const bool fresh = !connection_;
-  auto body = get_once(target, {});
+  auto body = get_once(target, {}, kHttpBodyBytesMax);
   if (!body && body.error().reason == Reason::UNAVAILABLE && !fresh) {
     // The server may have closed the idle connection, so retry once on a new connection.
-    body = get_once(target, {});
+    body = get_once(target, {}, kHttpBodyBytesMax);
   }
   return body;
 }
 
 // Uses a new connection and never retries, because chunks that were already delivered cannot be withdrawn.
-Result<void> HttpGet::read(const std::string& target, const ChunkHandler& on_chunk) {
+Result<void> HttpGet::read(const std::string& target, const ChunkHandler& on_chunk, std::uint64_t bytes_max) {
   fetch_node_identity();
   connection_.reset();
-  const auto rest = get_once(target, on_chunk);
+  const auto rest = get_once(target, on_chunk, bytes_max);
   return rest ? Result<void>() : std::unexpected(rest.error());
 }
 
-Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHandler& on_chunk) {
-  const std::string url = (tls_.empty() ? "http://" : "https://") + authority_ + target;
-  const auto unavailable = [&](const std::string& what) {
-    connection_.reset();
-    return fail(Reason::UNAVAILABLE, url, what);
-  };
+Result<HttpGet::Head> HttpGet::head(const std::string& target, std::string_view header) {
+  fetch_node_identity();
+  connection_.reset();
+  TRY(send(target, true, false));
+  beast::flat_buffer buffer;
+  http::response_parser<http::empty_body> parser;
+  parser.skip(true);
+  boost::system::error_code error;
+  http::read(*connection_, buffer, parser, error);
+  if (error) return unavailable(target, "no response: " + error.message());
+  connection_.reset();
+  return Head{parser.get().result_int(), std::string(parser.get()[std::string(header)])};
+}
+
+Result<std::string> HttpGet::authorization() {
+  fetch_node_identity();
+  if (!node_ || node_->empty()) return "";
+  return access_key_->authorization(*node_, node_clock_ahead_ms_);
+}
+
+std::string HttpGet::url_of(const std::string& target) const {
+  return (tls_.empty() ? "http://" : "https://") + authority_ + target;
+}
+
+std::unexpected<Error> HttpGet::unavailable(const std::string& target, const std::string& what) {
+  connection_.reset();
+  return fail(Reason::UNAVAILABLE, url_of(target), what);
+}
+
+Result<void> HttpGet::send(const std::string& target, bool is_head, bool accepts_gzip) {
   if (!server_)
-    return fail(
-        Reason::UNAVAILABLE, url,
+    return unavailable(
+        target,
         "the address is not in the form HOST:PORT. Correct it, and put an IPv6 address in brackets, as in [::1]:7301.");
   if (!connection_) {
     connection_ = std::make_unique<NodeConnection>();
     if (const auto opened = connection_->open(*server_, tls_, timeout_ms_); !opened)
-      return unavailable(opened.error().message);
+      return unavailable(target, opened.error().message);
   }
-  http::request<http::empty_body> request(http::verb::get, target, 11);
+  http::request<http::empty_body> request(is_head ? http::verb::head : http::verb::get, target, 11);
   request.set(http::field::host, authority_);
   request.set(http::field::user_agent, "kimberlite/" + std::string(release_version()));
-  request.set(http::field::accept_encoding, on_chunk ? "identity" : "gzip, identity");
+  request.set(http::field::accept_encoding, accepts_gzip ? "gzip, identity" : "identity");
   // Half of the timeout remains for the query itself.
   if (waits_for_tables_) request.set(std::string(tables::kWaitHeader), std::to_string(timeout_ms_ / 2));
-  if (node_ && !node_->empty()) {
-    TRY_ASSIGN(const auto authorization, access_key_->authorization(*node_, node_clock_ahead_ms_));
-    request.set(http::field::authorization, authorization);
-  }
+  TRY_ASSIGN(const std::string token, authorization());
+  if (!token.empty()) request.set(http::field::authorization, token);
   boost::system::error_code error;
   connection_->expires_after(timeout_ms_);
   http::write(*connection_, request, error);
-  if (error) return unavailable("cannot send the request: " + error.message());
+  if (error) return unavailable(target, "cannot send the request: " + error.message());
+  return {};
+}
+
+Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHandler& on_chunk,
+                                      std::uint64_t bytes_max) {
+  TRY(send(target, false, !on_chunk));
+  const std::string url = url_of(target);
+  boost::system::error_code error;
   http::response<http::string_body> response;
   beast::flat_buffer buffer;
   for (int interim = 0; response.result_int() / 100 == 1 || interim == 0; ++interim) {
-    if (interim > kHttpInterimResponsesMax) return unavailable("the server sent only interim (1xx) responses");
+    if (interim > kHttpInterimResponsesMax) return unavailable(target, "the server sent only interim (1xx) responses");
     http::response_parser<http::buffer_body> parser;
-    parser.body_limit(on_chunk ? boost::none : boost::optional<std::uint64_t>(kHttpBodyBytesMax));
+    parser.body_limit(bytes_max);
     connection_->expires_after(timeout_ms_);
     http::read_header(*connection_, buffer, parser, error);
     response.base() = parser.get().base();
@@ -129,7 +158,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
       else
         response.body().append(piece, bytes);
     }
-    if (error) return unavailable("no response: " + error.message());
+    if (error) return unavailable(target, "no response: " + error.message());
   }
   if (!response.keep_alive()) connection_.reset();
   const auto stale_header = response.find(std::string(tables::kStaleHeader));

@@ -1,8 +1,10 @@
-// An HTTP GET client with one keep-alive connection and a timeout. It decompresses gzip responses. Not thread-safe.
+// An HTTP client for GET and HEAD, with one keep-alive connection and a timeout. It decompresses gzip responses. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,6 +21,9 @@ inline constexpr int kHttpInterimResponsesMax = 16;
 
 class NodeConnection;
 class AccessKey;
+
+/// Parses a node's JSON error response. Returns nullopt for any other body.
+std::optional<Error> parse_error_body(const std::string& body);
 
 class HttpGet {
  public:
@@ -40,13 +45,29 @@ class HttpGet {
   /// Returns the node's reason why its last response may be stale, or "" if it gave none.
   [[nodiscard]] const std::string& stale_reason() const { return stale_reason_; }
   /// A callback that receives a response body in pieces. read() passes it the body of a 200 response as it arrives,
-  /// without a size limit. read() fails as get() does, possibly after part of the body was delivered.
+  /// and fails with UNAVAILABLE if it exceeds `bytes_max`. Otherwise read() fails as get() does, possibly after part of
+  /// the body was delivered.
   using ChunkHandler = std::function<void(std::string_view piece)>;
-  Result<void> read(const std::string& target, const ChunkHandler& on_chunk);
+  Result<void> read(const std::string& target, const ChunkHandler& on_chunk,
+                    std::uint64_t bytes_max = std::numeric_limits<std::uint64_t>::max());
+  struct Head {
+    unsigned status{};
+    std::string value;  ///< the value of the requested header; empty if the response has none
+  };
+  /// Sends a HEAD request, and returns the status and one header. Fails with UNAVAILABLE if no response arrives.
+  Result<Head> head(const std::string& target, std::string_view header);
+  /// Returns the Authorization header for this node, or "" if there is no access key or the node does not state its
+  /// participant. Fails if the key cannot sign.
+  Result<std::string> authorization();
 
  private:
+  /// Closes the connection, and returns an UNAVAILABLE error that names the URL.
+  std::unexpected<Error> unavailable(const std::string& target, const std::string& what);
+  [[nodiscard]] std::string url_of(const std::string& target) const;
+  /// Sends a GET or HEAD request, and connects first if necessary.
+  Result<void> send(const std::string& target, bool is_head, bool accepts_gzip);
   /// Makes one request without retrying. Passes the body to `on_chunk` if that is set, and returns it otherwise.
-  Result<std::string> get_once(const std::string& target, const ChunkHandler& on_chunk);
+  Result<std::string> get_once(const std::string& target, const ChunkHandler& on_chunk, std::uint64_t bytes_max);
   void fetch_node_identity();
 
   std::string authority_;

@@ -10,25 +10,29 @@
 
 namespace kimberlite::cli {
 
+Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocument& genesis, const std::string& key,
+                                          const std::string& address) {
+  auto proven = verify_state_proof(bytes, genesis);
+  if (!proven || proven->key != key)
+    return fail(proven ? Reason::PROOF_INVALID : proven.error().reason, key,
+                "the node " + address + " returned " +
+                    (proven ? "a proof of another record" : "an invalid proof (" + proven.error().message + ")") +
+                    ". Do not trust this node. Choose another one with --node.");
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const std::int64_t oldest_ms =
+      std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - kFetchedProofAgeMaxMs;
+  if (genesis.genesis->clock() != v1::CLOCK_REPLAY && proven->block_time_ms.value < oldest_ms)
+    return fail(Reason::UNAVAILABLE, key,
+                "the node " + address + " returned a proof from " + format_time(proven->block_time_ms) +
+                    ", which may be out of date. Check this machine's clock, or choose another node with --node.");
+  return ProvenRecord{std::move(proven->value), std::move(bytes)};
+}
+
 Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const GenesisDocument& genesis,
                                          std::int64_t timeout_ms, const std::string& key) {
   return call_any_node(config, timeout_ms, [&](NodeClient& node) -> Result<ProvenRecord> {
     TRY_ASSIGN(const auto proof, node.prove(key));
-    std::string bytes = serialize_canonical(proof);
-    auto proven = verify_state_proof(bytes, genesis);
-    if (!proven || proven->key != key)
-      return fail(proven ? Reason::PROOF_INVALID : proven.error().reason, key,
-                  "the node " + node.address().grpc + " returned " +
-                      (proven ? "a proof of another record" : "an invalid proof (" + proven.error().message + ")") +
-                      ". Do not trust this node. Choose another one with --node.");
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    const std::int64_t oldest_ms =
-        std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - kFetchedProofAgeMaxMs;
-    if (genesis.genesis->clock() != v1::CLOCK_REPLAY && proven->block_time_ms.value < oldest_ms)
-      return fail(Reason::UNAVAILABLE, key,
-                  "the node " + node.address().grpc + " returned a proof from " + format_time(proven->block_time_ms) +
-                      ", which may be out of date. Check this machine's clock, or choose another node with --node.");
-    return ProvenRecord{std::move(proven->value), std::move(bytes)};
+    return verify_fetched_proof(serialize_canonical(proof), genesis, key, node.address().grpc);
   });
 }
 

@@ -24,8 +24,13 @@ struct ProvenRecord {
   std::string proof;                 ///< the content of a proof file
 };
 
+/// Verifies a proof that the node at `address` returned for `key`. Fails with the errors of verify_state_proof(), with
+/// PROOF_INVALID for a proof of another key, or with UNAVAILABLE for an outdated proof.
+Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocument& genesis, const std::string& key,
+                                          const std::string& address);
+
 /// Returns the record for `key` from the first node that responds. Fails with the errors of the nodes or of
-/// verify_state_proof(), with PROOF_INVALID for a proof of another key, or with UNAVAILABLE for an outdated proof.
+/// verify_fetched_proof().
 Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const GenesisDocument& genesis,
                                          std::int64_t timeout_ms, const std::string& key);
 

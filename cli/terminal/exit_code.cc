@@ -6,13 +6,19 @@ ExitCode exit_code_of(Reason reason) {
   switch (reason) {
     case Reason::UNAVAILABLE:
     case Reason::OVERLOADED:
+    case Reason::NO_SPACE:
+    case Reason::DOCUMENT_MISSING:
+    case Reason::DOCUMENT_REFUSED:
       return ExitCode::kUnreachable;
     case Reason::NOT_FOUND:
+    case Reason::DOCUMENT_WITHDRAWN:
       return ExitCode::kNotFound;
     case Reason::BAD_REQUEST:
     case Reason::BAD_CONFIGURATION:
     case Reason::WRONG_NETWORK:
     case Reason::STORE_IO:
+    case Reason::DOCUMENT_TOO_LARGE:
+    case Reason::KEY_FILE_REFUSED:
       return ExitCode::kUsage;
     case Reason::PROOF_TRUNCATED:
     case Reason::PROOF_INVALID:
@@ -22,6 +28,7 @@ ExitCode exit_code_of(Reason reason) {
     case Reason::LEAF_ALTERED:
     case Reason::STATE_ROOT_DIFFERS:
     case Reason::RECOVERY_LOSES_BLOCKS:
+    case Reason::WRONG_DIGEST:
       return ExitCode::kVerificationFailed;
     default:
       return ExitCode::kRefused;

@@ -34,14 +34,17 @@ inline constexpr std::array kExitCodes{
                 "The ledger refused the event because it breaks a rule. Nothing was changed."},
     ExitCodeRow{ExitCode::kUsage, "usage", "The command line, the input or a local file is invalid. Nothing was sent."},
     ExitCodeRow{ExitCode::kUnreachable, "unreachable",
-                "No node responded in time. If an envelope id was printed, check its outcome with `kimberlite tx ID`."},
+                "No node responded in time, or could store or supply a document's file. If an envelope id was printed, "
+                "check its outcome with `kimberlite tx ID`."},
     ExitCodeRow{ExitCode::kVerificationFailed, "verification-failed",
-                "A proof, a checkpoint or a copy of the log is invalid. The error names the check that failed."},
+                "A proof, a checkpoint, a document's file or a copy of the log is invalid. The error names the check "
+                "that failed."},
     ExitCodeRow{ExitCode::kPartlyDone, "partly-done",
                 "The command completed only part of its work. Run it again to do the rest."},
     ExitCodeRow{ExitCode::kVerdictsDiffer, "verdicts-differ",
                 "An imported row was not accepted or, if the row has an `expect` value, had a different result."},
-    ExitCodeRow{ExitCode::kNotFound, "not-found", "The ledger has no record with that number, key or id."},
+    ExitCodeRow{ExitCode::kNotFound, "not-found",
+                "The ledger has no record with that number, key, id or digest, or the document is withdrawn."},
     ExitCodeRow{ExitCode::kStalled, "stands-still",
                 "All nodes respond, but the network cannot finalize blocks. Run `kimberlite status` to see which "
                 "validators it is waiting for."},

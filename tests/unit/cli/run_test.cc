@@ -89,6 +89,9 @@ TEST(Run, HelpIsOnStandardOutput) {
         verb.group.empty() ? run_with({verb.name, "--help"}) : run_with({verb.group, verb.name, "--help"});
     EXPECT_EQ(help.code, ExitCode::kOk);
     for (const auto& option : verb.options) EXPECT_THAT(help.out, HasSubstr(option.flag)) << verb.event->name;
+    const bool adds_documents = verb.event->type->DebugString().contains("of_document") ||
+                                verb.event->name == "document.add" || verb.event->name == "review.publish";
+    EXPECT_EQ(help.out.contains("--audience {"), adds_documents) << verb.event->name;
   }
   const Outcome codes = run_with({"help", "exit-codes"});
   for (const auto& row : kExitCodes) EXPECT_THAT(codes.out, HasSubstr(std::string(row.meaning)));
@@ -151,6 +154,7 @@ TEST(Run, ExitCodesAreDistinctAndInOrder) {
   EXPECT_EQ(exit_code_of(Reason::LEAF_ALTERED), ExitCode::kVerificationFailed);
   EXPECT_EQ(exit_code_of(Reason::NOT_FOUND), ExitCode::kNotFound);
   EXPECT_EQ(exit_code_of(Reason::BAD_CONFIGURATION), ExitCode::kUsage);
+  EXPECT_EQ(exit_code_of(Reason::NO_SPACE), ExitCode::kUnreachable);
 }
 
 TEST(Run, NextStepsAreCommands) {

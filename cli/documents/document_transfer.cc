@@ -1,0 +1,152 @@
+#include "cli/documents/document_transfer.h"
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include "cli/nodes/http_get.h"
+#include "cli/nodes/http_put.h"
+#include "cli/terminal/progress.h"
+#include "proto/base/printable.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Smaller files are transferred without a progress bar.
+constexpr std::uint64_t kProgressBarBytesMin = 1'000'000;
+
+std::string path_of_document(const DocumentId& id) {
+  return std::string(kDocumentPathPrefix) + id.text();
+}
+
+bool shows_progress_bar(std::uint64_t bytes) {
+  return bytes >= kProgressBarBytesMin && Progress::stderr_is_terminal();
+}
+
+Result<void> upload_to_node(const Context& context, const NodeAddress& node, const DocumentId& id,
+                            const DocumentFile& file) {
+  TRY_ASSIGN(auto authorization, HttpGet(node.http, context.timeout_ms(), node.access_key, node.tls).authorization());
+  if (authorization.empty())
+    return fail(Reason::UNAVAILABLE, node.http, "the node's HTTP port does not respond, so the file was not uploaded");
+  Progress progress(context.err, "bytes", file.bytes(), shows_progress_bar(file.bytes()));
+  std::uint64_t offset = 0;
+  const auto next_piece = [&]() -> Result<std::string> {
+    TRY_ASSIGN(std::string piece, file.content().piece_at(offset));
+    if (piece.empty())
+      return fail(Reason::BAD_REQUEST, "FILE", "the file changed during the upload. Run the command again.");
+    piece.resize(std::min<std::uint64_t>(piece.size(), file.bytes() - offset));
+    offset += piece.size();
+    progress.update(offset);
+    return piece;
+  };
+  TRY_ASSIGN(
+      const PutResponse response,
+      http_put(node, context.timeout_ms(), {path_of_document(id), std::move(authorization), file.bytes(), next_piece}));
+  if (response.status == 200) return {};
+  if (auto refusal = parse_error_body(response.body)) return std::unexpected(*std::move(refusal));
+  return fail(
+      Reason::UNAVAILABLE, node.http,
+      absl::StrCat("the server refused the upload with HTTP status ", response.status,
+                   ". If a proxy is in front of the node, ask its operator to allow PUT requests of this size."));
+}
+
+bool is_problem_of_one_node(Reason reason) {
+  return reason == Reason::UNAVAILABLE || reason == Reason::OVERLOADED || reason == Reason::NO_SPACE ||
+         reason == Reason::DOCUMENT_REFUSED;
+}
+
+/// Ranks the errors of a download. The lowest tells the user most.
+std::ptrdiff_t rank_of_download_error(const Error& error) {
+  constexpr std::array kReasons{Reason::WRONG_DIGEST,     Reason::DOCUMENT_WITHDRAWN, Reason::DOCUMENT_MISSING,
+                                Reason::DOCUMENT_REFUSED, Reason::PASS_REFUSED,       Reason::NOT_FOUND};
+  return std::ranges::find(kReasons, error.reason) - kReasons.begin();
+}
+
+}  // namespace
+
+DocumentId document_id_of(const v1::DocumentRecord& record) {
+  return {record.party(), Digest::from_bytes(record.digest()).value_or(Digest{})};
+}
+
+Result<std::vector<NodeAddress>> http_nodes(const ClientConfig& config) {
+  std::vector<NodeAddress> nodes = config.default_first();
+  std::erase_if(nodes, [](const NodeAddress& node) { return node.http.empty(); });
+  if (!nodes.empty()) return nodes;
+  return fail(Reason::BAD_REQUEST, "--http",
+              "documents are transferred over HTTP, but no node has an HTTP address. Give one with --http.");
+}
+
+Result<NodeAddress> upload_document(const Context& context, std::span<const NodeAddress> nodes, const DocumentId& id,
+                                    const DocumentFile& file) {
+  std::optional<Error> first_error;
+  for (const NodeAddress& node : nodes) {
+    const auto uploaded = upload_to_node(context, node, id, file);
+    if (uploaded) return node;
+    if (!is_problem_of_one_node(uploaded.error().reason)) return std::unexpected(uploaded.error());
+    if (!first_error) first_error = uploaded.error();
+  }
+  return std::unexpected(first_error.value_or(Error{Reason::UNAVAILABLE, "node", "no node is configured"}));
+}
+
+std::optional<DocumentCopies> query_copies(const Context& context, const NodeAddress& node, const DocumentId& id) {
+  const auto head =
+      HttpGet(node.http, context.timeout_ms(), node.access_key, node.tls).head(path_of_document(id), kCopiesHeader);
+  DocumentCopies copies;
+  if (!head || !absl::SimpleAtoi(head->value, &copies.count)) return std::nullopt;
+  copies.is_on_node = head->status == 200;
+  return copies;
+}
+
+Result<void> read_document(const Context& context, const NodeAddress& node, const v1::DocumentRecord& record,
+                           const std::function<void(std::string_view piece)>& use) {
+  const DocumentId id = document_id_of(record);
+  // A public file needs no key, so the user is not asked for a passphrase.
+  const bool needs_key = record.audience() != v1::DOCUMENT_AUDIENCE_PUBLIC || record.withdrawn_ms() != 0;
+  HttpGet http(node.http, context.timeout_ms(), needs_key ? node.access_key : nullptr, node.tls);
+  Sha256 hash;
+  std::uint64_t bytes = 0;
+  const auto on_piece = [&](std::string_view piece) {
+    hash.add(piece);
+    bytes += piece.size();
+    use(piece);
+  };
+  TRY(http.read(path_of_document(id), on_piece, kDocumentBytesMax));
+  if (bytes == record.bytes() && hash.finish() == id.digest) return {};
+  return fail(Reason::WRONG_DIGEST, id.text(),
+              "the node " + node.http +
+                  " sent a file that differs from the digest or size on the ledger, so it was discarded. Inform the "
+                  "node's operator.");
+}
+
+Result<DocumentFile> download_document(const Context& context, std::span<const NodeAddress> nodes,
+                                       const v1::DocumentRecord& record) {
+  std::vector<Error> errors;
+  for (const NodeAddress& node : nodes) {
+    TRY_ASSIGN(OpenFile file, OpenFile::temporary());
+    Progress progress(context.err, "bytes", record.bytes(), shows_progress_bar(record.bytes()));
+    Result<void> written;
+    std::uint64_t bytes = 0;
+    const auto read = read_document(context, node, record, [&](std::string_view piece) {
+      if (written) written = file.append(piece);
+      bytes += piece.size();
+      progress.update(std::min<std::uint64_t>(bytes, record.bytes()));
+    });
+    progress.finish();
+    TRY(written);
+    if (!read) {
+      errors.push_back(read.error());
+      continue;
+    }
+    for (const Error& error : errors)
+      if (error.reason == Reason::WRONG_DIGEST) context.err << "warning: " << printable(error.message) << '\n';
+    return DocumentFile(std::move(file), record);
+  }
+  if (errors.empty()) return fail(Reason::UNAVAILABLE, "node", "no node is configured");
+  return std::unexpected(*std::ranges::min_element(errors, {}, rank_of_download_error));
+}
+
+}  // namespace kimberlite::cli
