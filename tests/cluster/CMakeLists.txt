@@ -61,6 +61,8 @@ set_tests_properties(confidential_commands PROPERTIES LABELS cluster TIMEOUT 300
 add_test(NAME confidential_import
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/confidential_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(confidential_import PROPERTIES LABELS cluster TIMEOUT 300)
+add_test(NAME document_commands COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/documents/commands_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(document_commands PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 120)
 set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)

@@ -159,7 +159,9 @@ void FileFetcher::begin_download(TimeMs now) {
   }
   if (best.empty()) return;
   const std::size_t peer = best[random_() % best.size()];
-  const DocumentId id = *sources_.at(peer).offers.begin();
+  // The smallest file goes first, so that a report does not wait behind several large files.
+  const DocumentId id =
+      std::ranges::min(sources_.at(peer).offers, {}, [this](const DocumentId& one) { return wanted_.at(one).bytes; });
   auto file = parts_.files.begin(id, wanted_.at(id).bytes);
   if (!file) return pause_for_disk(file.error(), now);
   download_ = Download{id, peer, *std::move(file), 0, now};

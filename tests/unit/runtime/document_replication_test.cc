@@ -170,6 +170,13 @@ TEST_F(DocumentReplication, KeepsToTheRateLimit) {
   EXPECT_TRUE(run_until(3, [&] { return holders_of() == 3; }));
 }
 
+TEST_F(DocumentReplication, FetchesSmallFilesFirst) {
+  connect_nodes(2);
+  for (const char* last : {"1", "2", "3"}) add(megabyte_ + last);
+  for (const char* content : {"a", "b", "c"}) add(content);
+  EXPECT_TRUE(run_until(3, [&] { return nodes_[1]->replicator.counts().stored == 3; }));
+}
+
 TEST_F(DocumentReplication, WaitsWhileTheLogIsBeingSent) {
   connect_nodes(2);
   nodes_[0]->queued_bytes = 1;

@@ -95,6 +95,7 @@ add_layers(
     {"cli/terminal": set()},
     {"cli/home": set()},
     {"cli/nodes": {"node/tables"}, "cli/network": {"node/ledger"}},
+    {"cli/documents": {"node/ledger", "node/tables"}},
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},
