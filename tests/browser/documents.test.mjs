@@ -156,6 +156,16 @@ test('a file that is altered on the way is not saved', async () => {
   assert.deepEqual(readdirSync(downloads), []);
 });
 
+test('a valid proof of another record is refused', async () => {
+  const proof = await (await fetch(`${proxy.address}/v1/proof/document/EC-${report.digest}`)).arrayBuffer();
+  const original = proxy.intercept;
+  proxy.intercept = (path, body, content, response) =>
+      path.startsWith('/v1/proof/') && response.end(Buffer.from(proof));
+  await open(`document/GH-${report.digest}`);
+  await browser.see(`the proof is for document/EC-${report.digest}`);
+  proxy.intercept = original;
+});
+
 test('a dropped file is named with its record and signers, and is not uploaded', async () => {
   posted.length = 0;
   await open('');

@@ -87,7 +87,6 @@ function ownActions({ledger}: Context, title: string, record: Fields, {state}: A
 export async function proveDocument({ledger}: Context, id: DocumentId) {
   const key = `document/${idText(id)}`;
   const proven = ledger.hasDocuments ? await unlessHidden(prove(ledger, key), undefined) : undefined;
-  if (proven && proven.key !== key) throw new Error(translate('trust_bad'));
   return proven?.record && {...proven, record: proven.record};
 }
 

@@ -1,7 +1,7 @@
 // Fetches the genesis document and state proofs, and verifies them in the browser.
 import {Ledger} from '../api/ledger';
 import {decodeRecord} from '../proof/decode';
-import {checkProof, Genesis, Proven, readGenesis} from '../proof/proof';
+import {checkProof, Genesis, ProofError, Proven, readGenesis} from '../proof/proof';
 import {Fields} from '../proof/wire';
 
 let known: Promise<Genesis>|undefined;
@@ -19,5 +19,7 @@ export function genesisOf(ledger: Ledger): Promise<Genesis> {
 export async function prove(ledger: Ledger, key: string): Promise<Proven&{record: Fields | undefined}> {
   const genesis = await genesisOf(ledger);
   const proven = checkProof(await ledger.bytes(`/v1/proof/${key}`), genesis);
+  // A node could otherwise respond with the valid proof of another record.
+  if (proven.key !== key) throw new ProofError('map', `the proof is for ${proven.key}, not for ${key}`);
   return {...proven, record: proven.value && decodeRecord(await ledger.schema(), key, proven.value)};
 }
