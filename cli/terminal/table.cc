@@ -76,7 +76,7 @@ std::string format_count(std::uint64_t number) {
   std::string digits = std::to_string(number);
   for (std::size_t at = digits.size(); at > kGroupDigits;) {
     at -= kGroupDigits;
-    digits.insert(at, ",");
+    digits.insert(at, 1, ',');
   }
   return digits;
 }
