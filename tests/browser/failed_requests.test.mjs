@@ -201,6 +201,8 @@ for (const path of ['/v1/schema', '/genesis']) {
 }
 
 test('a page is redrawn while changes keep coming', async () => {
+  // The tests above used another origin, so the key may have been signed out.
+  await browser.signIn(proxy.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
   const streams = proxy.logRequests.length;
   await browser.go(`${proxy.address}/today?list=to_ship`);
   await browser.until(

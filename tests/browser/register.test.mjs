@@ -231,7 +231,8 @@ test('a template can be downloaded, and only one dropped file is read', async ()
   await browser.run(`
     const files = new DataTransfer();
     for (const name of ['one.csv', 'two.csv']) files.items.add(new File(['no table'], name));
-    document.querySelector('.drop').dispatchEvent(new DragEvent('drop', {dataTransfer: files, bubbles: true}));`);
+    const drop = new DragEvent('drop', {dataTransfer: files, bubbles: true, cancelable: true});
+    document.querySelector('.drop').dispatchEvent(drop);`);
   await browser.see('Only one.csv was opened');
 });
 

@@ -317,7 +317,8 @@ test('the page explains a rejected file, and shows no chain', async () => {
   await browser.run(
       `const dataTransfer = new DataTransfer();
        dataTransfer.items.add(new File([Uint8Array.from(arguments[0])], 'dropped'));
-       document.querySelector('.evidence-drop').dispatchEvent(new DragEvent('drop', {dataTransfer, bubbles: true}));`,
+       const drop = new DragEvent('drop', {dataTransfer, bubbles: true, cancelable: true});
+       document.querySelector('.evidence-drop').dispatchEvent(drop);`,
       [...file]);
   await browser.see('The file is genuine');
   assert.deepEqual(await browser.loggedErrors(), []);

@@ -76,7 +76,7 @@ TEST_F(ReadAccessTest, ADelegateUploadsAndReadsOnlyItsOwnPartysDocuments) {
          with(R"({"action":"key.register","kind":"delegate","holder":"BW-DELEGATE","to":"2099-01-01T00:00:00Z"})",
               {{"public_key", key.public_key().hex()}}));
   expect_refused(make_token(delegate), "does not give read access");
-  const Reader uploader = reader({.access_token = make_token(delegate), .accepts_delegates = true}, {}).value();
+  const Reader uploader = reader(Caller{.access_token = make_token(delegate), .accepts_delegates = true}, {}).value();
   EXPECT_EQ(uploader.scope, AccessScope::kOpenRecords);
   EXPECT_FALSE(uploader.is_local);
   for (const std::string party : {"BW", "IN"}) {
