@@ -15,6 +15,16 @@ function(kimberlite_cases program label processes)
   endforeach()
 endfunction()
 
+# Links a test program with the daemon's allocator, which saves a fifth of the time of tests that mostly allocate.
+# Sanitizer builds have their own allocator.
+function(kimberlite_use_jemalloc)
+  if(NOT KIMBERLITE_SANITIZE)
+    foreach(program IN LISTS ARGN)
+      target_link_libraries(${program} PRIVATE PkgConfig::jemalloc)
+    endforeach()
+  endif()
+endfunction()
+
 # Compiles a product source outside the unity build, so that a test program can link its own version of that object.
 function(kimberlite_replaceable library source)
   set_source_files_properties("${CMAKE_SOURCE_DIR}/${source}" TARGET_DIRECTORY ${library}

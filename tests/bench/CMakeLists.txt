@@ -9,9 +9,7 @@ add_executable(kimberlite-bench
 target_link_libraries(kimberlite-bench PRIVATE
   kimberlite_warnings bench_load RocksDB::rocksdb-shared OpenSSL::SSL CLI11::CLI11 absl::synchronization PkgConfig::zip)
 # Use the same allocator as the nodes, because the clients compete with them for the machine.
-if(NOT KIMBERLITE_SANITIZE)
-  target_link_libraries(kimberlite-bench PRIVATE PkgConfig::jemalloc)
-endif()
+kimberlite_use_jemalloc(kimberlite-bench)
 
 add_executable(bench_tests soak_checker.cc soak_checker_test.cc)
 target_link_libraries(bench_tests PRIVATE kimberlite_warnings kimberlite_proto GTest::gtest_main)

@@ -6,6 +6,7 @@ target_link_libraries(simulated_cluster PUBLIC kimberlite_consensus PRIVATE kimb
 
 add_executable(simulation main.cc)
 target_link_libraries(simulation PRIVATE kimberlite_warnings simulated_cluster)
+kimberlite_use_jemalloc(simulation)
 
 add_executable(simulation_tests on_abort_test.cc replicas/oracle_test.cc replicas/pace_test.cc)
 target_link_libraries(simulation_tests PRIVATE kimberlite_warnings simulated_cluster GTest::gtest_main)

@@ -56,6 +56,7 @@ kimberlite_unit_test(api 1 kimberlite_api)
 target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
+kimberlite_use_jemalloc(unit_confidential unit_custody unit_ledger unit_partial_adoption unit_tables)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules

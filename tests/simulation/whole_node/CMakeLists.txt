@@ -3,6 +3,7 @@ file(GLOB whole_node_sources CONFIGURE_DEPENDS *.cc wrappers/*.cc byzantine/*.cc
 add_executable(node_simulation ${whole_node_sources})
 target_link_libraries(node_simulation PRIVATE kimberlite_warnings kimberlite_runtime simulated_cluster test_world
   RocksDB::rocksdb-shared PkgConfig::sodium)
+kimberlite_use_jemalloc(node_simulation)
 # The linker replaces these functions with the versions in wrappers/. Those cache signature and envelope checks, let
 # deliberately broken nodes skip checks, use smaller snapshot chunks, and avoid kernel timers.
 set(open_envelope _ZN10kimberlite13open_envelopeESt17basic_string_viewIcSt11char_traitsIcEERKNS_6DigestE)
