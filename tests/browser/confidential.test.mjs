@@ -2,7 +2,7 @@
 // warning on another government's node, totals and review texts. The network replays time, so that a quarter can close.
 import assert from 'node:assert/strict';
 import {createHash} from 'node:crypto';
-import {existsSync, readFileSync, writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
@@ -38,7 +38,7 @@ before(async () => {
   office = await import('./support/office.mjs');
   [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.BW)]);
   proxy.intercept = (_, body) => void requests.push(body.toString('latin1'));
-  await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: network.home});
+  await browser.downloadTo(network.home);
 });
 after(async () => {
   await browser?.close();
@@ -69,11 +69,6 @@ async function preview() {
 async function sign() {
   await browser.click('.step:last-child .review button.primary');
   await browser.until('it is signed', () => browser.run('return !document.querySelector(".review")'));
-}
-async function download(name) {
-  const file = join(network.home, name);
-  await browser.until(`${name} is saved`, () => existsSync(file));
-  return file;
 }
 /// Waits until the tables of the current node have everything that is final at the node of `signer`.
 async function catchUp(signer) {
@@ -193,7 +188,7 @@ test('a third government and an observer see who knows the price, and never a ze
   await open('table/parcels');
   assert.doesNotMatch(await see('no total in US dollars'), /20,524|27,123|\b0\.00/);
   await browser.press('Download CSV');
-  assert.match(readFileSync(await download('parcels.csv'), 'utf8'), /330\.77,,/);
+  assert.match(readFileSync(await browser.downloaded('parcels.csv'), 'utf8'), /330\.77,,/);
 });
 
 test('the local console encrypts a price itself, so the page needs no warning', async () => {
@@ -234,7 +229,7 @@ test('findings and a dissent stay in the browser until the report is published',
   await browser.choose('findings[0].grade', 'partly');
   assert.match(await preview(), /Mines keep no records/);
   await sign();
-  const findings = await download(`${id}.findings.json`);
+  const findings = await browser.downloaded(`${id}.findings.json`);
 
   await openReview('IN');
   await browser.type('#findings', findings);
@@ -246,7 +241,7 @@ test('findings and a dissent stay in the browser until the report is published',
   await sign();
   assert.ok(!requests.some((body) => /Mines keep|too mild/.test(body)));
   const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/review/${id}`)).json();
-  const dissent = readFileSync(await download(`${id}.dissent.json`));
+  const dissent = readFileSync(await browser.downloaded(`${id}.dissent.json`));
   assert.equal(record.signatures[0].dissent_digest, createHash('sha256').update(dissent).digest('hex'));
 
   for (const observer of ['WDC', 'PAC'])

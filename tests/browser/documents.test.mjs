@@ -2,7 +2,7 @@
 // checking a dropped file, and files that are altered, secret or try to run scripts.
 import assert from 'node:assert/strict';
 import {createHash} from 'node:crypto';
-import {existsSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync} from 'node:fs';
+import {mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
@@ -29,7 +29,7 @@ before(async () => {
   [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.BW)]);
   proxy.intercept = (path, body) => void (body.length > 0 && posted.push(path));
   mkdirSync(downloads);
-  await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: downloads});
+  await browser.downloadTo(downloads);
 });
 after(async () => {
   await browser?.close();
@@ -60,9 +60,9 @@ async function sign() {
 }
 /// Waits until the browser has saved a file, removes it, and returns its content.
 async function saved(name) {
-  await browser.until(`${name} is saved`, () => existsSync(join(downloads, name)));
-  const content = readFileSync(join(downloads, name), 'utf8');
-  rmSync(join(downloads, name));
+  const file = await browser.downloaded(name);
+  const content = readFileSync(file, 'utf8');
+  rmSync(file);
   return content;
 }
 /// Drops a file on the window, as a user does from a file manager.

@@ -1,7 +1,7 @@
 // Tests how traders get their keys: invitations, enrolment on a phone, approvals, lost keys and company details.
 import assert from 'node:assert/strict';
 import {createHash} from 'node:crypto';
-import {existsSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
@@ -26,7 +26,7 @@ before(async () => {
   [officer, phone, proxy] = await Promise.all([Browser.open(), Browser.open(), FaultProxy.open(node)]);
   proxied = proxy.address.slice('http://'.length);
   await phone.setWidth(360);
-  await phone.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: home});
+  await phone.downloadTo(home);
 });
 after(async () => {
   await Promise.all([officer?.close(), phone?.close(), proxy?.stop()]);
@@ -163,8 +163,7 @@ test('a trader edits its contacts, and its backup opens in a browser and on the 
   await phone.press('Save contact details');
   await phone.see('Your contact details are saved');
   await phone.press('Download backup file');
-  const backup = join(home, `${trader}.key`);
-  await phone.until('the backup is downloaded', () => existsSync(backup));
+  const backup = await phone.downloaded(`${trader}.key`);
 
   writeFileSync(`${backup}.passphrase`, samplePassphrase, {mode: 0o600});
   const signed = kimberlite(

@@ -1,8 +1,7 @@
 // Tests an exporter's day on a members-only network with confidential values: applications from a phone, the office's
 // decisions on them, stock, re-exports, copies and drafts.
 import assert from 'node:assert/strict';
-import {existsSync, readFileSync} from 'node:fs';
-import {join} from 'node:path';
+import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
@@ -39,7 +38,7 @@ before(async () => {
   proxy.intercept = (path, body) => void requests.push({path, body: body.toString('latin1')});
   node = proxy.address.slice('http://'.length);
   await phone.setWidth(phoneWidth);
-  await officer.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: network.home});
+  await officer.downloadTo(network.home);
   for (const [number, carats, trader] of [[ownLot, '1500.00', 1], [smallLot, '40.00', 1], [othersLot, '300.00', 2]]) {
     const usd = String(Number(carats) * 60);
     office.issue(
@@ -247,8 +246,7 @@ test('the stock is filtered by text, owner and origin, and downloaded', async ()
   assert.equal(await total(), 'Total of 1 lot 40.00');
   await assertNoMarkup(officer);
   await officer.press('Download CSV');
-  const file = join(network.home, 'stock.csv');
-  await officer.until('the download', () => existsSync(file));
+  const file = await officer.downloaded('stock.csv');
   const [, ...lines] = readFileSync(file, 'utf8').trim().split('\r\n');
   assert.equal(lines.length, 1);
   assert.match(lines[0], new RegExp(`^${smallLot},${exporter},Botswana,Botswana,[-\\d]{10},0,40\\.00,`));

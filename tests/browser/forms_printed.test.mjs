@@ -135,9 +135,9 @@ test('a layout file works in another browser and omits the printer offset', asyn
   await openSetting();
   await put('Shift printing to the right (mm)', 4);
   await put('Page width (mm)', 180);
-  await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
+  await browser.downloadTo(folder);
   await browser.press('Download layout');
-  await browser.until('the file is saved', () => JSON.parse(readFileSync(savedForm)));
+  assert.equal(await browser.downloaded('IN.form.json'), savedForm);
   await openOnForm(number);
   assertAt(await printed(), number, 105.5, 33);
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {once} from 'node:events';
-import {mkdtempSync, readdirSync, readFileSync, statSync} from 'node:fs';
+import {mkdtempSync, readdirSync, readFileSync} from 'node:fs';
 import {request} from 'node:http';
 import {connect, createServer} from 'node:net';
 import {tmpdir} from 'node:os';
@@ -232,13 +232,10 @@ test('the printable page works: its style, its links, its file for a spreadsheet
   await browser.see('Botswana');
   assert.deepEqual(await browser.loggedErrors(), []);
   const folder = mkdtempSync(join(tmpdir(), 'saved-'));
-  await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
+  await browser.downloadTo(folder);
   await browser.press('Download as CSV');
-  const [file] = await browser.until('the file is saved', () => {
-    const files = readdirSync(folder).filter((name) => name.endsWith('.csv') && statSync(join(folder, name)).size > 0);
-    return files.length > 0 && files;
-  });
-  assert.match(readFileSync(join(folder, file), 'utf8'), /^\uFEFFkey,code,name/);
+  const name = await browser.until('a CSV file', () => readdirSync(folder).find((each) => each.endsWith('.csv')));
+  assert.match(readFileSync(await browser.downloaded(name), 'utf8'), /^\uFEFFkey,code,name/);
   await browser.press('today');
   await browser.until('the next page', () => browser.run('return location.pathname === "/v1/today"'));
   await browser.press('Node');

@@ -67,7 +67,7 @@ async function textOf(selector) {
   return (await all(selector))[0];
 }
 const box = (id) => textOf(`.flow-box[data-id="${id}"]`);
-const saved = (name) => browser.until(`${name} is saved`, () => readFileSync(join(network.home, name), 'latin1'));
+const saved = async (name) => readFileSync(await browser.downloaded(name), 'latin1');
 async function pressEnterOn(selector) {
   await browser.call('POST', `${browser.session}/element/${await browser.find(selector)}/value`, {text: enterKey});
 }
@@ -80,7 +80,7 @@ before(async () => {
       '\n[access]\nreaders = []\n');
   office = await import('../support/office.mjs');
   [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.IN)]);
-  await browser.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: network.home});
+  await browser.downloadTo(network.home);
   trade();
   await signIn('IN', 'body-IN-AUTHORITY');
 });

@@ -3,7 +3,7 @@
 // another browser, which has no key.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
-import {existsSync, readFileSync, writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
@@ -52,7 +52,7 @@ before(async () => {
   office.kimberlite('import', file, '--lines', `1..${events.indexOf(subject) + 1}`);
   ({chain_id: fingerprint} = await (await fetch(`http://${network.nodes.IN}/v1/status`)).json());
   observer = await Browser.open();
-  await observer.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: network.home});
+  await observer.downloadTo(network.home);
 });
 after(async () => {
   await Promise.all([observer?.close(), editor?.close()]);
@@ -74,12 +74,6 @@ async function assertChain(browser) {
       Object.fromEntries(Object.entries(expected).map(([origin, share]) => [origin, `${share.toFixed(2)}%`])));
 }
 
-async function downloaded(name) {
-  const file = join(network.home, name);
-  await observer.until(`${name} is saved`, () => existsSync(file));
-  return file;
-}
-
 test('an observer follows a re-export back to its origins, and downloads the evidence', async () => {
   await observer.signIn(network.nodes.EC, office.keyFile('GW', 'observer'));
   await observer.type('[role=search] input', `${subject.number}\uE007`);
@@ -87,10 +81,10 @@ test('an observer follows a re-export back to its origins, and downloads the evi
   await observer.see('Signatures verified in this browser');
   await assertChain(observer);
   await observer.press('Download evidence');
-  evidence = await downloaded(`${subject.number}.kimberlite-evidence`);
+  evidence = await observer.downloaded(`${subject.number}.kimberlite-evidence`);
   await observer.press('Verify an evidence file');
   await observer.press('Download the standalone verifier');
-  page = await downloaded('kimberlite-verifier.html');
+  page = await observer.downloaded('kimberlite-verifier.html');
 });
 
 test('the file contains no price', () => {

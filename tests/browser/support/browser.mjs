@@ -1,8 +1,9 @@
 // A minimal W3C WebDriver client for Chromium that uses only Node.js built-ins. Elements are identified by CSS
 // selectors.
 import {spawn} from 'node:child_process';
-import {existsSync, writeFileSync} from 'node:fs';
+import {existsSync, statSync, writeFileSync} from 'node:fs';
 import {Agent, request} from 'node:http';
+import {join} from 'node:path';
 import {json} from 'node:stream/consumers';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
@@ -146,6 +147,18 @@ export class Browser {
   /// Sends a Chrome DevTools Protocol command.
   command(cmd, params = {}) {
     return this.call('POST', `${this.session}/goog/cdp/execute`, {cmd, params});
+  }
+  /// Lets pages download files into `folder`.
+  downloadTo(folder) {
+    this.downloads = folder;
+    return this.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
+  }
+  /// Waits until the download `name` is complete, and returns its path. Chromium first creates an empty file with that
+  /// name, and then renames the complete file over it.
+  async downloaded(name) {
+    const file = join(this.downloads, name);
+    await this.until(`${name} is saved`, () => statSync(file).size > 0);
+    return file;
   }
   /// Sets the viewport's width in pixels, which can be as narrow as a phone's.
   setWidth(width) {
