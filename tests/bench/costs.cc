@@ -1,16 +1,21 @@
 #include "tests/bench/costs.h"
 
+#include <absl/strings/str_join.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <limits>
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 #include "cli/nodes/http_get.h"
+#include "tests/cluster/harness/process_stats.h"
 
 namespace kimberlite::bench {
 namespace {
@@ -82,9 +87,9 @@ Costs operator-(const Costs& after, const Costs& before) {
           after.views - before.views};
 }
 
-Costs costs_of(cluster::DaemonNetwork& network) {
+Costs costs_of(cluster::DaemonNetwork& network, const std::vector<std::string>& codes) {
   Costs sum;
-  for (const auto& code : network.codes()) {
+  for (const auto& code : codes.empty() ? network.codes() : codes) {
     if (!network.runs(code)) continue;
     cli::HttpGet http(network.address(code).http, kHttpMs);
     const auto page = http.get("/metrics");
@@ -100,6 +105,22 @@ Costs costs_of(cluster::DaemonNetwork& network) {
     sum.views = std::max(sum.views, sample(*page, "kimberlite_view"));
   }
   return sum;
+}
+
+std::string describe_threads(const Costs& spent, double events) {
+  std::vector<std::pair<double, std::string>> threads;
+  for (const auto& [role, us] : spent.by_thread_us) threads.emplace_back(us / events, role);
+  std::ranges::sort(threads, std::greater());
+  std::vector<std::string> shares;
+  for (const auto& [us, role] : threads)
+    if (us >= 1) shares.push_back(role + " " + std::to_string(std::lround(us)));
+  return absl::StrJoin(shares, ", ");
+}
+
+double mean_memory_mib(const cluster::DaemonNetwork& network) {
+  std::uint64_t bytes = 0;
+  for (const auto& code : network.codes()) bytes += cluster::memory_of(network.pid(code)).resident_bytes;
+  return static_cast<double>(bytes) / static_cast<double>(network.codes().size()) / (1024 * 1024);
 }
 
 }  // namespace kimberlite::bench

@@ -5,12 +5,13 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::bench {
 
-/// Totals over all running nodes, since each node started.
+/// Totals over several nodes, since each node started.
 struct Costs {
   double synced_writes{};
   double disk_bytes{};
@@ -25,6 +26,11 @@ struct Costs {
   friend Costs operator-(const Costs& after, const Costs& before);
 };
 
-Costs costs_of(cluster::DaemonNetwork& network);
+/// Returns the costs of the running nodes among `codes`, or among all nodes if `codes` is empty.
+Costs costs_of(cluster::DaemonNetwork& network, const std::vector<std::string>& codes = {});
+/// Lists the CPU time of each thread role in microseconds per event, largest first.
+std::string describe_threads(const Costs& spent, double events);
+/// Returns the mean resident memory of the nodes, in MiB. REQUIRES: all nodes are running.
+double mean_memory_mib(const cluster::DaemonNetwork& network);
 
 }  // namespace kimberlite::bench

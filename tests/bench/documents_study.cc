@@ -6,17 +6,13 @@
 
 #include "proto/document.h"
 #include "tests/bench/load.h"
+#include "tests/bench/statistics.h"
 #include "tests/bench/studies.h"
 
 namespace kimberlite::bench {
 namespace {
 
 constexpr std::int64_t kDocumentNetworkUpMs = 60'000;
-
-double median_of_rounds(std::vector<double> values) {
-  std::ranges::sort(values);
-  return values[values.size() / 2];
-}
 
 /// Runs `kimberlite document` with BW's root key. Prints its output and returns false if it fails.
 bool run_document_command(const cluster::DaemonNetwork& network, std::vector<std::string> arguments, ReportText& text) {
@@ -63,8 +59,7 @@ bool study_documents(const DocumentsStudy& study, ReportText& text) {
     without.push_back(quiet.p99_ms);
     during.push_back(busy.p99_ms);
   }
-  text.line("\nratio of the median p99 during replication to that without: %.2f",
-            median_of_rounds(during) / median_of_rounds(without));
+  text.line("\nratio of the median p99 during replication to that without: %.2f", median(during) / median(without));
   return network.wait_equal(1);
 }
 

@@ -2,7 +2,6 @@
 
 #include <grpcpp/grpcpp.h>
 
-#include <algorithm>
 #include <chrono>
 #include <condition_variable>
 #include <deque>
@@ -15,17 +14,12 @@
 
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/envelope.h"
+#include "tests/bench/statistics.h"
 
 namespace kimberlite::bench {
 namespace {
 
 using Clock = std::chrono::steady_clock;
-
-double percentile(std::vector<double>& sorted, double share) {
-  if (sorted.empty()) return 0;
-  const auto index = static_cast<std::size_t>(share * static_cast<double>(sorted.size() - 1));
-  return sorted[index];
-}
 
 // Collects the responses and latencies of one run. add() is thread-safe.
 struct ResponseCollector {
@@ -48,10 +42,9 @@ struct ResponseCollector {
     }
   }
 
-  LoadResult result(Clock::time_point start, double offered) {
-    std::ranges::sort(latencies_ms);
+  LoadResult result(Clock::time_point start) {
     const double seconds = std::chrono::duration<double>(last - start).count();
-    return {offered,
+    return {0,
             static_cast<double>(latencies_ms.size()) / seconds,
             percentile(latencies_ms, 0.5),
             percentile(latencies_ms, 0.99),
@@ -172,7 +165,7 @@ LoadResult Load::one_by_one(std::size_t count) {
                               .submit(envelopes[i], std::chrono::milliseconds(shape_.timeout).count());
     responses.add(response.value_or(v1::SubmitResponse()), due);
   }
-  return responses.result(start, 0);
+  return responses.result(start);
 }
 
 LoadResult Load::open_loop(double rate, double seconds) {
@@ -180,6 +173,27 @@ LoadResult Load::open_loop(double rate, double seconds) {
 }
 
 LoadResult Load::open_loop(const std::vector<std::string>& envelopes, double rate) const {
+  const auto length = std::chrono::seconds(static_cast<std::int64_t>(static_cast<double>(envelopes.size()) / rate) + 1);
+  LoadResult result = stream(envelopes, length + shape_.timeout, [rate](Clock::time_point start, std::size_t index) {
+    const auto due = start + std::chrono::duration_cast<Clock::duration>(
+                                 std::chrono::duration<double>(static_cast<double>(index) / rate));
+    std::this_thread::sleep_until(due);
+    return due;
+  });
+  result.offered_per_second = rate;
+  return result;
+}
+
+LoadResult Load::closed_loop(const std::vector<std::string>& envelopes,
+                             const std::function<void(std::size_t)>& wait) const {
+  return stream(envelopes, shape_.timeout, [&wait](Clock::time_point /*start*/, std::size_t index) {
+    wait(index);
+    return Clock::now();
+  });
+}
+
+LoadResult Load::stream(const std::vector<std::string>& envelopes, std::chrono::seconds timeout,
+                        const Schedule& schedule) const {
   std::vector<v1::SubmitRequest> requests(envelopes.size());
   std::vector<Digest> ids;
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
@@ -188,21 +202,16 @@ LoadResult Load::open_loop(const std::vector<std::string>& envelopes, double rat
     ids.push_back(envelope_id(envelopes[i]));
   }
   ResponseCollector responses;
-  const auto length = std::chrono::seconds(static_cast<std::int64_t>(static_cast<double>(envelopes.size()) / rate) + 1);
   std::vector<std::unique_ptr<Client>> clients;
   for (std::size_t i = 0; i < shape_.clients; ++i) {
     const std::string address = network_.address(shape_.codes[i % shape_.codes.size()]).grpc;
-    clients.push_back(std::make_unique<Client>(address, length + shape_.timeout, responses));
+    clients.push_back(std::make_unique<Client>(address, timeout, responses));
   }
   const auto start = Clock::now();
-  for (std::size_t i = 0; i < envelopes.size(); ++i) {
-    const auto due = start + std::chrono::duration_cast<Clock::duration>(
-                                 std::chrono::duration<double>(static_cast<double>(i) / rate));
-    std::this_thread::sleep_until(due);
-    clients[i % clients.size()]->submit(std::move(requests[i]), ids[i], due);
-  }
+  for (std::size_t i = 0; i < envelopes.size(); ++i)
+    clients[i % clients.size()]->submit(std::move(requests[i]), ids[i], schedule(start, i));
   for (const auto& client : clients) client->end();
-  return responses.result(start, rate);
+  return responses.result(start);
 }
 
 }  // namespace kimberlite::bench

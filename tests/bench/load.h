@@ -1,11 +1,12 @@
-// An open-loop load generator, also used by tests/cluster/bounds. It sends pre-signed envelopes on a fixed schedule,
-// regardless of responses. Latency is measured from the scheduled send time, which avoids coordinated omission when the
-// network stalls. Not thread-safe, but separate instances may run concurrently.
+// A load generator, also used by tests/cluster/bounds. In an open loop, it sends pre-signed envelopes on a fixed
+// schedule, regardless of responses. Latency is measured from the scheduled send time, which avoids coordinated
+// omission when the network stalls. Not thread-safe, but separate instances may run concurrently.
 #pragma once
 
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -45,8 +46,17 @@ class Load {
   [[nodiscard]] LoadResult open_loop(const std::vector<std::string>& envelopes, double rate) const;
   /// Signs and submits `rate` envelopes per second for `seconds`.
   LoadResult open_loop(double rate, double seconds);
+  /// Submits the envelopes as fast as `wait` allows. It is called before each envelope with the number already sent.
+  [[nodiscard]] LoadResult closed_loop(const std::vector<std::string>& envelopes,
+                                       const std::function<void(std::size_t sent)>& wait) const;
 
  private:
+  using Clock = std::chrono::steady_clock;
+  /// Blocks until envelope `index` is due, and returns the time from which its latency counts.
+  using Schedule = std::function<Clock::time_point(Clock::time_point start, std::size_t index)>;
+  [[nodiscard]] LoadResult stream(const std::vector<std::string>& envelopes, std::chrono::seconds timeout,
+                                  const Schedule& schedule) const;
+
   cluster::DaemonNetwork& network_;
   LoadShape shape_;
 };

@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "proto/ed25519.h"
+#include "tests/bench/statistics.h"
 
 namespace kimberlite::bench {
 namespace {
@@ -33,11 +34,6 @@ constexpr int kRoundTrips = 2'000;
 
 double ms_since(Clock::time_point start) {
   return std::chrono::duration<double, std::milli>(Clock::now() - start).count();
-}
-
-double median(std::vector<double> values) {
-  std::ranges::nth_element(values, values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2));
-  return values[values.size() / 2];
 }
 
 double synced_write_ms(const std::filesystem::path& folder) {

@@ -14,6 +14,7 @@
 #include <stdexcept>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "tests/bench/soak_checker.h"
 #include "tests/bench/studies.h"
@@ -46,6 +47,9 @@ MachineLimits limits_now() {
 struct Options {
   std::string study = "network";
   std::string out;
+  std::string baseline;
+  WorldwideStudy worldwide;
+  SustainedStudy sustained;
   NetworkStudy network;
   SizesStudy sizes;
   RecoveryStudy recovery;
@@ -59,6 +63,43 @@ struct Options {
   YearsStudy years;
   ImportStudy imports;
 };
+
+void add_baseline_option(CLI::App& study, Options& options) {
+  study.add_option("--baseline", options.baseline, "Also measure this kimberlited program, such as an earlier release")
+      ->check(CLI::ExistingFile);
+}
+
+CLI::App* add_worldwide_study(CLI::App& app, Options& options) {
+  auto* worldwide =
+      app.add_subcommand("worldwide", "Measure single events on distant validators, some of them offline");
+  worldwide->add_option("--nodes", options.worldwide.sizes, "Network sizes (comma-separated)")
+      ->delimiter(',')
+      ->check(CLI::Range(4, 85))
+      ->capture_default_str();
+  worldwide->add_option("--events", options.worldwide.events, "Number of events in each situation")
+      ->check(CLI::Range(1, 1'000))
+      ->capture_default_str();
+  worldwide->add_option("--pause", options.worldwide.pause_seconds, "Seconds between events")
+      ->check(CLI::Range(0.0, 600.0))
+      ->capture_default_str();
+  add_baseline_option(*worldwide, options);
+  return worldwide;
+}
+
+CLI::App* add_sustained_study(CLI::App& app, Options& options) {
+  auto* sustained = app.add_subcommand("sustained", "Measure the rate and memory of four nodes with current tables");
+  sustained->add_option("--events", options.sustained.events, "Number of events in each run")
+      ->check(CLI::Range(1, 1'000'000))
+      ->capture_default_str();
+  sustained->add_option("--window", options.sustained.window, "Number of events by which the tables may lag")
+      ->check(CLI::Range(1, 100'000))
+      ->capture_default_str();
+  sustained->add_option("--rounds", options.sustained.rounds, "Number of runs of each daemon")
+      ->check(CLI::Range(1, 100))
+      ->capture_default_str();
+  add_baseline_option(*sustained, options);
+  return sustained;
+}
 
 CLI::App* add_versions_study(CLI::App& app, VersionsStudy& study) {
   auto* versions = app.add_subcommand(
@@ -172,14 +213,19 @@ void add_options(CLI::App& app, Options& options) {
   imports->add_option("--rows", options.imports.rows, "Number of certificates")
       ->check(CLI::Range(1, 500'000))
       ->capture_default_str();
-  for (auto* study : {sizes, recovery, loss, add_documents_study(app, options.documents), soak, rules, versions, tables,
-                      trace, years, imports})
+  for (auto* study :
+       {add_worldwide_study(app, options), add_sustained_study(app, options), sizes, recovery, loss,
+        add_documents_study(app, options.documents), soak, rules, versions, tables, trace, years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
 bool run(const Options& options, ReportText& text) {
   const auto limits = limits_now();
   print_limits(limits, text);
+  std::vector<Daemon> daemons{{"this build", ""}};
+  if (!options.baseline.empty()) daemons.push_back({"baseline", options.baseline});
+  if (options.study == "worldwide") return study_worldwide(options.worldwide, daemons, text);
+  if (options.study == "sustained") return study_sustained(options.sustained, daemons, text);
   if (options.study == "sizes") {
     text.line("\nceiling: verifications per second / nodes; unit: a synced write and a TLS round trip\n");
     return study_sizes(options.sizes, limits, text);

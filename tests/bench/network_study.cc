@@ -1,16 +1,7 @@
 // Measures latency, throughput and cost per event on one network.
 #include <algorithm>
-#include <array>
 #include <chrono>
-#include <cmath>
-#include <functional>
-#include <string>
-#include <string_view>
 #include <thread>
-#include <utility>
-#include <vector>
-
-#include <absl/strings/str_join.h>
 
 #include "tests/bench/costs.h"
 #include "tests/bench/load.h"
@@ -34,34 +25,7 @@ void print_costs(const Costs& spent, double events, ReportText& text) {
             spent.synced_writes / events, spent.peer_bytes / events, spent.disk_bytes / events);
   text.line("                              %8.0f us of processor, %8.2f signatures verified for peers",
             spent.processor_us / events, spent.signatures_verified / events);
-  std::vector<std::pair<double, std::string>> threads;
-  for (const auto& [purpose, us] : spent.by_thread_us) threads.emplace_back(us / events, purpose);
-  std::ranges::sort(threads, std::greater());
-  std::vector<std::string> shares;
-  for (const auto& [us, purpose] : threads)
-    if (us >= 1) shares.push_back(purpose + " " + std::to_string(std::lround(us)));
-  text.line("                              by threads: %s", absl::StrJoin(shares, ", ").c_str());
-}
-
-/// The CPU budget per event for one thread role, summed over four overloaded nodes, in single-core Ed25519
-/// verifications. The signature checks themselves account for three in "work" (one per peer) and one in "gRPC". Each
-/// budget was set 10% above a measurement.
-struct Budget {
-  std::string_view thread;
-  double verifications;
-};
-constexpr std::array kBudgets{Budget{"work", 4.3}, Budget{"core", 3.7}, Budget{"gRPC", 2.2},   Budget{"disk", 1.6},
-                              Budget{"net", 0.8},  Budget{"tabl", 1.2}, Budget{"rocksdb", 0.8}};
-
-void print_budgets(const Costs& spent, double events, const MachineLimits& limits, ReportText& text) {
-  const double verification_us = 1e6 * std::thread::hardware_concurrency() / limits.verifications_per_second;
-  text.line("  budgets, in verifications   %8s %8s", "spent", "at most");
-  for (const Budget& budget : kBudgets) {
-    const auto found = spent.by_thread_us.find(std::string(budget.thread));
-    const double used = found == spent.by_thread_us.end() ? 0 : found->second / events / verification_us;
-    text.line("    %-25s %8.1f %8.1f%s", std::string(budget.thread).c_str(), used, budget.verifications,
-              used > budget.verifications ? "  OVER" : "");
-  }
+  text.line("                              by threads: %s", describe_threads(spent, events).c_str());
 }
 
 void idle_part(cluster::DaemonNetwork& network, Load& load, const MachineLimits& limits, ReportText& text) {
@@ -78,18 +42,13 @@ void idle_part(cluster::DaemonNetwork& network, Load& load, const MachineLimits&
   const auto quiet_before = costs_of(network);
   std::this_thread::sleep_for(std::chrono::seconds(5));
   const auto quiet = costs_of(network) - quiet_before;
-  text.line("  quiet for 5 s               %.0f synced writes, %.0f bytes between nodes; target 0, and probes only",
+  text.line("  quiet for 5 s               %.0f synced writes, %.0f bytes of messages, without TCP keepalives",
             quiet.synced_writes, quiet.peer_bytes);
 }
 
-struct LoadStep {
-  LoadResult result;
-  Costs spent;
-};
-
 /// Runs one load step at `rate` envelopes per second and prints its row.
-LoadStep load_step(cluster::DaemonNetwork& network, Load& load, double rate, double seconds, double ceiling,
-                   std::size_t events, ReportText& text) {
+LoadResult load_step(cluster::DaemonNetwork& network, Load& load, double rate, double seconds, double ceiling,
+                     std::size_t events, ReportText& text) {
   const auto before = costs_of(network);
   auto result = load.open_loop(rate, seconds);
   const auto spent = costs_of(network) - before;
@@ -97,7 +56,7 @@ LoadStep load_step(cluster::DaemonNetwork& network, Load& load, double rate, dou
   text.line("  %10.0f %10.0f %9.1f %9.1f %9.2f %8zu", result.offered_per_second * each, result.final_per_second * each,
             result.p50_ms, result.p99_ms, result.final_per_second * each / ceiling, result.not_final_count);
   print_costs(spent, static_cast<double>(std::max<std::size_t>(result.final_count, 1) * events), text);
-  return {std::move(result), spent};
+  return result;
 }
 
 }  // namespace
@@ -122,16 +81,14 @@ bool study_network(const NetworkStudy& study, const MachineLimits& limits, Repor
   double best = 0;
   double rate = study.rate > 0 ? study.rate : ceiling * kFirstStep / each;
   for (int step = 0; step < (study.rate > 0 ? 1 : kStepsMax); ++step, rate *= kStepFactor) {
-    const auto [result, spent] = load_step(network, load, rate, study.seconds, ceiling, study.events, text);
+    const LoadResult result = load_step(network, load, rate, study.seconds, ceiling, study.events, text);
     best = std::max(best, result.final_per_second);
-    if (result.final_per_second >= kSustained * rate) continue;
-    if (single && study.nodes == 4) print_budgets(spent, static_cast<double>(result.final_count), limits, text);
-    break;
+    if (result.final_per_second < kSustained * rate) break;
   }
-  text.line("  best: %.0f events final per second = %.2f of the ceiling; target at least %.2f", best * each,
-            best * each / ceiling, single ? 0.5 : 0.65);
+  text.line("  best: %.0f events final per second = %.2f of the ceiling, not counting the query tables", best * each,
+            best * each / ceiling);
   if (study.rate == 0) {
-    text.line("  at %.0f %% of that; target for p99: under 250 ms", kLatencyShare * 100);
+    text.line("  at %.0f %% of that:", kLatencyShare * 100);
     load_step(network, load, best * kLatencyShare, study.seconds, ceiling, study.events, text);
   }
   const bool equal = network.wait_equal(1);

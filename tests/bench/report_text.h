@@ -9,14 +9,19 @@ namespace kimberlite::bench {
 
 class ReportText {
  public:
+  /// Formats a text like printf.
+  template <typename... Values>
+  static std::string format(const char* pattern, Values... values) {
+    constexpr std::size_t kLineMax = 512;
+    char text[kLineMax];
+    std::snprintf(text, sizeof text, pattern, values...);
+    return text;
+  }
   /// Formats a line like printf, and appends a newline.
   template <typename... Values>
     requires(sizeof...(Values) > 0)
-  void line(const char* format, Values... values) {
-    constexpr std::size_t kLineMax = 512;
-    char text[kLineMax];
-    std::snprintf(text, sizeof text, format, values...);
-    line(static_cast<const char*>(text));
+  void line(const char* pattern, Values... values) {
+    line(format(pattern, values...).c_str());
   }
   void line(const char* text) {
     std::printf("%s\n", text);

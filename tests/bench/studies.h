@@ -4,12 +4,35 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <vector>
 
 #include "tests/bench/machine_limits.h"
 #include "tests/bench/report_text.h"
 
 namespace kimberlite::bench {
+
+/// A daemon that a study measures. A study takes this build's daemon first, and optionally a baseline.
+struct Daemon {
+  const char* name;  ///< The name in the report.
+  std::string path;  ///< Empty means this build's kimberlited.
+};
+
+struct WorldwideStudy {
+  std::vector<std::size_t> sizes{46, 60};  ///< Numbers of validators.
+  std::size_t events = 16;                 ///< Number of events in each situation.
+  double pause_seconds = 1.5;              ///< Time between an event's finality and the next submission.
+};
+/// Measures single events on distant validators: with all online, with a third silent or killed, and after a restart.
+bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& daemons, ReportText& text);
+
+struct SustainedStudy {
+  std::size_t events = 115'000;  ///< Number of events in each run, each in its own envelope.
+  std::size_t window = 4'000;    ///< Maximum number of submitted events that some node's query tables lack.
+  std::size_t rounds = 3;        ///< Number of runs of each daemon. The daemons take turns.
+};
+/// Measures the rate that four nodes sustain while their query tables stay current, and their memory afterwards.
+bool study_sustained(const SustainedStudy& study, const std::vector<Daemon>& daemons, ReportText& text);
 
 struct NetworkStudy {
   std::size_t nodes = 4;

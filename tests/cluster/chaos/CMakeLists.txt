@@ -3,7 +3,7 @@
 add_library(chaos_checker STATIC history.cc checker.cc)
 target_link_libraries(chaos_checker PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
 
-add_library(chaos_links STATIC links/packet_switch.cc links/tcp_relay.cc links/tun_device.cc)
+add_library(chaos_links STATIC links/packet_switch.cc links/socket_traffic.cc links/tcp_relay.cc links/tun_device.cc)
 target_link_libraries(chaos_links PUBLIC kimberlite_proto Boost::headers PRIVATE kimberlite_warnings)
 
 # The private state of these classes uses types from anonymous namespaces, which GCC rejects in a unity build.

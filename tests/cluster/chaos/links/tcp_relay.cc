@@ -12,11 +12,14 @@
 #include <boost/asio/write.hpp>
 #include <chrono>
 #include <deque>
+#include <future>
 #include <map>
 #include <random>
 #include <thread>
 #include <utility>
 #include <vector>
+
+#include "tests/cluster/chaos/links/socket_traffic.h"
 
 namespace kimberlite::chaos {
 namespace {
@@ -29,8 +32,9 @@ using std::chrono::milliseconds;
 
 constexpr std::size_t kChunkBytes = 16 * 1024;
 
-/// The rule for each direction, and the random generator that applies them.
+/// The rule for each direction, the random generator that applies them, and the traffic counters.
 struct Rules {
+  std::map<std::size_t, std::uint64_t> sent_by_node;
   std::map<std::pair<std::size_t, std::size_t>, LinkRule> by_direction;
   std::mt19937_64 random;
 
@@ -44,7 +48,11 @@ class Direction : public std::enable_shared_from_this<Direction> {
             std::shared_ptr<tcp::socket> out)
       : rules_(rules), way_(way), in_(std::move(in)), out_(std::move(out)), timer_(in_->get_executor()) {}
 
-  void start() { read(); }
+  /// Starts forwarding. `reverse` is the other direction of the same connection.
+  void start(const std::shared_ptr<Direction>& reverse) {
+    reverse_ = reverse;
+    read();
+  }
 
   /// Forwards the next chunk if it is due, or sets a timer for it. Call this whenever the rule or the queue changes.
   void forward_due() {
@@ -71,8 +79,17 @@ class Direction : public std::enable_shared_from_this<Direction> {
     if (std::exchange(closed_, true)) return;
     ErrorCode ignored;
     timer_.cancel();
+    count_traffic();
+    if (const auto back = reverse_.lock()) back->count_traffic();
     in_->close(ignored);
     out_->close(ignored);
+  }
+
+  /// Adds the traffic since the last call to the sender's total.
+  void count_traffic() {
+    if (!in_->is_open()) return;
+    const std::uint64_t total = received_wire_bytes(in_->native_handle());
+    rules_.sent_by_node[way_.first] += total - std::exchange(counted_bytes_, total);
   }
   [[nodiscard]] bool closed() const { return closed_ || !in_->is_open(); }
 
@@ -123,6 +140,8 @@ class Direction : public std::enable_shared_from_this<Direction> {
   std::pair<std::size_t, std::size_t> way_;
   std::shared_ptr<tcp::socket> in_;
   std::shared_ptr<tcp::socket> out_;
+  std::weak_ptr<Direction> reverse_;
+  std::uint64_t counted_bytes_ = 0;
   asio::steady_timer timer_;
   std::array<char, kChunkBytes> buffer_{};
   std::deque<Chunk> waiting_;
@@ -179,7 +198,8 @@ struct TcpRelay::State {
         link.connections.pop_front();
       }
       link.connections.push_back(both);
-      for (const auto& direction : both) direction->start();
+      both[0]->start(both[1]);
+      both[1]->start(both[0]);
     });
   }
 
@@ -239,6 +259,18 @@ Result<std::uint16_t> TcpRelay::add(std::size_t from, std::size_t to, const std:
     state->accept(*state->links.back());
   });
   return bound;
+}
+
+std::map<std::size_t, std::uint64_t> TcpRelay::sent_wire_bytes() const {
+  std::promise<std::map<std::size_t, std::uint64_t>> totals;
+  auto result = totals.get_future();
+  asio::post(state_->context, [state = state_.get(), totals = std::move(totals)]() mutable {
+    for (const auto& link : state->links)
+      for (const auto& both : link->connections)
+        for (const auto& direction : both) direction->count_traffic();
+    totals.set_value(state->rules.sent_by_node);
+  });
+  return result.get();
 }
 
 void TcpRelay::set(std::size_t from, std::size_t to, const LinkRule& rule) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -28,6 +29,9 @@ class TcpRelay : public Links {
   /// "127.0.0.1:7001". A `port` of 0 picks a free port. Returns the port. Fails with BAD_CONFIGURATION if `target` is
   /// invalid or the port is in use.
   Result<std::uint16_t> add(std::size_t from, std::size_t to, const std::string& target, std::uint16_t port = 0);
+
+  /// Returns the bytes that each node has sent to the relay so far, as received_wire_bytes() counts them.
+  [[nodiscard]] std::map<std::size_t, std::uint64_t> sent_wire_bytes() const;
 
   void set(std::size_t from, std::size_t to, const LinkRule& rule) override;
   [[nodiscard]] bool has_packets() const override { return false; }

@@ -1,0 +1,271 @@
+// Measures the case that the scheme has: dozens of distant validators, single events, and a third of the validators
+// offline. Every connection passes through a relay, which adds the delay and counts the traffic.
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <map>
+#include <numeric>
+#include <stdexcept>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "consensus/leader_order.h"
+#include "kimberlite/v1/peer.pb.h"
+#include "tests/bench/costs.h"
+#include "tests/bench/distances.h"
+#include "tests/bench/load.h"
+#include "tests/bench/statistics.h"
+#include "tests/bench/studies.h"
+#include "tests/cluster/chaos/links/socket_traffic.h"
+#include "tests/cluster/chaos/links/tcp_relay.h"
+
+namespace kimberlite::bench {
+namespace {
+
+constexpr std::uint64_t kDistancesSeed = 1;
+constexpr std::int64_t kWorldReadyMs = 180'000;
+constexpr std::int64_t kEventTimeoutMs = 120'000;
+constexpr std::size_t kWorldWarmUpEvents = 3;
+constexpr std::chrono::seconds kIdlePeriod{20};
+/// A validator sends each peer two votes and a checkpoint message, which has two signatures.
+constexpr double kSignaturesPerPeer = 4;
+
+/// Returns the bytes that a message causes on the wire: its frame, a TLS record, a packet and an acknowledgement.
+double wire_bytes(const v1::PeerMessage& message) {
+  constexpr std::size_t kFrameHeaderBytes = 4;
+  constexpr std::size_t kTlsRecordBytes = 22;
+  return static_cast<double>(message.ByteSizeLong() + kFrameHeaderBytes + kTlsRecordBytes +
+                             2 * chaos::kPacketHeaderBytes);
+}
+
+/// Returns the bytes that each of `online` validators must send for one event, on average. Each sends its votes and its
+/// checkpoint signature to all others. One of them also sends the envelope, and one the proposal.
+double needed_bytes(std::size_t online, const std::string& envelope) {
+  constexpr std::size_t kBlockRecordBytes = 200;
+  const std::string digest(Digest::kSize, 'd');
+  const std::string signature(Signature::kSize, 's');
+  v1::PeerMessage vote;
+  vote.mutable_vote()->set_final_view(1);
+  v1::Vote& content = *vote.mutable_vote()->mutable_vote();
+  content.set_kind(v1::VOTE_KIND_NOTARIZE);
+  content.set_epoch(1);
+  content.set_view(1);
+  content.set_validator(1);
+  content.set_block(digest);
+  content.set_signature(signature);
+  v1::PeerMessage checkpoint;
+  v1::CosignedCheckpoint& cosigned = *checkpoint.mutable_cosigned_checkpoint();
+  cosigned.set_time_s(std::uint64_t{1} << 31);
+  cosigned.set_cosignature(signature);
+  cosigned.mutable_checkpoint()->set_size(1);
+  cosigned.mutable_checkpoint()->set_root(digest);
+  cosigned.mutable_checkpoint()->set_public_key(digest);
+  cosigned.mutable_checkpoint()->set_signature(signature);
+  v1::PeerMessage gossip;
+  gossip.mutable_envelopes()->add_envelopes(envelope);
+  const double once = wire_bytes(gossip) + kBlockRecordBytes + Digest::kSize;
+  return static_cast<double>(online - 1) *
+         (2 * wire_bytes(vote) + wire_bytes(checkpoint) + once / static_cast<double>(online));
+}
+
+/// The relay needs a listener and two sockets for each pair of validators.
+void allow_many_sockets() {
+  rlimit files{};
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = files.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &files);
+}
+
+class World {
+ public:
+  World(const WorldwideStudy& study, std::size_t validators, const Daemon& daemon, ReportText& text)
+      : study_(study),
+        daemon_(daemon),
+        text_(text),
+        distances_(Distances::random(validators, kDistancesSeed)),
+        network_({.nodes = validators, .daemon = daemon.path}),
+        load_(network_, {}),
+        online_(validators) {
+    std::iota(online_.begin(), online_.end(), std::size_t{});
+    for (const std::size_t node : online_) route_through_relay(node);
+  }
+
+  bool run() {
+    network_.start_all();
+    if (!network_.wait_all_ready(kWorldReadyMs)) return failed("the nodes did not become ready");
+    for (std::size_t event = 0; event < kWorldWarmUpEvents; ++event) submit(load_.sign(1).front());
+    measure_events("all online");
+    measure_idle();
+
+    const std::vector<std::size_t> all = online_;
+    online_.resize(all.size() - max_faulty(all.size()));
+    const auto signal_offline = [&](int number) {
+      for (std::size_t node = online_.size(); node < all.size(); ++node) network_.signal(code(node), number);
+    };
+    signal_offline(SIGSTOP);
+    measure_events("a third silent");
+    if (!restart_one()) return false;
+    measure_events("silent, one restarted");
+
+    // The silent validators must vote again, or the others would already skip them when they are killed.
+    signal_offline(SIGCONT);
+    if (!network_.wait_equal(1, kWorldReadyMs) || !network_.wait_all_ready(kWorldReadyMs))
+      return failed("the silent nodes did not catch up");
+    for (std::size_t event = 0; event < kWorldWarmUpEvents; ++event) submit(load_.sign(1).front());
+    signal_offline(SIGKILL);
+    measure_events("a third killed");
+    if (!restart_one()) return false;
+    measure_events("killed, one restarted");
+    return network_.wait_equal(1, kWorldReadyMs) || failed("the nodes ended with different logs");
+  }
+
+  /// Returns the row of the table of idle costs. REQUIRES: run() has succeeded.
+  [[nodiscard]] const std::string& idle_row() const { return idle_row_; }
+
+ private:
+  struct Timing {
+    double taken_ms{};
+    double minimum_ms{};
+  };
+
+  [[nodiscard]] const std::string& code(std::size_t node) const { return network_.codes()[node]; }
+
+  bool failed(const char* what) {
+    text_.line("%s:%s", what, network_.describe().c_str());
+    return false;
+  }
+
+  void route_through_relay(std::size_t node) {
+    std::map<std::string, std::string> peers;
+    for (const std::size_t peer : online_) {
+      if (peer == node) continue;
+      const auto port = relay_.add(node, peer, network_.peer_address(code(peer)));
+      if (!port) throw std::runtime_error(port.error().to_string());
+      relay_.set(node, peer, {.delay_ms = distances_.one_way_ms(node, peer)});
+      peers[code(peer)] = "127.0.0.1:" + std::to_string(*port);
+    }
+    network_.set_peers(code(node), peers);
+  }
+
+  bool restart_one() {
+    const std::string& restarted = code(online_.back());
+    network_.signal(restarted, SIGKILL);
+    network_.start(restarted);
+    return network_.wait_ready(restarted, kWorldReadyMs) || failed("the restarted node did not become ready");
+  }
+
+  /// Returns the first leader at or after the node's current view that is online.
+  std::size_t next_leader(std::size_t node) {
+    const auto status = network_.client(code(node)).status();
+    if (!status) throw std::runtime_error(status.error().to_string());
+    const ValidatorSet& validators = network_.genesis().validators;
+    const consensus::LeaderOrder order(network_.genesis().chain_id, validators.size());
+    for (View view{status->view()};; ++view.value)
+      for (const std::size_t leader : online_)
+        if (code(leader) == validators[order.leader(view)].participant) return leader;
+  }
+
+  /// Submits an envelope to the next online node, waits until it is final, and then pauses.
+  Timing submit(const std::string& envelope) {
+    const std::size_t entry = online_[submitted_++ % online_.size()];
+    const auto minimum_ms = static_cast<double>(distances_.finality_min_ms(entry, next_leader(entry), online_));
+    const auto start = std::chrono::steady_clock::now();
+    const bool is_final = cluster::wait_until(kEventTimeoutMs, [&] {
+      const auto response = network_.client(code(entry)).submit(envelope, kEventTimeoutMs);
+      return response && response->outcome() == v1::OUTCOME_FINAL;
+    });
+    if (!is_final) throw std::runtime_error("an event did not become final at " + code(entry));
+    const std::chrono::duration<double, std::milli> taken = std::chrono::steady_clock::now() - start;
+    std::this_thread::sleep_for(std::chrono::duration<double>(study_.pause_seconds));
+    return {taken.count(), minimum_ms};
+  }
+
+  /// Returns the costs of the online nodes. `peer_bytes` is what they sent, including all packet headers.
+  Costs costs() {
+    std::vector<std::string> codes;
+    codes.reserve(online_.size());
+    for (const std::size_t node : online_) codes.push_back(code(node));
+    Costs sum = costs_of(network_, codes);
+    const auto sent = relay_.sent_wire_bytes();
+    sum.peer_bytes = 0;
+    for (const std::size_t node : online_) sum.peer_bytes += static_cast<double>(sent.at(node));
+    return sum;
+  }
+
+  void measure_events(const char* situation) {
+    const std::vector<std::string> envelopes = load_.sign(study_.events);
+    std::vector<double> taken_ms;
+    std::vector<double> minimum_ms;
+    const Costs before = costs();
+    for (const std::string& envelope : envelopes) {
+      const Timing timing = submit(envelope);
+      taken_ms.push_back(timing.taken_ms);
+      minimum_ms.push_back(timing.minimum_ms);
+    }
+    const Costs spent = costs() - before;
+    const auto each = static_cast<double>(online_.size() * envelopes.size());
+    const double signatures = spent.signatures_verified / each;
+    const double bytes = spent.peer_bytes / each;
+    text_.line("| %zu | %s | %s | %.0f | %.0f | %.0f | %.1f | %.0f | %.2f | %.1f | %.2f | %.0f | %.1f |",
+               network_.codes().size(), situation, daemon_.name, median(taken_ms), median(minimum_ms),
+               std::ranges::max(taken_ms), spent.processor_us / each / 1e3, signatures,
+               signatures / (kSignaturesPerPeer * static_cast<double>(online_.size() - 1)), bytes / 1e3,
+               bytes / needed_bytes(online_.size(), envelopes.front()), spent.disk_bytes / each / 1e3,
+               spent.synced_writes / each);
+  }
+
+  void measure_idle() {
+    const Costs before = costs();
+    const auto start = std::chrono::steady_clock::now();
+    std::this_thread::sleep_for(kIdlePeriod);
+    const Costs spent = costs() - before;
+    const auto nodes = static_cast<double>(online_.size());
+    const double each = nodes * std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+    idle_row_ = ReportText::format("| %zu | %s | %.2f | %.0f | %.0f | %.0f |", online_.size(), daemon_.name,
+                                   spent.processor_us / each / 1e4, spent.peer_bytes / each, spent.synced_writes,
+                                   mean_memory_mib(network_));
+  }
+
+  const WorldwideStudy& study_;
+  const Daemon& daemon_;
+  ReportText& text_;
+  Distances distances_;
+  chaos::TcpRelay relay_{kDistancesSeed};
+  cluster::DaemonNetwork network_;
+  Load load_;
+  std::vector<std::size_t> online_;
+  std::size_t submitted_{};
+  std::string idle_row_;
+};
+
+}  // namespace
+
+bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& daemons, ReportText& text) {
+  allow_many_sockets();
+  text.line("\nRound trips of %lld to %lld ms. %zu events in each row, with pauses of %.1f s.",
+            static_cast<long long>(kRoundTripMinMs), static_cast<long long>(kRoundTripMaxMs), study.events,
+            study.pause_seconds);
+  text.line("Costs are per online node and event. Bytes include packet headers and the idle traffic of the pauses.\n");
+  text.line(
+      "| validators | situation | daemon | p50 ms | minimum ms | longest ms | CPU ms | signatures | x needed | "
+      "kB sent | x needed | kB written | syncs |");
+  text.line("|---:|---|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|");
+  std::vector<std::string> idle_rows;
+  for (const std::size_t validators : study.sizes) {
+    for (const Daemon& daemon : daemons) {
+      World world(study, validators, daemon, text);
+      if (!world.run()) return false;
+      idle_rows.push_back(world.idle_row());
+    }
+  }
+  text.line("\nAn idle node, with all validators online:\n");
+  text.line("| validators | daemon | % of a core | bytes sent per second | syncs | MiB of memory |");
+  text.line("|---:|---|---:|---:|---:|---:|");
+  for (const std::string& row : idle_rows) text.line(row.c_str());
+  return true;
+}
+
+}  // namespace kimberlite::bench
