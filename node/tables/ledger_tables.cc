@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
-#include <ranges>
 #include <system_error>
 #include <utility>
 
@@ -29,11 +28,11 @@ constexpr std::int64_t kContentVersion = 0;
 /// SQLite settings for normal operation:
 /// - Temporary storage is in memory. Each statement that fires triggers has its own undo journal, which on disk would
 ///   dominate the cost.
-/// - The 32 MiB cache holds the tables that triggers maintain. With the default of 2 MiB, most of them are reread for
+/// - The 12 MiB cache holds the tables that triggers maintain. With the default of 2 MiB, most of them are reread for
 ///   each certificate.
 /// - The write-ahead log grows during a long catch-up, so the next write truncates it to 16 MB.
 constexpr const char* kSettings =
-    "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = MEMORY; PRAGMA cache_size = -32768; "
+    "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = MEMORY; PRAGMA cache_size = -12288; "
     "PRAGMA journal_size_limit = 16000000";
 
 /// Settings for a bulk load. They give up durability, because an interrupted load starts over.
@@ -197,72 +196,36 @@ Result<void> LedgerTables::copy_refilled_tables() {
 }
 
 Result<void> LedgerTables::prepare() {
-  const auto prepare_all = [this](std::vector<MessageTable> shapes) -> Result<Tables> {
-    Tables tables;
-    for (MessageTable& shape : shapes) {
-      if (!only_.empty() && !only_.contains(shape.name)) continue;
-      TRY_ASSIGN(auto insert, database_.prepare(insert_statement(shape)));
-      // For the table of a repeated field, this statement deletes the leftover entries after the list has become
-      // shorter. Events are never rewritten, so only records use it.
-      const std::string rest = shape.entries == nullptr ? "" : " AND entry >= ?";
-      TRY_ASSIGN(auto remove,
-                 database_.prepare("DELETE FROM \"" + shape.name + "\" WHERE \"" + shape.keys[0] + "\" = ?" + rest));
-      tables.push_back({std::move(shape), std::move(insert), std::move(remove)});
-    }
-    return tables;
+  TRY(RowBatch::enable(database_));
+  const auto add_writer = [this](auto& writers, auto key, std::vector<MessageTable> shapes) {
+    std::erase_if(shapes, [this](const MessageTable& shape) { return !only_.empty() && !only_.contains(shape.name); });
+    if (!shapes.empty()) writers.emplace(key, MessageWriter(std::move(shapes)));
   };
-  for (const RecordKind& kind : record_kinds()) {
-    TRY_ASSIGN(auto tables, prepare_all(record_tables(kind)));
-    if (!tables.empty()) records_.emplace(std::string(kind.prefix), std::move(tables));
-  }
-  for (const EventKind& kind : event_kinds()) {
-    TRY_ASSIGN(auto tables, prepare_all(event_tables(kind)));
-    if (!tables.empty()) events_.emplace(kind.type, std::move(tables));
-  }
+  for (const RecordKind& kind : record_kinds()) add_writer(records_, std::string(kind.prefix), record_tables(kind));
+  for (const EventKind& kind : event_kinds()) add_writer(events_, kind.type, event_tables(kind));
   if (only_.empty()) TRY(values_.prepare(database_));
   if (!only_.empty() && !only_.contains(kAllEvents)) return {};
-  TRY_ASSIGN(auto all, database_.prepare("INSERT OR REPLACE INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
+  TRY_ASSIGN(auto all, database_.prepare("INSERT OR REPLACE INTO events " + event_rows_.select()));
   all_events_ = std::make_unique<Statement>(std::move(all));
   return {};
 }
 
-Result<void> LedgerTables::write(Tables& tables, const std::vector<std::int64_t>& numbers, std::string_view key,
-                                 const google::protobuf::Message& message) {
-  const ZeroPrice zero = values_.is_confidential() ? ZeroPrice::kUnknown : ZeroPrice::kZero;
-  // Write the tables of the repeated fields before the record's main table, because triggers on the main table read
-  // them.
-  for (Table& table : std::views::reverse(tables)) {
-    const auto bind_keys = [&](Statement& statement) {
-      int parameter = 0;
-      if (numbers.empty()) statement.bind(parameter++, key);
-      for (const std::int64_t number : numbers) statement.bind(parameter++, number);
-      return parameter;
-    };
-    if (table.shape.entries == nullptr) {
-      bind_message(table.insert, bind_keys(table.insert), table.shape, message, zero);
-      TRY(table.insert.run());
-      continue;
-    }
-    const int count = message.GetReflection()->FieldSize(message, table.shape.entries);
-    for (int index = 0; index < count; ++index) {
-      int parameter = bind_keys(table.insert);
-      table.insert.bind(parameter++, static_cast<std::int64_t>(index));
-      bind_entry(table.insert, parameter, table.shape, message, index, zero);
-      TRY(table.insert.run());
-    }
-    if (numbers.empty()) {
-      table.remove.bind(0, key).bind(1, static_cast<std::int64_t>(count));
-      TRY(table.remove.run());
-    }
-  }
+ZeroPrice LedgerTables::zero_price() const {
+  return values_.is_confidential() ? ZeroPrice::kUnknown : ZeroPrice::kZero;
+}
+
+Result<void> LedgerTables::flush() {
+  if (event_rows_.rows() > 0) TRY(event_rows_.run(*all_events_));
+  for (auto& [type, writer] : events_) TRY(writer.flush(database_));
+  for (auto& [prefix, writer] : records_) TRY(writer.flush(database_));
   return {};
 }
 
 Result<void> LedgerTables::put_record(const std::string& key, const std::string& value) {
   const RecordKind* kind = record_kind_of_key(key);
   KIMBERLITE_ASSERT(kind != nullptr, "every state key belongs to a record type in the schema");
-  const auto tables = records_.find(kind->prefix);
-  if (tables == records_.end()) return {};
+  const auto writer = records_.find(kind->prefix);
+  if (writer == records_.end()) return {};
   const std::unique_ptr<google::protobuf::Message> record(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
   KIMBERLITE_ASSERT(record->ParseFromString(value), "every state record can be parsed");
@@ -270,7 +233,7 @@ Result<void> LedgerTables::put_record(const std::string& key, const std::string&
       kind->key_suffix.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
   if (kind->type == v1::CertificateRecord::descriptor())
     TRY(values_.add_certificate(own, static_cast<v1::CertificateRecord&>(*record)));
-  return write(tables->second, {}, own, *record);
+  return writer->second.add_record(database_, own, *record, zero_price());
 }
 
 Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t log_index,
@@ -280,19 +243,20 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
     const auto content = open_event(event);
     KIMBERLITE_ASSERT(content, "every accepted event is of a known kind");
     if (event.has_advance_clock()) clock_ = TimeMs{event.advance_clock().to_ms()};
-    const std::vector<std::int64_t> place{static_cast<std::int64_t>(log_index), position};
+    const auto index = static_cast<std::int64_t>(log_index);
     TRY_ASSIGN(const auto revealed,
                values_.add_event(envelope.envelope().participant(), *content->kind, *content->message));
-    if (const auto tables = events_.find(content->kind->type); tables != events_.end())
-      TRY(write(tables->second, place, {}, revealed ? *revealed : *content->message));
+    if (const auto writer = events_.find(content->kind->type); writer != events_.end())
+      TRY(writer->second.add_event(database_, index, position, revealed ? *revealed : *content->message, zero_price()));
     if (!all_events_) continue;
     const std::string at = format_time(replay_ ? clock_ : block.time_ms);
     const std::string number = event_certificate_number(event);
-    all_events_->bind(0, place[0]).bind(1, place[1]).bind(2, static_cast<std::int64_t>(block.height.value)).bind(3, at);
-    all_events_->bind(4, envelope.envelope().participant()).bind(5, content->kind->name);
-    if (!number.empty()) all_events_->bind(6, number);
-    all_events_->bind(7, envelope.key().hex()).bind(8, envelope.id().hex());
-    TRY(all_events_->run());
+    event_rows_.add(index).add(std::int64_t{position}).add(static_cast<std::int64_t>(block.height.value)).add(at);
+    event_rows_.add(envelope.envelope().participant()).add(content->kind->name);
+    (number.empty() ? event_rows_.add_null() : event_rows_.add(number))
+        .add(envelope.key().hex())
+        .add(envelope.id().hex());
+    if (event_rows_.is_full()) TRY(event_rows_.run(*all_events_));
   }
   return {};
 }
@@ -322,11 +286,15 @@ Result<void> LedgerTables::in_transaction(const std::function<Result<void>()>& w
   const TimeMs clock = clock_;
   Result<void> done = database_.run("BEGIN");
   if (done) done = work();
+  if (done) done = flush();
   if (done) done = save_position();
   if (done) done = database_.run("COMMIT");
   if (done) return done;
   position_ = before;
   clock_ = clock;
+  event_rows_.clear();
+  for (auto& [type, writer] : events_) writer.discard();
+  for (auto& [prefix, writer] : records_) writer.discard();
   (void)database_.run("ROLLBACK");
   return done;
 }
@@ -357,7 +325,9 @@ Result<void> LedgerTables::catch_up(const NextBlocks& next_blocks, const NextRec
     for (auto records = next_records(); !records || !records->empty(); records = next_records()) {
       TRY(records);
       for (const auto& [key, value] : *records) TRY(put_record(key, value));
+      TRY(flush());
     }
+    TRY(flush());
     return outdated_.empty() && records_are == Records::kChanged ? Result<void>() : migrate_schema();
   });
   if (!done || outdated_.empty()) return done;

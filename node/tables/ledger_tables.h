@@ -15,10 +15,10 @@
 #include <utility>
 #include <vector>
 
-#include "node/tables/message_table.h"
 #include "node/tables/schema_objects.h"
 #include "node/tables/sqlite.h"
 #include "node/tables/value_tables.h"
+#include "node/tables/writing/message_writer.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/digest.h"
@@ -107,12 +107,7 @@ class LedgerTables {
   Result<void> close();
 
  private:
-  struct Table {
-    MessageTable shape;
-    Statement insert;
-    Statement remove;
-  };
-  using Tables = std::vector<Table>;  ///< The table of a message, followed by the tables of its repeated fields.
+  static constexpr std::size_t kEventsColumns = 9;
 
   LedgerTables(Database database, const Digest& chain_id, Names only);
   static Result<LedgerTables> load(const std::filesystem::path& file, const Digest& chain_id, Names only);
@@ -126,8 +121,8 @@ class LedgerTables {
   Result<void> add_block(const TableBlock& block);
   Result<void> add_envelope(const TableBlock& block, std::uint64_t log_index, const OpenedEnvelope& envelope);
   Result<void> put_record(const std::string& key, const std::string& value);
-  Result<void> write(Tables& tables, const std::vector<std::int64_t>& numbers, std::string_view key,
-                     const google::protobuf::Message& message);
+  [[nodiscard]] ZeroPrice zero_price() const;
+  Result<void> flush();
   Result<void> in_transaction(const std::function<Result<void>()>& work);
   Result<void> save_position();
 
@@ -137,9 +132,10 @@ class LedgerTables {
   SchemaObjects schema_;   ///< The schema objects that the file should have.
   bool schema_matches_{};  ///< True if the file had exactly the expected schema when it was opened.
   Names outdated_;
-  std::map<std::string, Tables, std::less<>> records_;  ///< Indexed by the prefix of the records' state keys.
-  std::map<const google::protobuf::Descriptor*, Tables> events_;
-  std::unique_ptr<Statement> all_events_;
+  std::map<std::string, MessageWriter, std::less<>> records_;  ///< Indexed by the prefix of the records' state keys.
+  std::map<const google::protobuf::Descriptor*, MessageWriter> events_;
+  std::unique_ptr<Statement> all_events_;  ///< Inserts `event_rows_` into the table `events`.
+  RowBatch event_rows_{kEventsColumns};
   ValueTables values_;
   Position position_;
   TimeMs clock_;  ///< The ledger time. On a replay network, clock events set it.

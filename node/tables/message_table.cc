@@ -40,9 +40,18 @@ constexpr std::pair<std::string_view, std::string_view> kOtherUnknownDollars[] =
     {"kimberlite.v1.TradeFigures.value_cents", "certificates weight_centicarats"},
 };
 
+ColumnForm form_of(const FieldDescriptor& field) {
+  if (field.cpp_type() == FieldDescriptor::CPPTYPE_STRING)
+    return field.type() == FieldDescriptor::TYPE_BYTES ? ColumnForm::kHex : ColumnForm::kText;
+  if (field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM) return ColumnForm::kEnumName;
+  if (shape_of(field) == Shape::kDate) return ColumnForm::kDate;
+  if (shape_of(field) == Shape::kTime) return ColumnForm::kTime;
+  return field.has_presence() ? ColumnForm::kOptionalNumber : ColumnForm::kNumber;
+}
+
 Column column_for(std::string name, std::vector<const FieldDescriptor*> path) {
   const FieldDescriptor& field = *path.back();
-  Column column{std::move(name), std::move(path), field_option(field).price()};
+  Column column{std::move(name), std::move(path), form_of(field), field_option(field).price()};
   for (const auto& [full_name, parts] : kOtherUnknownDollars) {
     if (field.full_name() != full_name) continue;
     column.may_be_unknown = true;
@@ -71,20 +80,7 @@ void add_columns(const Descriptor& type, const std::string& prefix,
   }
 }
 
-bool is_text(const Column& column) {
-  const FieldDescriptor& field = *column.path.back();
-  const Shape shape = shape_of(field);
-  return shape == Shape::kDate || shape == Shape::kTime || field.cpp_type() == FieldDescriptor::CPPTYPE_STRING ||
-         field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM;
-}
-
-/// Returns true for a numeric field with explicit presence, for which "unset" differs from 0.
-bool is_optional_number(const Column& column) {
-  return !is_text(column) && column.path.back()->has_presence();
-}
-
-std::int64_t number_of(const Message& message, const FieldDescriptor* field) {
-  const Reflection& reflection = *message.GetReflection();
+std::int64_t number_of(const Reflection& reflection, const Message& message, const FieldDescriptor* field) {
   switch (field->cpp_type()) {
     case FieldDescriptor::CPPTYPE_BOOL:
       return reflection.GetBool(message, field) ? 1 : 0;
@@ -99,44 +95,52 @@ std::int64_t number_of(const Message& message, const FieldDescriptor* field) {
   }
 }
 
-/// Returns the field's value as text, or an empty string if the field is unset.
-std::string text_of(const Message& message, const FieldDescriptor* field) {
-  const Reflection& reflection = *message.GetReflection();
-  if (field->cpp_type() == FieldDescriptor::CPPTYPE_STRING) {
-    std::string text = reflection.GetString(message, field);
-    return field->type() == FieldDescriptor::TYPE_BYTES ? to_hex(text) : text;
-  }
-  if (field->cpp_type() == FieldDescriptor::CPPTYPE_ENUM) {
-    const auto* value = reflection.GetEnum(message, field);
-    return value->number() == 0 ? "" : value_name(*value);
-  }
-  const std::int64_t number = number_of(message, field);
-  if (number == 0) return "";
-  return shape_of(*field) == Shape::kDate ? format_date(static_cast<std::int32_t>(number))
-                                          : format_time(TimeMs{number});
-}
-
 /// Returns true if the column's dollars are unknown on a network with confidential values. `message` has the field.
-bool has_unknown_dollars(const Message& message, const Column& column) {
-  if (!column.may_be_unknown || number_of(message, column.path.back()) != 0) return false;
+bool has_unknown_dollars(const Reflection& reflection, const Message& message, const Column& column) {
+  if (!column.may_be_unknown || number_of(reflection, message, column.path.back()) != 0) return false;
   return column.parts.empty() || std::ranges::any_of(column.parts, [&](const FieldDescriptor* part) {
-           return (part->is_repeated() ? message.GetReflection()->FieldSize(message, part) : number_of(message, part)) >
+           return (part->is_repeated() ? reflection.FieldSize(message, part) : number_of(reflection, message, part)) >
                   0;
          });
 }
 
-void bind_value(Statement& statement, int parameter, const Message& message, const Column& column, ZeroPrice zero) {
-  const Message* at = &message;
-  for (std::size_t step = 0; step + 1 < column.path.size(); ++step) {
-    if (!at->GetReflection()->HasField(*at, column.path[step])) return (void)statement.bind_null(parameter);
-    at = &at->GetReflection()->GetMessage(*at, column.path[step]);
+/// Appends the column's value, which is in a field of `message` itself. An unset field is NULL, except for a number
+/// without explicit presence.
+RowBatch& add_field(RowBatch& rows, const Reflection& reflection, const Message& message, const Column& column) {
+  const FieldDescriptor* field = column.path.back();
+  if (column.form == ColumnForm::kText || column.form == ColumnForm::kHex) {
+    std::string scratch;
+    const std::string& text = reflection.GetStringReference(message, field, &scratch);
+    if (text.empty()) return rows.add_null();
+    return column.form == ColumnForm::kHex ? rows.add(to_hex(text)) : rows.add(text);
   }
-  if (is_optional_number(column) && !at->GetReflection()->HasField(*at, column.path.back()))
-    return (void)statement.bind_null(parameter);
-  if (zero == ZeroPrice::kUnknown && has_unknown_dollars(*at, column)) return (void)statement.bind_null(parameter);
-  if (!is_text(column)) return (void)statement.bind(parameter, number_of(*at, column.path.back()));
-  const std::string text = text_of(*at, column.path.back());
-  text.empty() ? statement.bind_null(parameter) : statement.bind(parameter, std::string_view(text));
+  if (column.form == ColumnForm::kEnumName)
+    return reflection.GetEnumValue(message, field) == 0 ? rows.add_null()
+                                                        : rows.add(value_name(*reflection.GetEnum(message, field)));
+  if (column.form == ColumnForm::kOptionalNumber && !reflection.HasField(message, field)) return rows.add_null();
+  const std::int64_t number = number_of(reflection, message, field);
+  if (column.form != ColumnForm::kDate && column.form != ColumnForm::kTime) return rows.add(number);
+  if (number == 0) return rows.add_null();
+  return rows.add(column.form == ColumnForm::kDate ? format_date(static_cast<std::int32_t>(number))
+                                                   : format_time(TimeMs{number}));
+}
+
+RowBatch& add_column(RowBatch& rows, const Reflection* reflection, const Message* message, const Column& column,
+                     ZeroPrice zero) {
+  for (std::size_t step = 0; step + 1 < column.path.size(); ++step) {
+    if (!reflection->HasField(*message, column.path[step])) return rows.add_null();
+    message = &reflection->GetMessage(*message, column.path[step]);
+    reflection = message->GetReflection();
+  }
+  if (zero == ZeroPrice::kUnknown && has_unknown_dollars(*reflection, *message, column)) return rows.add_null();
+  return add_field(rows, *reflection, *message, column);
+}
+
+// The word NULL in "INTEGER NULL" has no effect in SQL. It makes the statement differ from that of older releases,
+// which stored 0 for an unset number. The difference causes their tables to be rebuilt.
+std::string_view sql_type_of(ColumnForm form) {
+  if (form == ColumnForm::kNumber) return "INTEGER";
+  return form == ColumnForm::kOptionalNumber ? "INTEGER NULL" : "TEXT";
 }
 
 std::vector<std::string> names_of(const MessageTable& table) {
@@ -158,7 +162,7 @@ std::vector<MessageTable> tables_of(const Descriptor& type, const std::string& n
     entries.keys.emplace_back("entry");
     std::vector<const FieldDescriptor*> deeper;  // Lists nested in lists get no table, and are only in the log.
     if (list->message_type() != nullptr) add_columns(*list->message_type(), "", {}, entries.columns, deeper);
-    if (list->message_type() == nullptr) entries.columns.push_back({"value", {list}});
+    if (list->message_type() == nullptr) entries.columns.push_back({"value", {list}, form_of(*list)});
     tables.push_back(std::move(entries));
   }
   return tables;
@@ -174,23 +178,16 @@ std::string create_statement(const MessageTable& table) {
     add(key, key == "key" ? "TEXT" : "INTEGER");
     keys.push_back("\"" + key + "\"");
   }
-  // The word NULL in "INTEGER NULL" has no effect in SQL. It makes the statement differ from that of older releases,
-  // which stored 0 for an unset number. The difference causes their tables to be rebuilt.
-  for (const Column& column : table.columns)
-    add(column.name, is_text(column) ? "TEXT" : is_optional_number(column) ? "INTEGER NULL" : "INTEGER");
+  for (const Column& column : table.columns) add(column.name, sql_type_of(column.form));
   return "CREATE TABLE \"" + table.name + "\" (" + absl::StrJoin(columns, ", ") + ", PRIMARY KEY (" +
          absl::StrJoin(keys, ", ") + ")) WITHOUT ROWID";
 }
 
 // An existing row is updated rather than replaced, and only if a value differs. Triggers therefore see the old values,
 // and unchanged list entries cause no writes.
-std::string insert_statement(const MessageTable& table) {
+std::string insert_statement(const MessageTable& table, const std::string& select) {
   std::vector<std::string> names;
-  std::vector<std::string> values;
-  for (const std::string& name : names_of(table)) {
-    names.push_back("\"" + name + "\"");
-    values.emplace_back("?");
-  }
+  for (const std::string& name : names_of(table)) names.push_back("\"" + name + "\"");
 
   std::string changes;
   std::string differs;
@@ -199,24 +196,20 @@ std::string insert_statement(const MessageTable& table) {
     absl::StrAppend(&changes, changes.empty() ? "UPDATE SET " : ", ", name, " = excluded.", name);
     absl::StrAppend(&differs, differs.empty() ? " WHERE " : " OR ", name, " IS NOT excluded.", name);
   }
-  return "INSERT INTO \"" + table.name + "\" (" + absl::StrJoin(names, ", ") + ") VALUES (" +
-         absl::StrJoin(values, ", ") + ") ON CONFLICT (" + absl::StrJoin(table.keys, ", ") + ") DO " +
-         (changes.empty() ? "NOTHING" : changes + differs);
+  return "INSERT INTO \"" + table.name + "\" (" + absl::StrJoin(names, ", ") + ") " + select + " ON CONFLICT (" +
+         absl::StrJoin(table.keys, ", ") + ") DO " + (changes.empty() ? "NOTHING" : changes + differs);
 }
 
-void bind_entry(Statement& statement, int parameter, const MessageTable& table, const Message& message, int index,
-                ZeroPrice zero) {
+void add_entry(RowBatch& rows, const MessageTable& table, const Message& message, int index, ZeroPrice zero) {
   const Reflection& reflection = *message.GetReflection();
   if (table.entries->message_type() != nullptr)
-    return bind_message(statement, parameter, table, reflection.GetRepeatedMessage(message, table.entries, index),
-                        zero);
-  const std::string text = reflection.GetRepeatedString(message, table.entries, index);
-  statement.bind(parameter, std::string_view(text));
+    return add_message(rows, table, reflection.GetRepeatedMessage(message, table.entries, index), zero);
+  rows.add(reflection.GetRepeatedString(message, table.entries, index));
 }
 
-void bind_message(Statement& statement, int parameter, const MessageTable& table, const Message& message,
-                  ZeroPrice zero) {
-  for (const Column& column : table.columns) bind_value(statement, parameter++, message, column, zero);
+void add_message(RowBatch& rows, const MessageTable& table, const Message& message, ZeroPrice zero) {
+  const Reflection* reflection = message.GetReflection();
+  for (const Column& column : table.columns) add_column(rows, reflection, &message, column, zero);
 }
 
 }  // namespace kimberlite::tables

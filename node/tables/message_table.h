@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "node/tables/sqlite.h"
+#include "node/tables/writing/row_batch.h"
 
 namespace google::protobuf {
 class Message;
@@ -17,10 +17,22 @@ class Message;
 
 namespace kimberlite::tables {
 
+/// How a column stores its field.
+enum class ColumnForm {
+  kNumber,
+  kOptionalNumber,  ///< a number with explicit presence, for which "unset" differs from 0
+  kText,
+  kHex,
+  kEnumName,
+  kDate,
+  kTime,
+};
+
 struct Column {
   std::string name;
   /// The path of fields from the top-level message to the column's value, through any nested messages.
   std::vector<const google::protobuf::FieldDescriptor*> path;
+  ColumnForm form{};
   /// True for dollars that a network with confidential values encrypts, omits or holds back.
   bool may_be_unknown{};
   /// For such a total, the fields of the same message that count, weigh or list its parts. If all are empty, the total
@@ -44,14 +56,13 @@ std::vector<MessageTable> tables_of(const google::protobuf::Descriptor& type, co
 
 /// Returns the CREATE TABLE statement.
 std::string create_statement(const MessageTable& table);
-/// Returns a statement that inserts or updates a row, with one parameter for each key and column.
-std::string insert_statement(const MessageTable& table);
+/// Returns a statement that inserts or updates the rows that `select` yields, with a value for each key and column.
+std::string insert_statement(const MessageTable& table, const std::string& select);
 
-/// Binds the message's columns to consecutive parameters, starting at `parameter`. Unknown dollars are NULL.
-void bind_message(Statement& statement, int parameter, const MessageTable& table,
-                  const google::protobuf::Message& message, ZeroPrice zero);
-/// Like bind_message(), for entry `index` of a repeated field. REQUIRES: `table` is that field's table.
-void bind_entry(Statement& statement, int parameter, const MessageTable& table,
-                const google::protobuf::Message& message, int index, ZeroPrice zero);
+/// Appends the message's columns to the batch's current row. Unknown dollars are NULL.
+void add_message(RowBatch& rows, const MessageTable& table, const google::protobuf::Message& message, ZeroPrice zero);
+/// Like add_message(), for entry `index` of a repeated field. REQUIRES: `table` is that field's table.
+void add_entry(RowBatch& rows, const MessageTable& table, const google::protobuf::Message& message, int index,
+               ZeroPrice zero);
 
 }  // namespace kimberlite::tables

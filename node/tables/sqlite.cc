@@ -135,6 +135,11 @@ Statement& Statement::bind_null(int parameter) {
   return *this;
 }
 
+Statement& Statement::bind_pointer(int parameter, void* pointer, const char* type) {
+  sqlite3_bind_pointer(statement_.get(), parameter + 1, pointer, type, nullptr);
+  return *this;
+}
+
 Result<bool> Statement::step() {
   const int code = sqlite3_step(statement_.get());
   if (code == SQLITE_ROW) return true;
@@ -234,6 +239,11 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
     return fail(Reason::STORE_IO, file.string(),
                 "the file has no tables yet. Try again after the node has built them.");
   return database;
+}
+
+Result<void> Database::add_module(const char* name, const sqlite3_module& callbacks) {
+  if (sqlite3_create_module(database_.get(), name, &callbacks, nullptr) == SQLITE_OK) return {};
+  return std::unexpected(error_of(database_.get(), "sqlite"));
 }
 
 void Database::cancel_when(std::function<bool()> should_cancel) {

@@ -15,6 +15,7 @@
 #include "proto/base/error.h"
 
 struct sqlite3;
+struct sqlite3_module;
 struct sqlite3_stmt;
 
 namespace kimberlite::tables {
@@ -36,6 +37,8 @@ class Statement {
   /// Binds a copy of `text`.
   Statement& bind(int parameter, std::string_view text);
   Statement& bind_null(int parameter);
+  /// Binds a pointer that only a virtual table can read, and only if it asks for `type`, which must be a constant.
+  Statement& bind_pointer(int parameter, void* pointer, const char* type);
   /// Advances to the next row, and returns false if there is none. Fails with OVERLOADED if cancelled, with BAD_REQUEST
   /// for an SQL error, or with STORE_CORRUPT or STORE_IO.
   Result<bool> step();
@@ -79,6 +82,9 @@ class Database {
   /// Attaches another database file as `name`, which is embedded in SQL and must not be user input. Fails with
   /// STORE_IO.
   Result<void> attach(const std::filesystem::path& file, const std::string& name);
+
+  /// Registers a virtual table. `callbacks` must outlive the connection. Fails with STORE_IO.
+  Result<void> add_module(const char* name, const sqlite3_module& callbacks);
 
   /// Makes running statements fail with OVERLOADED whenever `should_cancel` returns true. Replaces the previous
   /// callback.

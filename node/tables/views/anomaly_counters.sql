@@ -176,9 +176,11 @@ CREATE TRIGGER odd_departure_counts INSTEAD OF INSERT ON odd_departure_tally BEG
 END;
 
 CREATE TRIGGER odd_with AFTER INSERT ON certificates BEGIN
-  INSERT INTO odd_tally VALUES (NEW.key, 1, 1);
+  INSERT INTO odd_tally VALUES (NEW.key, 1, NEW.shipped IS NOT NULL);
   INSERT INTO odd_issue_tally VALUES (NEW.key, 1);
-  INSERT INTO odd_departure_tally SELECT NEW.key, 1 WHERE NEW.shipped IS NOT NULL;
+END;
+CREATE TRIGGER odd_departure_with AFTER INSERT ON certificates WHEN NEW.shipped IS NOT NULL BEGIN
+  INSERT INTO odd_departure_tally VALUES (NEW.key, 1);
 END;
 CREATE TRIGGER odd_before BEFORE UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,

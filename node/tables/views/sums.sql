@@ -72,7 +72,9 @@ CREATE TRIGGER goods_count INSTEAD OF INSERT ON odd_goods BEGIN
       cents = iif(unknown_values + excluded.unknown_values = 0, known_cents + excluded.known_cents, NULL),
       unknown_values = unknown_values + excluded.unknown_values, known_cents = known_cents + excluded.known_cents;
 END;
-CREATE TRIGGER goods_with AFTER INSERT ON certificates_hs BEGIN
+CREATE TRIGGER goods_with AFTER INSERT ON certificates_hs
+WHEN (SELECT shipped FROM certificates WHERE key = NEW.key) IS NOT NULL
+BEGIN
   INSERT INTO odd_goods VALUES (NEW.key, NEW.entry, 1);
 END;
 CREATE TRIGGER goods_without BEFORE DELETE ON certificates_hs BEGIN
