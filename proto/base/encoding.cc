@@ -35,12 +35,12 @@ std::uint32_t octet(std::string_view bytes, std::size_t index) {
 }  // namespace
 
 std::string to_hex(std::string_view bytes) {
-  std::string hex;
-  hex.reserve(bytes.size() * 2);
+  std::string hex(bytes.size() * 2, '0');
+  char* digit = hex.data();
   for (const char byte : bytes) {
     const auto value = static_cast<std::uint8_t>(byte);
-    hex.push_back(kHexDigits[value >> 4]);
-    hex.push_back(kHexDigits[value & 0x0f]);
+    *digit++ = kHexDigits[value >> 4];
+    *digit++ = kHexDigits[value & 0x0f];
   }
   return hex;
 }

@@ -1,10 +1,17 @@
 #include "storage/internal/page_cache.h"
 
+#include <bit>
 #include <utility>
 
 namespace kimberlite::storage {
 
 void PageCache::insert(const MapPageId& id, const Entry& entry) {
+  if (entry.page && id.nibbles > kAlwaysCachedNibblesMax &&
+      std::popcount(entry.page->occupied()) < kCachedPageSlotsMin) {
+    young_.erase(id);
+    old_.erase(id);
+    return;
+  }
   if (young_.size() >= kCachedPagesMax / 2) old_ = std::exchange(young_, {});
   young_.insert_or_assign(id, entry);
   old_.erase(id);

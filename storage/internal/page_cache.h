@@ -16,7 +16,12 @@
 namespace kimberlite::storage {
 
 /// Maximum number of cached pages, of 1 to 3 KiB each.
-inline constexpr std::size_t kCachedPagesMax = 32 * 1024;
+inline constexpr std::size_t kCachedPagesMax = 16 * 1024;
+/// Pages below the top levels are cached only if they have this many occupied slots. Most pages of a map hold two or
+/// three leaves, and are rarely read twice.
+inline constexpr int kCachedPageSlotsMin = 8;
+/// Pages with at most this many steps from the root are always cached. There are at most 273 of them.
+inline constexpr unsigned kAlwaysCachedNibblesMax = 2;
 
 class PageCache {
  public:

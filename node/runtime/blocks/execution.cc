@@ -378,7 +378,7 @@ Execution::DryRunResult Execution::dry_run(const OpenedEnvelope& envelope, TimeM
 }
 
 std::optional<storage::EnvelopeLocation> Execution::final_location(const Digest& id) const {
-  return final_state().find_envelope(id);
+  return final_->find_envelope(id);
 }
 
 Digest Execution::newest() const {
@@ -421,11 +421,12 @@ void Execution::advance(std::shared_ptr<const storage::Snapshot> final_state) {
   } else {
     final_range_ = committed->second->range;
     const auto chain = chain_to(tip.block);
-    std::vector<std::reference_wrapper<const StateChanges>> changes;
-    for (const auto& block : chain) changes.emplace_back(block->state->changes());
-    final_ = std::make_shared<FinalState>(std::move(final_state), *final_, changes);
+    std::vector<FinalState::Step> steps;
+    steps.reserve(chain.size());
+    for (const auto& block : chain) steps.push_back({block->state->changes(), block->ids});
+    final_ = std::make_shared<FinalState>(std::move(final_state), *final_, steps);
     if (unstored_) {
-      for (const StateChanges& stored : changes) unstored_->drop_stored(stored);
+      for (const FinalState::Step& stored : steps) unstored_->drop_stored(stored.changes);
       unstored_->rebase(final_);
       if (unstored_->empty()) unstored_.reset();
     }

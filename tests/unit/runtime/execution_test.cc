@@ -348,14 +348,20 @@ TEST_F(ExecutionTest, CachedValuesFollowTheFinalState) {
   const FinalState older(before);
   const FinalState forgetful(before);
   for (const auto& [key, value] : changes) EXPECT_EQ(older.get(key), forgetful.get(key));
+  for (const Digest& id : block->ids) EXPECT_FALSE(older.find_envelope(id) || forgetful.find_envelope(id));
   commit(builder_, {block});
   const auto after = builder_.store->snapshot();
-  const FinalState newer(after, older, {std::cref(changes)});
+  const FinalState newer(after, older, {{changes, block->ids}});
   const FinalState blind(after, forgetful, {});  // a broken cache that was not given the changes
   for (const auto& [key, value] : changes) {
     EXPECT_EQ(newer.get(key), after->get(key)) << key;
     EXPECT_EQ(older.get(key), before->get(key)) << key;
     EXPECT_NE(blind.get(key), after->get(key)) << key;
+  }
+  for (const Digest& id : block->ids) {
+    EXPECT_TRUE(newer.find_envelope(id));
+    EXPECT_FALSE(older.find_envelope(id));
+    EXPECT_FALSE(blind.find_envelope(id));
   }
   for (std::size_t i = 0; i <= kCachedValuesMax; ++i) EXPECT_FALSE(newer.get("none/" + std::to_string(i)));
   for (const auto& [key, value] : changes) EXPECT_EQ(newer.get(key), after->get(key)) << "after the cache was cleared";

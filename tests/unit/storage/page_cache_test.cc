@@ -8,9 +8,9 @@
 namespace kimberlite::storage {
 namespace {
 
-MapPagePtr page_numbered(int number) {
+MapPagePtr page_numbered(int number, int slots = kCachedPageSlotsMin) {
   MapPage page;
-  page.set_node(0, sha256(std::to_string(number)));
+  for (int slot = 0; slot < slots; ++slot) page.set_node(slot, sha256(std::to_string(number)));
   return std::make_shared<const MapPage>(page);
 }
 
@@ -47,6 +47,16 @@ TEST(PageCache, CachesAbsentPages) {
   cache.put(MapPageId{}, Height{5}, nullptr);
   ASSERT_TRUE(cache.find(MapPageId{}, Height{5}));
   EXPECT_EQ(*cache.find(MapPageId{}, Height{5}), nullptr);
+}
+
+TEST(PageCache, KeepsSparsePagesOnlyNearTheRoot) {
+  PageCache cache(Height{1});
+  const MapPagePtr sparse = page_numbered(1, kCachedPageSlotsMin - 1);
+  cache.put(MapPageId{}, Height{1}, sparse);
+  EXPECT_EQ(cache.find(MapPageId{}, Height{1}), sparse);
+  cache.put(id_numbered(1), Height{1}, nullptr);
+  cache.advance(Height{2}, {{id_numbered(1), {sparse, 1}}});
+  EXPECT_EQ(cache.find(id_numbered(1), Height{2}), std::nullopt) << "the entry for the absent page is stale";
 }
 
 TEST(PageCache, EvictsUnusedPages) {
