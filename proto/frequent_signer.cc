@@ -43,13 +43,20 @@ class MultiplesTable {
 
   /// Returns sum + [scalar]P, or sum - [scalar]P if `negative` is set. `scalar` is little-endian and below 2^253.
   Point add_to(Point sum, const Bytes32& scalar, bool negative) const {
+    // The table rarely stays in the CPU cache between two signatures, so request all entries before the first addition.
+    std::array<std::pair<const PrecomputedPoint*, bool>, kWindows> terms{};
     unsigned carry = 0;
     for (std::size_t window = 0; window < kWindows; ++window) {
       unsigned digit = carry + bits(scalar, window * Width);
       carry = digit > kHalf ? 1 : 0;
       if (carry != 0) digit = 2 * kHalf - digit;
-      if (digit != 0) sum = add(sum, table_[window * kHalf + digit - 1], negative != (carry != 0));
+      if (digit == 0) continue;
+      const PrecomputedPoint& term = table_[window * kHalf + digit - 1];
+      terms[window] = {&term, negative != (carry != 0)};
+      for (const FieldElement* part : {&term.sum, &term.difference, &term.product}) __builtin_prefetch(&part->limbs[2]);
     }
+    for (const auto& [term, subtracts] : terms)
+      if (term != nullptr) sum = add(sum, *term, subtracts);
     return sum;
   }
 
@@ -77,7 +84,7 @@ using curve::Point;
 
 // Window widths in bits. Wider windows need fewer additions, but their tables no longer fit the CPU cache.
 constexpr unsigned kBaseWidth = 8;
-constexpr unsigned kKeyWidth = 5;
+constexpr unsigned kKeyWidth = 6;
 
 const MultiplesTable<kBaseWidth>& base_multiples() {
   static const auto& multiples = *std::make_unique<const MultiplesTable<kBaseWidth>>(curve::base_point()).release();

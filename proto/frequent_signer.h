@@ -14,10 +14,10 @@
 
 namespace kimberlite {
 
-/// A key gets precomputed tables after this many valid signatures. Building the tables costs about a dozen
+/// A key gets precomputed tables after this many valid signatures. Building the tables costs about twenty
 /// verifications.
 inline constexpr std::size_t kValidSignaturesBeforeTables = 64;
-/// The maximum number of keys with precomputed tables (100 kB per key). The least recently used key is evicted.
+/// The maximum number of keys with precomputed tables (165 kB per key). The least recently used key is evicted.
 inline constexpr std::size_t kFrequentSignersMax = 128;
 /// The maximum number of keys whose valid signatures are counted. When another key appears, all counts are reset.
 inline constexpr std::size_t kCountedSignersMax = 4'096;
