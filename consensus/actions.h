@@ -26,8 +26,8 @@ struct Received {
 struct PeerConnected {
   ValidatorIndex peer{};
 };
-/// The connection to a validator ended. The replica does not wait for that validator's proposals until PeerConnected
-/// arrives (rule 11).
+/// The connection to a validator ended, or could not be established. The replica does not wait for that validator's
+/// proposals until PeerConnected arrives (rule 11).
 struct PeerDisconnected {
   ValidatorIndex peer{};
 };

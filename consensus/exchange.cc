@@ -1,6 +1,7 @@
 // Certificate exchange with peers: tracking each peer's progress, forwarding certificates lazily, pulling them when
 // behind, serving requests, and retrying. Rule numbers refer to README.md.
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "consensus/internal/replica_impl.h"
@@ -11,6 +12,9 @@ namespace {
 
 /// Maximum number of finalize votes from earlier views that are resent at once.
 constexpr std::size_t kFinalizesRepeatedMax = kCertifiedAboveFinalMax;
+/// The number of peers that get a certificate early, and of peers from which certificates are requested first. If every
+/// replica served every slow peer, a delay of a few hundred milliseconds would multiply the traffic of a view.
+constexpr std::size_t kFirstPeersMax = 3;
 
 }  // namespace
 
@@ -25,6 +29,7 @@ void Replica::Impl::advance_peer(ValidatorIndex validator, View reached) {
   Peer& peer = peers_[validator];
   if (reached <= peer.reached_view) return;
   peer.reached_view = reached;
+  peer.stuck = false;
   if (reached <= view_ || !config_.self) return;
   peer.needs_pull = true;
   if (!pull_at_) pull_at_ = later(now_, short_delay_ms());
@@ -34,13 +39,17 @@ void Replica::Impl::track_vote(const Vote& vote, View final_view, bool from_vote
   Peer& peer = peers_[vote.validator];
   peer.final_view = final_view;
   peers_.record_vote(vote.validator, std::min(vote.view, horizon()));
+  if (vote.view == peer.missed_turn && vote.view > certificates_.final_view()) {
+    peer.missed_turn = View{};
+    lengthen_timeouts();  // rule 12: the leader was slow, not absent
+  }
   const bool over = vote.kind != VoteKind::kFinalize && vote.view < view_;
   if (over && from_voter) {
     // The peer voted in a view that has ended, perhaps because it restarted, so assume that it is still in that view.
     // If the vote was only delayed, the cost is sending one needless certificate. A vote relayed by another peer is no
     // evidence of the voter's current view.
     peer.reached_view = vote.view;
-    peer.owed_certificate = true;
+    peer.stuck = vote.view.value + 1 < view_.value || now_ >= later(round_.entered_at, config_.delta_ms);
     schedule_forward();
   }
   advance_peer(vote.validator,
@@ -68,25 +77,58 @@ void Replica::Impl::detect_rollback(const Vote& vote) {
 // ---- forwarding (rule 10) -----------------------------------------------------------------------------------------
 
 void Replica::Impl::schedule_forward() {
-  if (forward_at_ || !entered_by_ || !config_.self || validators_ == 1) return;
-  forward_at_ = later(now_, short_delay_ms());
-  forward_view_ = view_;
+  for (Forwarding& group : forwarding_) schedule_forward(group, now_);
 }
 
-void Replica::Impl::forward_certificates() {
-  if (!forward_at_ || now_ < *forward_at_) return;
-  forward_at_.reset();
+// Schedules the group's next check for its delay after `since`, unless a check is pending.
+void Replica::Impl::schedule_forward(Forwarding& group, TimeMs since) {
+  const bool has_peers = validators_ - 1 > (group.to_neighbours ? 0 : kFirstPeersMax);
+  if (group.at || !entered_by_ || !config_.self || !has_peers) return;
+  group.at = std::max(later(since, group.to_neighbours ? short_delay_ms() : config_.delta_ms), later(now_, 1));
+  group.view = view_;
+  group.final_view = certificates_.final_view();
+}
+
+// Returns whether a peer that seems to be behind will probably manage without our certificates. The three validators
+// before it send theirs in any case.
+bool Replica::Impl::manages_alone(ValidatorIndex validator, View view) const {
+  const Peer& peer = peers_[validator];
+  if (peer.unresponsive) return true;
+  // An idle network sends nothing after a nullification, so no peer seems to follow. A peer that reached the nullified
+  // view has seen votes in it, and repeats its own vote if it is stuck there (rule 9).
+  if (peer.reached_view < view)
+    return entered_by_->kind == VoteKind::kNullify && !needs_progress() && !peer.stuck &&
+           peer.reached_view >= entered_by_->view;
+  // A peer that voted to finalize requests the finalization itself (rule 14).
+  const auto votes = votes_.find(certificates_.final_view());
+  return votes != votes_.end() && votes->second.has(VoteKind::kFinalize, validator);
+}
+
+// A peer is compared with our position at the start of the delay. Its messages about later views may be on their way.
+void Replica::Impl::forward_certificates(Forwarding& group) {
+  if (!group.at || now_ < *group.at) return;
+  group.at.reset();
   const QuorumCertificate* finalization = certificates_.finalization();  // null after a restart during catch-up
+  bool owes_finalization = false;
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
-    if (validator == config_.self) continue;
+    const bool is_neighbour = (validator + validators_ - *config_.self) % validators_ <= kFirstPeersMax;
     Peer& peer = peers_[validator];
-    if (peer.reached_view < forward_view_ || (peer.owed_certificate && peer.reached_view < view_))
+    if (validator == config_.self || is_neighbour != group.to_neighbours || peer.disconnected) continue;
+    if (!is_neighbour && manages_alone(validator, group.view)) continue;
+    peer.owed_finalization = peer.owed_finalization && finalization != nullptr && peer.final_view < finalization->view;
+    if (peer.reached_view < group.view) {
       send_position(validator);
-    else if (peer.owed_finalization && finalization != nullptr && peer.final_view < finalization->view)
+    } else if (peer.owed_finalization && peer.final_view < group.final_view) {
       send(validator, *finalization);
-    peer.owed_certificate = peer.owed_finalization = false;
+    } else {
+      owes_finalization = owes_finalization || peer.owed_finalization;
+      continue;
+    }
+    peer.unresponsive = true;
+    peer.owed_finalization = false;
   }
-  if (view_ > forward_view_) schedule_forward();
+  if (view_ > group.view) schedule_forward(group, round_.entered_at);
+  if (owes_finalization) schedule_forward(group, now_);
 }
 
 void Replica::Impl::send_position(ValidatorIndex to) {
@@ -106,18 +148,21 @@ void Replica::Impl::pull_certificates() {
   std::vector<ValidatorIndex> ahead;
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator) {
     Peer& peer = peers_[validator];
+    peer.needs_pull = peer.needs_pull && peer.reached_view > view_;
     if (peer.reached_view > view_ && (surely_behind || peer.needs_pull)) ahead.push_back(validator);
-    peer.needs_pull = false;
   }
   std::sort(ahead.begin(), ahead.end(), [&](ValidatorIndex a, ValidatorIndex b) {
     return peers_[a].reached_view != peers_[b].reached_view ? peers_[a].reached_view > peers_[b].reached_view : a < b;
   });
-  if (ahead.size() > enough) ahead.resize(enough);
-  for (const ValidatorIndex validator : ahead)
+  const std::size_t count = std::min({ahead.size(), enough, round_.pulled ? enough : kFirstPeersMax});
+  round_.pulled = round_.pulled || count > 0;
+  for (const ValidatorIndex validator : std::span(ahead).first(count)) {
+    peers_[validator].needs_pull = false;
     send(validator, QuorumCertificateRequest{config_.epoch, View{view_.value - 1}, false});
+  }
   // If f + 1 validators claim to be ahead, at least one of them is honest, so keep requesting certificates. A smaller
   // group may be Byzantine, so each of its claims triggers only one request.
-  if (surely_behind) pull_at_ = later(now_, config_.delta_ms);
+  if (surely_behind || count < ahead.size()) pull_at_ = later(now_, config_.delta_ms);
 }
 
 void Replica::Impl::request_missing_certificates(ValidatorIndex peer) {
@@ -177,7 +222,7 @@ void Replica::Impl::serve_certificate_request(const QuorumCertificateRequest& re
 
 void Replica::Impl::on(const PeerConnected& input) {
   if (input.peer >= peers_.size() || input.peer == config_.self) return;
-  peers_[input.peer].disconnected = false;
+  peers_[input.peer].disconnected = peers_[input.peer].unresponsive = false;
   peers_[input.peer].reached_view = View{};
   peers_[input.peer].final_view = View{};
   send_position(input.peer);

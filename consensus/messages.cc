@@ -75,14 +75,11 @@ struct MessageChecker {
                   "too few validators signed the quorum certificate: expected at least " +
                       std::to_string(quorum(validators)) + " votes, found " + std::to_string(signers.size()) +
                       ". If this repeats, notify the sending node's operator.");
-    for (std::size_t i = 0; i < signers.size(); ++i) {
-      const Vote one{certificate.kind,  certificate.epoch, certificate.view,
-                     certificate.block, signers[i],        certificate.signatures[i]};
-      if (!verifier.verify(one))
+    for (std::size_t i = 0; i < signers.size(); ++i)
+      if (!verifier.verify(vote_in(certificate, i)))
         return fail(Reason::BAD_SIGNATURE, field + ".signatures[" + std::to_string(i) + "]",
                     "the quorum certificate (a set of validators' votes) has an invalid signature of validator " +
                         std::to_string(signers[i]) + ". If this repeats, notify the sending node's operator.");
-    }
     return {};
   }
 

@@ -30,6 +30,9 @@ Actions Replica::begin_epoch(Config config, BlockRef closing, TimeMs now) {
 Epoch Replica::epoch() const {
   return impl_->epoch();
 }
+View Replica::final_view() const {
+  return impl_->final_view();
+}
 ReplicaStatus Replica::status() const {
   return impl_->status();
 }
@@ -69,7 +72,7 @@ void Replica::Impl::apply_rules() {
   } while (changed_);
   send_initial_requests();
   plan_fetches();
-  forward_certificates();
+  for (Forwarding& group : forwarding_) forward_certificates(group);
   pull_certificates();
   retry();
 }
@@ -83,6 +86,7 @@ Actions Replica::Impl::take_actions() {
 
 void Replica::Impl::on(const Received& input) {
   if (input.from && *input.from >= validators_) return;
+  if (input.from) peers_[*input.from].unresponsive = false;
   std::visit([&](const auto& message) { on_message(message, input.from); }, input.message);
 }
 
@@ -183,7 +187,8 @@ void Replica::Impl::note_deadline(std::optional<TimeMs> deadline) {
 void Replica::Impl::note_deadlines() {
   note_deadline(timers_.next_deadline(now_));
   note_deadline(retry_at_);
-  note_deadline(forward_at_);
+  for (const Forwarding& group : forwarding_) note_deadline(group.at);
+  if (timed_out_ && timers_.running()) note_deadline(timed_out_->votes_due);
   note_deadline(pull_at_);
   note_deadline(certificate_request_due());
   if (round_.invalid) note_deadline(invalid_due());

@@ -72,6 +72,8 @@ class Replica {
   /// set that the block decided, and our index in that set.
   Actions begin_epoch(Config config, BlockRef closing, TimeMs now);
   [[nodiscard]] Epoch epoch() const;
+  /// Returns the view of the newest finalization. The replica needs no certificate of that view or an earlier one.
+  [[nodiscard]] View final_view() const;
   [[nodiscard]] ReplicaStatus status() const;
 
  private:

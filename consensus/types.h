@@ -2,6 +2,7 @@
 // consensus/README.md. Thread-safe: plain values.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -45,6 +46,16 @@ struct QuorumCertificate {
   std::string recovery_proof{};
   friend bool operator==(const QuorumCertificate&, const QuorumCertificate&) = default;
 };
+
+/// Returns the vote of a certificate's signer. REQUIRES: `index` is a position in `validators` and in `signatures`.
+inline Vote vote_in(const QuorumCertificate& certificate, std::size_t index) {
+  return {certificate.kind,
+          certificate.epoch,
+          certificate.view,
+          certificate.block,
+          certificate.validators[index],
+          certificate.signatures[index]};
+}
 
 /// The fields of a block that consensus needs. `view` is the view in which the block was first proposed. An epoch's
 /// starting block (genesis, or the previous epoch's last block) counts as view 0 of that epoch.

@@ -59,8 +59,7 @@ void Replica::Impl::count_signers(const QuorumCertificate& certificate) {
   for (std::size_t i = 0; i < certificate.validators.size(); ++i) {
     const ValidatorIndex signer = certificate.validators[i];
     peers_.record_vote(signer, certificate.view);
-    const Vote vote{certificate.kind, certificate.epoch,        certificate.view, certificate.block,
-                    signer,           certificate.signatures[i]};
+    const Vote vote = vote_in(certificate, i);
     if (signer == config_.self) detect_rollback(vote);
     if (!recent || signer == config_.self) continue;
     const auto added = votes_.try_emplace(vote.view, validators_).first->second.add(vote);
@@ -79,13 +78,31 @@ void Replica::Impl::update_leader_penalty(const QuorumCertificate& ended_by) {
     peers_.record_lost_turn(leader);
 }
 
+void Replica::Impl::lengthen_timeouts() {
+  back_off_.lengthen();
+  lost_with_work_ = lost_with_work_ || has_work_ || tip_view_ > certificates_.final_view();
+}
+
+// Updates the back-off, given the certificate `ended_by` that ended a view (rule 12). If the leader has cast no vote in
+// the view, longer timeouts would only slow down the next absent leader. The view then counts only if such a vote
+// arrives after all (see track_vote).
+void Replica::Impl::update_back_off(const QuorumCertificate& ended_by) {
+  const bool lost =
+      ended_by.kind == VoteKind::kNullify || (ended_by.kind == VoteKind::kNotarize && own_.nullified(ended_by.view));
+  if (!lost || round_.skipped) return;
+  const ValidatorIndex leader = leader_of(ended_by.view);
+  if (leader != config_.self && peers_[leader].last_vote_view < ended_by.view && finalized_recently())
+    peers_[leader].missed_turn = ended_by.view;
+  else
+    lengthen_timeouts();
+}
+
 void Replica::Impl::enter(View view, const QuorumCertificate& by) {
   update_leader_penalty(by);  // rule 22
-  const bool lost = by.kind == VoteKind::kNullify || (by.kind == VoteKind::kNotarize && own_.nullified(by.view));
-  if (lost && !round_.skipped) {
-    back_off_.lengthen();  // rule 12
-    lost_with_work_ = lost_with_work_ || has_work_ || tip_view_ > certificates_.final_view();
-  }
+  update_back_off(by);        // rule 12
+  const bool waited = round_.waiting_since && now_ >= later(*round_.waiting_since, config_.delta_ms);
+  if (by.kind == VoteKind::kNullify && by.view == view_ && waited)
+    timed_out_ = TimedOutView{view_, later(now_, short_delay_ms())};  // rule 11
   if (view.value > view_.value + validators_)
     peers_.mark_all_active(View{view.value - 1});  // rule 11: we saw no votes in the views we jumped over
   view_ = view;
@@ -94,7 +111,8 @@ void Replica::Impl::enter(View view, const QuorumCertificate& by) {
   round_.entered_at = now_;
   timers_.stop();
   retry_at_.reset();
-  schedule_forward();  // rule 10
+  schedule_forward();                                       // rule 10
+  if (peers_.count_ahead_of(view_) == 0) pull_at_.reset();  // rule 15
   forget_old_views();
   changed_ = true;
 }
@@ -115,18 +133,22 @@ bool Replica::Impl::needs_progress() const {
 }
 
 // Returns whether one of the last f + 2 views was finalized. That window allows for f consecutive faulty leaders and
-// two views in progress. A penalized or disconnected leader is skipped only while this returns true (rules 11 and 22).
+// two views in progress. A penalized or offline leader is skipped only while this returns true (rules 11 and 22).
 bool Replica::Impl::finalized_recently() const {
   return view_.value <= certificates_.final_view().value + max_faulty(validators_) + 2;
 }
 
-bool Replica::Impl::leader_disconnected(View view) const {
+// Returns whether the leader is disconnected, or has not voted since the last view that timed out (rule 11). A quorum
+// voted in that view, so at most the rest of the validators can have missed it.
+bool Replica::Impl::leader_offline(View view) const {
   const ValidatorIndex leader = leader_of(view);
-  return leader != config_.self && finalized_recently() && peers_.is_disconnected(leader, max_faulty(validators_));
+  if (leader == config_.self || !finalized_recently()) return false;
+  const bool absent = timed_out_ && now_ >= timed_out_->votes_due && peers_[leader].last_vote_view < timed_out_->view;
+  return absent || peers_.is_disconnected(leader, max_faulty(validators_));
 }
 
 bool Replica::Impl::skips_leader(View view) const {
-  if (leader_disconnected(view)) return true;  // rule 11
+  if (leader_offline(view)) return true;  // rule 11
   const ValidatorIndex leader = leader_of(view);
   if (view.value <= validators_ || leader == config_.self) return false;
   const View its_last_turn{view.value - validators_};
@@ -139,13 +161,15 @@ void Replica::Impl::refresh_timers() {
   if (!may_vote() || !needs_progress()) {
     timers_.stop();
     retry_at_.reset();
+    round_.waiting_since.reset();
     return;
   }
   if (!timers_.running()) {
+    round_.waiting_since = now_;
     round_.skipped = skips_leader(view_);
     timers_.start(now_, back_off_.current_ms(), round_.skipped);
-  } else if (!round_.skipped && leader_disconnected(view_)) {
-    // The leader disconnected during its turn. If it already proposed, wait briefly, because the proposal may have
+  } else if (!round_.skipped && leader_offline(view_)) {
+    // The leader went offline during its turn. If it already proposed, wait briefly, because the proposal may have
     // reached a quorum.
     round_.skipped = true;
     timers_.cap_deadlines(later(now_, proposals_.contains(view_) ? short_delay_ms() : 0));

@@ -20,11 +20,13 @@ struct Peer {
   View reached_view;         ///< highest view that the peer is known to have entered
   View final_view;           ///< highest final view that the peer reported
   View last_vote_view;       ///< highest view in which a vote by the peer was seen
+  View missed_turn;          ///< a lost view that the peer led without voting, and that has not caused a back-off
   std::uint8_t penalty{};    ///< failed turns as leader, minus successful ones (rule 22)
   bool disconnected{};       ///< there is no connection to the peer
-  bool needs_pull{};         ///< the peer reported a view above ours since our last request
-  bool owed_certificate{};   ///< the peer voted in a past view and needs our latest certificate
+  bool needs_pull{};         ///< the peer reported a view above ours since our last request to it
+  bool stuck{};              ///< the peer voted in an ended view, too late for the vote to be merely delayed
   bool owed_finalization{};  ///< the peer voted without knowing our newest finalization
+  bool unresponsive{};       ///< the peer has sent nothing since we last forwarded a certificate to it
 };
 
 class PeerTracker {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -36,6 +37,7 @@ class Replica::Impl {
   Actions step(const Input& input, TimeMs now);
   [[nodiscard]] ReplicaStatus status() const;
   [[nodiscard]] Epoch epoch() const { return config_.epoch; }
+  [[nodiscard]] View final_view() const { return certificates_.final_view(); }
 
  private:
   /// State that is reset whenever a new view is entered.
@@ -46,6 +48,8 @@ class Replica::Impl {
     bool proposal_handled{};               ///< the proposal was sent to verification, voted on or refused
     bool invalid{};                        ///< the leader's proposal broke a rule
     TimeMs entered_at;                     ///< start of the delay before nullifying an invalid proposal (rule 6)
+    std::optional<TimeMs> waiting_since;   ///< when the view's timers started
+    bool pulled{};                         ///< certificates were requested from peers that are ahead (rule 15)
     bool skipped{};                        ///< the leader's timeout was set to zero (rules 11, 22)
     std::optional<Proposal> own_proposal;
     std::optional<View> wanted_above;     ///< certificates above this view are needed to proceed
@@ -59,6 +63,18 @@ class Replica::Impl {
     TimeMs since;
     std::optional<TimeMs> requested_at;
     bool tried{};  ///< verification of the block's proposal was already requested
+  };
+  /// A view that was nullified after a long wait, so that every validator that is online had time to vote in it.
+  struct TimedOutView {
+    View view;
+    TimeMs votes_due;  ///< from then on, a validator that has not voted in or after `view` counts as offline
+  };
+  /// The next check of whether a group of peers needs certificates (rule 10).
+  struct Forwarding {
+    bool to_neighbours{};
+    std::optional<TimeMs> at = {};
+    View view = {};        ///< our view when the check was scheduled
+    View final_view = {};  ///< our final view at that time
   };
   enum class ProposalCheck { kReady, kWaiting, kInvalid };
 
@@ -91,6 +107,8 @@ class Replica::Impl {
   void accept_certificate(const QuorumCertificate& certificate);
   void count_signers(const QuorumCertificate& certificate);
   void update_leader_penalty(const QuorumCertificate& ended_by);
+  void lengthen_timeouts();
+  void update_back_off(const QuorumCertificate& ended_by);
   void enter(View view, const QuorumCertificate& by);
   void refresh_timers();
   void lead();
@@ -111,7 +129,7 @@ class Replica::Impl {
   [[nodiscard]] bool needs_progress() const;
   [[nodiscard]] bool tip_late(std::int64_t after_ms) const;
   [[nodiscard]] bool finalized_recently() const;
-  [[nodiscard]] bool leader_disconnected(View view) const;
+  [[nodiscard]] bool leader_offline(View view) const;
   [[nodiscard]] bool skips_leader(View view) const;
 
   // finality.cc
@@ -129,7 +147,9 @@ class Replica::Impl {
   void advance_peer(ValidatorIndex validator, View reached);
   void detect_rollback(const Vote& vote);
   void schedule_forward();
-  void forward_certificates();
+  void schedule_forward(Forwarding& group, TimeMs since);
+  [[nodiscard]] bool manages_alone(ValidatorIndex validator, View view) const;
+  void forward_certificates(Forwarding& group);
   void pull_certificates();
   void retry();
   void request_missing_certificates(ValidatorIndex peer);
@@ -195,8 +215,8 @@ class Replica::Impl {
   std::map<Digest, MissingBody> missing_;
 
   PeerTracker peers_;
-  std::optional<TimeMs> forward_at_;
-  View forward_view_;
+  std::optional<TimedOutView> timed_out_;
+  std::array<Forwarding, 2> forwarding_{{{.to_neighbours = true}, {.to_neighbours = false}}};
   std::optional<TimeMs> pull_at_;
   std::optional<TimeMs> retry_at_;
   std::uint64_t retries_{};

@@ -165,7 +165,9 @@ void Run::heal() {
 void Run::require_finality() {
   const std::int64_t start_ms = world_.now_ms();
   const std::int64_t limit_ms = recovery_limit_ms(deployment_.size(), cluster_.delta_ms);
-  PaceChecker pace(cluster_.delta_ms);
+  // Up to four validators are all neighbours (rule 10). Others may have to wait for a retry, which needs work (rule 9).
+  const bool all_neighbours = deployment_.size() <= 4;
+  PaceChecker pace(all_neighbours ? cluster_.delta_ms : 3 * cluster_.delta_ms);
   while (!deployment_.everything_final()) {
     if (world_.now_ms() >= start_ms + limit_ms)
       throw Violation(
@@ -174,7 +176,9 @@ void Run::require_finality() {
     for (NodeId id = 0; id < deployment_.size(); ++id)
       if (deployment_.honest(id) && deployment_.up(id)) {
         const consensus::Replica& replica = deployment_.node(id).replica();
-        pace.record_position(id, replica.epoch(), replica.status().view, !deployment_.impaired().contains(id));
+        const consensus::ReplicaStatus status = replica.status();
+        const bool sets_pace = !deployment_.impaired().contains(id) && (all_neighbours || status.has_work);
+        pace.record_position(id, replica.epoch(), status.view, sets_pace);
       }
     pace.check(world_.now_ms());
   }

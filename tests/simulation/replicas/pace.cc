@@ -19,16 +19,16 @@ void PaceChecker::check(std::int64_t now_ms) {
   if (furthest_.empty() || furthest_now_ > furthest_.back().place) furthest_.push_back({now_ms, furthest_now_});
   for (auto& [node, position] : positions_)
     if (!position.in_epoch_since_ms) position.in_epoch_since_ms = now_ms;
-  // Find the newest entry that is at least Δ old.
-  while (furthest_.size() > 1 && furthest_[1].time_ms + delta_ms_ <= now_ms) furthest_.pop_front();
+  // Find the newest entry that is at least `lag_max_ms_` old.
+  while (furthest_.size() > 1 && furthest_[1].time_ms + lag_max_ms_ <= now_ms) furthest_.pop_front();
   const auto& [entered_ms, due] = furthest_.front();
-  if (entered_ms + delta_ms_ > now_ms || due <= *first_) return;
+  if (entered_ms + lag_max_ms_ > now_ms || due <= *first_) return;
   if (furthest_now_.first > due.first) return;
   for (const auto& [node, position] : positions_)
     if (position.place.first == due.first && position.in_epoch_since_ms < entered_ms && position.place < due)
       throw Violation("L1", "node " + std::to_string(node) + " is in view " +
-                                std::to_string(position.place.second.value) +
-                                ", one delta after another entered view " + std::to_string(due.second.value));
+                                std::to_string(position.place.second.value) + ", " + std::to_string(lag_max_ms_) +
+                                " ms after another entered view " + std::to_string(due.second.value));
 }
 
 }  // namespace kimberlite::simulation
