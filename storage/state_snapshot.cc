@@ -67,12 +67,17 @@ bool append_file(const fs::path& file, std::string_view bytes) {
 }
 
 template <typename Visit>
-void for_each_item(const Snapshot& state, const Visit& visit) {
+Result<void> for_each_item(const Snapshot& state, const StateSnapshot::Pace& pace, const Visit& visit) {
   std::string after;
   while (true) {
     const auto items = state.list("", after, kItemsPerRead);
-    for (const StateItem& item : items) visit(item);
-    if (items.size() < kItemsPerRead) return;
+    std::uint64_t bytes = 0;
+    for (const StateItem& item : items) {
+      visit(item);
+      bytes += item.key.size() + item.value.size();
+    }
+    if (pace && !pace(bytes)) return fail(Reason::UNAVAILABLE, "snapshot", "the state snapshot was abandoned");
+    if (items.size() < kItemsPerRead) return {};
     after = items.back().key;
   }
 }
@@ -177,15 +182,16 @@ StateSnapshot::StateSnapshot(fs::path folder, SnapshotManifest manifest, BlockHe
     : folder_(std::move(folder)), manifest_(std::move(manifest)), header_(std::move(header)), top_(std::move(top)) {}
 
 Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path& folder, const Snapshot& state,
-                                                                 std::string finalization, std::size_t target_bytes) {
+                                                                 std::string finalization, std::size_t target_bytes,
+                                                                 const Pace& pace) {
   const auto record = state.record_leaf(state.tip().height);
   KIMBERLITE_ASSERT(record, "a snapshot is taken of a final block");
   std::uint64_t bytes = 0;
   std::uint64_t overhead = 0;
-  for_each_item(state, [&](const StateItem& item) {
+  TRY(for_each_item(state, pace, [&](const StateItem& item) {
     bytes += item.key.size() + item.value.size();
     overhead += kItemOverheadBytes;
-  });
+  }));
   const unsigned depth = chunk_depth(bytes, target_bytes);
   overhead += chunk_count(depth) * kFileOverheadBytes;
   TRY(make_private_folder(folder));
@@ -203,7 +209,12 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   if (!fs::create_directories(unfinished, error))
     return fail(Reason::STORE_IO, unfinished.string(), "the folder cannot be created: " + error.message());
   ChunkWriter writer(unfinished);
-  for_each_item(state, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
+  if (auto read =
+          for_each_item(state, pace, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
+      !read) {
+    fs::remove_all(unfinished, error);
+    return std::unexpected(std::move(read.error()));
+  }
   const SnapshotManifest manifest{*record, std::move(finalization), depth, ChunkTop::from_state(state, depth).encode()};
   if (!writer.finish() || !append_file(unfinished / kManifestFile, encode_manifest(manifest))) {
     fs::remove_all(unfinished, error);  // free the disk space for the store

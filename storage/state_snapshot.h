@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -34,13 +35,18 @@ std::optional<std::vector<StateItem>> decode_items(std::string_view bytes);
 
 class StateSnapshot {
  public:
+  /// Receives the size of each batch of state items that was read, in bytes. It may block to slow the snapshot down,
+  /// and returns false to abandon it.
+  using Pace = std::function<bool(std::uint64_t bytes)>;
   /// Writes `state` to `folder`/<height> and removes older snapshots. The directory gets its final name only when it is
   /// complete. Buffers at most kSnapshotBufferBytes of items. `target_bytes` is the target chunk size. Errors:
   /// - STORE_IO if a write fails, or if the snapshot would leave too little disk space for the store.
   /// - STORE_CORRUPT if the files cannot be read back.
+  /// - UNAVAILABLE if `pace` abandons the snapshot.
   static Result<std::shared_ptr<const StateSnapshot>> take(const std::filesystem::path& folder, const Snapshot& state,
                                                            std::string finalization,
-                                                           std::size_t target_bytes = kChunkBytesTarget);
+                                                           std::size_t target_bytes = kChunkBytesTarget,
+                                                           const Pace& pace = {});
   /// Returns the newest complete snapshot in `folder`, or null if none is readable. Removes incomplete snapshots.
   static std::shared_ptr<const StateSnapshot> newest(const std::filesystem::path& folder);
 
@@ -60,6 +66,6 @@ class StateSnapshot {
 };
 
 /// Maximum size of the items buffered in memory while a snapshot is written.
-inline constexpr std::size_t kSnapshotBufferBytes = 32 * 1024 * 1024;
+inline constexpr std::size_t kSnapshotBufferBytes = 8 * 1024 * 1024;
 
 }  // namespace kimberlite::storage

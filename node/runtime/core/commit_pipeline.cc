@@ -75,7 +75,8 @@ void CommitPipeline::write(Commit commit) {
                        [this, blocks = std::move(commit.blocks), done = std::move(commit.done), encoded,
                         snapshot_due](const std::shared_ptr<const storage::Snapshot>& snapshot) {
                          completions_.push_back([this, blocks, done, encoded, snapshot_due, snapshot] {
-                           if (snapshot_due) parts_.snapshots.take(snapshot, encoded);
+                           if (snapshot_due)
+                             parts_.snapshots.take(snapshot, encoded, parts_.membership.own_index().value_or(0));
                            parts_.committed(blocks, snapshot);
                            done();
                          });

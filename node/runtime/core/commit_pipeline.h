@@ -14,6 +14,7 @@
 #include "consensus/types.h"
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/machine/disk_writer.h"
+#include "node/runtime/peers/membership.h"
 #include "node/runtime/sync/state_snapshots.h"
 
 namespace kimberlite::runtime {
@@ -24,6 +25,7 @@ class CommitPipeline {
   struct Parts {
     StoreWriter& writer;
     StateSnapshots& snapshots;
+    const Membership& membership;
     boost::asio::io_context& context;  ///< the core thread's event loop
     /// runs the Merkle map updates that catch-up postpones to the end of a batch
     boost::asio::any_io_executor workers;

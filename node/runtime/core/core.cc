@@ -24,6 +24,7 @@ Core::Core(Parts parts)
           validators_of(parts_.genesis, execution_.final_state(), Epoch{execution_.final_voters().epoch.value - 1})),
       pool_(parts_.pool_envelopes_max),
       store_writer_(parts_.store, parts_.store_thread, parts_.context),
+      checkpoint_saver_(parts_.context, [this](std::string note) { store_writer_.put_checkpoint(std::move(note)); }),
       evidence_(parts_.store, store_writer_),
       conflicts_({.genesis = parts_.genesis,
                   .execution = execution_,
@@ -101,6 +102,7 @@ Core::Core(Parts parts)
                       }}),
       commits_({.writer = store_writer_,
                 .snapshots = parts_.snapshots,
+                .membership = membership_,
                 .context = parts_.context,
                 .workers = parts_.workers,
                 .committed = [this](const auto& blocks, const auto& state) { on_committed(blocks, state); }},
@@ -114,7 +116,7 @@ Core::Core(Parts parts)
            .context = parts_.context,
            .delta_ms = parts_.delta_ms,
            .start_consensus = [this] { start_epoch_consensus(); },
-           .final_view = [this] { return replica_->status().final_view; },
+           .final_view = [this] { return replica_->final_view(); },
            .replay_frame = parts_.replay_frame,
            .send_certificate = [this](std::size_t peer,
                                       const auto& certificate) { send_certificate(peer, certificate); },
@@ -122,6 +124,7 @@ Core::Core(Parts parts)
       wake_timer_(parts_.context),
       heartbeat_timer_(parts_.context),
       idle_checkpoint_timer_(parts_.context),
+      offline_report_timer_(parts_.context),
       last_progress_(NodeClock::now()),
       started_(last_progress_) {
   CatchUp::Parts callbacks;
@@ -221,6 +224,7 @@ void Core::start_voting() {
   body_fetch_.clear();
   start_replica({});
   for (const std::size_t peer : connections_.peers()) send_initial_state(peer);
+  report_offline_validators();
 }
 
 void Core::drain() {
@@ -237,8 +241,8 @@ void Core::find(const Digest& id, const SubmitCallback& callback) {
   intake_.find(id, callback);
 }
 
-void Core::store_checkpoint(const std::string& note) {
-  store_writer_.put_checkpoint(note);
+void Core::store_checkpoint(const std::string& note, bool is_complete) {
+  checkpoint_saver_.update(note, is_complete || stopping_);
 }
 
 void Core::stop() {
@@ -250,6 +254,8 @@ void Core::stop() {
   body_fetch_.stop();
   epochs_.stop();
   idle_checkpoint_timer_.cancel();
+  offline_report_timer_.cancel();
+  checkpoint_saver_.flush();
   proposals_.stop();
   eligibility_.stop();
   catch_up_->stop();
@@ -281,6 +287,7 @@ void Core::perform_initial_actions(consensus::Actions actions) {
 }
 
 void Core::perform(consensus::Actions actions) {
+  parts_.view_decided(replica_->final_view());
   wake_at(actions.wake_at);
   if (!actions.persist.empty() || !actions.send_after_persist.empty())
     persist(std::move(actions.persist), std::move(actions.send_after_persist));

@@ -20,6 +20,7 @@
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
+#include "node/runtime/core/checkpoint_saver.h"
 #include "node/runtime/core/client_intake.h"
 #include "node/runtime/core/commit_pipeline.h"
 #include "node/runtime/core/epoch_manager.h"
@@ -147,6 +148,8 @@ class Core {
     Metrics& metrics;
     /// Called on the core thread when an epoch begins, before consensus sends any message in it.
     std::function<void(Epoch, const ValidatorSet&)> epoch_begun;
+    /// Called on the core thread after each consensus step, with the newest view that is final in the current epoch.
+    std::function<void(View)> view_decided;
     /// Passes a buffered frame back to the inbox for verification. Called when the epoch of the frame's message has
     /// begun.
     std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> replay_frame;
@@ -161,8 +164,8 @@ class Core {
 
   /// Responds to waiting clients with kPending. Later submissions are rejected with UNAVAILABLE.
   void drain();
-  /// Stores the published checkpoint, so that it survives a restart.
-  void store_checkpoint(const std::string& note);
+  /// Stores the published checkpoint, as CheckpointSaver::update() describes.
+  void store_checkpoint(const std::string& note, bool is_complete);
   /// Stores and logs a validator's two contradicting checkpoint signatures.
   void record_evidence(const CheckpointContradiction& pair) { evidence_.record(pair); }
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback);
@@ -256,6 +259,10 @@ class Core {
   [[nodiscard]] std::string inbound_connection_warning() const;
   [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t median_ms) const;
 
+  // Offline validators (core_liveness.cc).
+  void schedule_offline_report();
+  void report_offline_validators();
+
   // Rules versions (core_rules.cc).
   [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> rules_of_validators() const;
   [[nodiscard]] std::optional<ledger::Refusal> refuse_early_envelope(const OpenedEnvelope& envelope) const;
@@ -290,6 +297,7 @@ class Core {
   Pool pool_;
   std::optional<JournalWriter> journal_;
   StoreWriter store_writer_;
+  CheckpointSaver checkpoint_saver_;
   EvidenceRecorder evidence_;
   RecoveryConflicts conflicts_;
   std::optional<consensus::QuorumCertificate> pending_recovery_;  // the recovery that `catch_up_` is fetching
@@ -313,6 +321,9 @@ class Core {
   Timer wake_timer_;
   Timer heartbeat_timer_;
   Timer idle_checkpoint_timer_;
+  Timer offline_report_timer_;
+  enum class OfflineReport { kAwaitsQuorum, kScheduled, kDone };
+  OfflineReport offline_report_{OfflineReport::kAwaitsQuorum};
   std::optional<TimeMs> wake_time_;
   bool announced_voting_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};

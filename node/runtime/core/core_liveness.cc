@@ -1,5 +1,7 @@
-// Probes silent validators, so that status can tell a hung validator from an idle one. Consensus does not use the
-// result.
+// Finds the validators that are offline. Consensus learns of those that have no connection, so that it skips their
+// turns. Silent validators are probed only so that status can tell a hung validator from an idle one.
+#include <algorithm>
+#include <chrono>
 #include <limits>
 
 #include "kimberlite/v1/peer.pb.h"
@@ -19,6 +21,34 @@ v1::PeerMessage liveness_probe() {
 }
 
 }  // namespace
+
+// After a start, consensus waits the full timeout for every leader until a quorum has been connected for Δ. This
+// protects a node whose vote journal was lost or rolled back: peers need that time to send the key's earlier votes,
+// which a quick new vote could contradict.
+void Core::schedule_offline_report() {
+  const auto is_validator = [this](std::size_t peer) { return membership_.validator_of(peer).has_value(); };
+  const auto connected = static_cast<std::size_t>(std::ranges::count_if(connections_.peers(), is_validator));
+  if (stopping_ || offline_report_ != OfflineReport::kAwaitsQuorum ||
+      connected + 1 < membership_.validators().quorum_size())
+    return;
+  offline_report_ = OfflineReport::kScheduled;
+  offline_report_timer_.expires_after(std::chrono::milliseconds(parts_.delta_ms));
+  offline_report_timer_.async_wait([this](const boost::system::error_code& error) {
+    if (error) return;
+    offline_report_ = OfflineReport::kDone;
+    report_offline_validators();
+  });
+}
+
+// Call this whenever the replica is replaced, because a new one assumes that all validators are connected.
+void Core::report_offline_validators() {
+  if (offline_report_ != OfflineReport::kDone) return;
+  for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator) {
+    const auto peer = membership_.peer_of(validator);
+    if (validator != membership_.own_index() && !(peer && connections_.is_connected(*peer)))
+      step(consensus::PeerDisconnected{validator});
+  }
+}
 
 void Core::check_peer_liveness() {
   // A peer without any block does not reply to liveness probes. Until the first block, a silent peer is therefore

@@ -47,6 +47,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   eligibility_.on_peer_height(peer, hello.final_height);
   if (!announced_voting_) send_voting_status(peer);
   send_initial_state(peer);
+  schedule_offline_report();
   eligibility_.reevaluate();
 }
 
@@ -80,9 +81,7 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   note.disconnect_reason = why.message;
   log_event(Level::kInfo, "peer_disconnected",
             {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
-  // Report the disconnection to consensus only if the validator had been connected, so that consensus keeps waiting the
-  // full timeout for validators that it has not reached yet. This protects a node whose vote journal was lost or rolled
-  // back: peers need that time to send the key's earlier votes, which a quick new vote could contradict.
+  // A validator that was never connected is left to report_offline_validators().
   const auto validator = membership_.validator_of(peer);
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }

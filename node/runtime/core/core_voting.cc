@@ -69,6 +69,7 @@ void Core::start_epoch_consensus() {
   perform_initial_actions(replica_->begin_epoch(consensus_config(), final_block(), steady_now_ms()));
   for (const std::size_t peer : connections_.peers())
     if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
+  report_offline_validators();
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {

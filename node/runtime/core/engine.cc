@@ -29,17 +29,19 @@ Engine::Engine(NodeParts parts, const Snapshots& snapshots)
       checkpoints_(
           parts.genesis.genesis->network_name(), checkpoint_signers(parts.genesis, parts.store),
           parts.store.checkpoint(),
-          [this](const std::string& note) {
-            boost::asio::post(context_, [this, note] { core_.store_checkpoint(note); });
+          [this](const std::string& note, bool is_complete) {
+            boost::asio::post(context_, [this, note, is_complete] { core_.store_checkpoint(note, is_complete); });
           },
           [this](const CheckpointContradiction& pair) {
             boost::asio::post(context_, [this, pair] { core_.record_evidence(pair); });
           }),
-      snapshots_(snapshots.folder, snapshots.every_blocks, parts.store, parts.workers),
+      snapshots_(snapshots.folder, snapshots.every_blocks, parts.store, snapshots.thread.value_or(parts.workers),
+                 snapshots.pause),
       workers_(parts.workers),
       chain_id_(parts.genesis.chain_id),
       core_({std::move(parts), checkpoints_, snapshots_, metrics_,
              [this](Epoch epoch, const ValidatorSet& set) { inbox_.begin_epoch(epoch, set); },
+             [this](View view) { inbox_.set_final_view(view); },
              [this](std::size_t peer, auto frame) { inbox_.receive(peer, std::move(frame)); }}),
       inbox_(
           PeerInbox::Parts{chain_id_, core_.membership().epoch(), core_.membership().validators(),

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 
 #include "node/net/peer_network.h"
 #include "node/runtime/core/core.h"
@@ -21,6 +22,9 @@ class Engine {
   struct Snapshots {
     std::filesystem::path folder;
     std::uint64_t every_blocks{};  ///< the snapshot interval; 0 disables snapshots
+    /// The thread that writes snapshots, and its way to pause. Without them, a worker writes at full speed.
+    std::optional<boost::asio::any_io_executor> thread = {};
+    StateSnapshots::Pause pause = {};
   };
   /// Every object that `parts` refers to must outlive the engine.
   Engine(NodeParts parts, const Snapshots& snapshots);

@@ -26,6 +26,7 @@
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/evidence_files.h"
 #include "node/runtime/daemon/opened_tables.h"
+#include "node/runtime/daemon/snapshot_thread.h"
 #include "node/runtime/daemon/start_mailer.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/table_writer.h"
@@ -115,6 +116,7 @@ class RunningNode final : public Node {
     // Finish all queued disk writes.
     journal_thread_.join();
     store_thread_.join();
+    snapshot_thread_.stop();
     // Workers send to the network, and the network posts to the workers. Stop the workers first, then the network.
     workers_.stop();
     workers_.join();
@@ -157,7 +159,8 @@ class RunningNode final : public Node {
                   .recovery_conflicts = read_conflicts(configuration_.data_dir),
                   .keep_conflict = [this](const std::string& conflict) { keep_conflict(conflict); },
                   .halted = [this](const Error& why) { refuse_queries(why); }},
-        Engine::Snapshots{configuration_.data_dir / "snapshots", configuration_.snapshot_every_blocks});
+        Engine::Snapshots{configuration_.data_dir / "snapshots", configuration_.snapshot_every_blocks,
+                          snapshot_thread_.executor(), [this](auto time) { return snapshot_thread_.pause(time); }});
     // Post this before the network starts, so that the core has started before it handles any peer event.
     boost::asio::post(context_, [this] {
       engine_->start(*network_);
@@ -511,6 +514,7 @@ class RunningNode final : public Node {
   std::vector<std::thread> worker_threads_;
   boost::asio::thread_pool journal_thread_{1};
   boost::asio::thread_pool store_thread_{1};
+  SnapshotThread snapshot_thread_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_;
   mutable std::mutex mutex_;
   std::shared_ptr<const storage::Snapshot> snapshot_;

@@ -197,7 +197,7 @@ std::vector<std::function<void()>> Checkpoints::publish_if_ready(LogSize size) {
   }
   if (!newest) return {};
   note_ = std::move(note);
-  published_(note_.cosigned);
+  published_(note_.cosigned, complete);
   std::vector<std::function<void()>> calls;
   for (auto waiter = waiters_.begin(); waiter != waiters_.end() && waiter->first <= note_.size;) {
     calls.emplace_back([ready = std::move(waiter->second), note = note_] { ready(note); });

@@ -62,8 +62,9 @@ struct CheckpointSigners {
 class Checkpoints {
  public:
   /// Receives the published checkpoint note, with its cosignatures, each time it is replaced or gains a signature.
-  /// Calls are made in order and under the lock, so the callback must only queue the note for later processing.
-  using Published = std::function<void(const std::string& note)>;
+  /// `is_complete` is true if every validator has signed it. Calls are made in order and under the lock, so the
+  /// callback must only queue the note for later processing.
+  using Published = std::function<void(const std::string& note, bool is_complete)>;
   /// Receives one contradiction for each additional root that a validator signs for the same size. It runs under the
   /// lock.
   using Contradicted = std::function<void(const CheckpointContradiction& contradiction)>;

@@ -208,15 +208,13 @@ PeerInbox::PeerInbox(Parts parts, boost::asio::any_io_executor workers, boost::a
   begin_epoch(parts_.epoch, parts_.validators);
 }
 
-void PeerInbox::begin_epoch(Epoch epoch, ValidatorSet validators) {
-  const std::size_t size = validators.size();
-  auto voters = std::make_shared<const Voters>(
-      Voters{epoch, size, consensus::Ed25519VoteVerifier(parts_.chain_id, std::move(validators))});
+void PeerInbox::begin_epoch(Epoch epoch, const ValidatorSet& validators) {
+  std::shared_ptr<Voters> voters(new Voters{epoch, {parts_.chain_id, validators, [this] { parts_.verified(1); }}});
   const std::lock_guard lock(mutex_);
   voters_ = std::move(voters);
 }
 
-std::shared_ptr<const PeerInbox::Voters> PeerInbox::voters() const {
+std::shared_ptr<PeerInbox::Voters> PeerInbox::voters() const {
   const std::lock_guard lock(mutex_);
   return voters_;
 }
@@ -308,8 +306,9 @@ Result<bool> PeerInbox::open_envelopes(std::size_t peer, FrameJob& job) {
   return done;
 }
 
-// Verifies a message that carries no envelopes. Returns nullopt for two kinds that need not go to the core thread:
-// checkpoint signatures, and late responses to the snapshot download that created this node's store.
+// Verifies a message that carries no envelopes. Returns nullopt for those that need not go to the core thread:
+// checkpoint signatures, redundant certificates, and late responses to the snapshot download that created this node's
+// store.
 Result<std::optional<PeerInput>> PeerInbox::open_without_envelopes(std::size_t peer, const FrameJob& job) const {
   const v1::PeerMessage& message = *job.message;
   if (message.has_snapshot_offer() || message.has_state_chunk() || message.has_epoch_links()) return std::nullopt;
@@ -326,27 +325,28 @@ Result<std::optional<PeerInput>> PeerInbox::open_without_envelopes(std::size_t p
   return open(message, *now);
 }
 
-Result<PeerInput> PeerInbox::open(const v1::PeerMessage& message, const Voters& voters) const {
-  auto input = open_kind(message);
-  if (!input) return input;
+// A certificate of a decided view still goes to the core in two cases. If it costs no signature check, it shows how far
+// its sender is. If it contradicts a known vote, it may prove equivocation (rule 19 of consensus/README.md).
+bool PeerInbox::Voters::is_redundant(const consensus::QuorumCertificate& certificate) const {
+  const bool is_decided = certificate.view.value > 0 && certificate.view.value <= final_view;
+  return is_decided && votes.match(certificate) == VerifiedVotes::Match::kSomeUnknown;
+}
 
+Result<std::optional<PeerInput>> PeerInbox::open(const v1::PeerMessage& message, const Voters& voters) {
+  TRY_ASSIGN(auto input, open_kind(message));
   const auto check = [&](const consensus::Message& checked) {
-    return consensus::verify_message(checked, voters.epoch, voters.validators, voters.verifier);
+    return consensus::verify_message(checked, voters.epoch, voters.votes.validators(), voters.votes);
   };
-  Result<void> verified;
-  if (const auto* vote = std::get_if<consensus::VoteMessage>(&*input)) verified = check(*vote);
+  if (const auto* vote = std::get_if<consensus::VoteMessage>(&input)) TRY(check(*vote));
   // Recovery certificates are signed by root keys, which only the core can look up and verify.
-  if (const auto* certificate = std::get_if<consensus::QuorumCertificate>(&*input);
-      certificate != nullptr && certificate->recovery_proof.empty())
-    verified = check(*certificate);
-  if (const auto* request = std::get_if<consensus::QuorumCertificateRequest>(&*input)) verified = check(*request);
-  if (const auto* proposal = std::get_if<ProposalFrame>(&*input)) verified = check(proposal->proposal);
-  const auto* certificate = std::get_if<consensus::QuorumCertificate>(&*input);
-  const bool signed_once =
-      std::holds_alternative<consensus::VoteMessage>(*input) || std::holds_alternative<ProposalFrame>(*input);
-  parts_.verified(certificate != nullptr ? certificate->signatures.size() : signed_once ? 1 : 0);
-  TRY(verified);
-  return input;
+  if (const auto* certificate = std::get_if<consensus::QuorumCertificate>(&input);
+      certificate != nullptr && certificate->recovery_proof.empty()) {
+    if (voters.is_redundant(*certificate)) return std::nullopt;
+    TRY(check(*certificate));
+  }
+  if (const auto* request = std::get_if<consensus::QuorumCertificateRequest>(&input)) TRY(check(*request));
+  if (const auto* proposal = std::get_if<ProposalFrame>(&input)) TRY(check(proposal->proposal));
+  return std::optional(std::move(input));
 }
 
 }  // namespace kimberlite::runtime

@@ -3,6 +3,7 @@
 // the workers and the core thread, so one peer's flood delays the others by at most one task. Thread-safe.
 #pragma once
 
+#include <atomic>
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/io_context.hpp>
 #include <cstdint>
@@ -19,6 +20,7 @@
 #include "node/runtime/peers/checkpoints.h"
 #include "node/runtime/peers/fair_queue.h"
 #include "node/runtime/peers/verified_envelope_cache.h"
+#include "node/runtime/peers/verified_votes.h"
 #include "proto/envelope.h"
 #include "proto/validator_set.h"
 
@@ -129,18 +131,23 @@ class PeerInbox {
             Punish punish);
 
   /// Switches the epoch and the validator set against which consensus messages are verified.
-  void begin_epoch(Epoch epoch, ValidatorSet validators);
+  void begin_epoch(Epoch epoch, const ValidatorSet& validators);
+  /// Sets the newest view that is final in the current epoch. The node has no use for certificates up to that view, so
+  /// the inbox does not verify them.
+  void set_final_view(View view) { voters()->final_view = view.value; }
   /// Accepts a frame for verification. Called on the network thread, or on the core thread to replay a buffered frame.
   void receive(std::size_t peer, std::shared_ptr<const net::Frame> frame);
   /// Caches a client's envelope whose signature has been verified, so that copies from peers skip verification.
   void add_verified_envelope(const EnvelopePtr& envelope) { verified_cache_.add(envelope); }
 
  private:
-  /// An epoch's validator count and signature verifier.
+  /// What the inbox knows about the current epoch.
   struct Voters {
     Epoch epoch;
-    std::size_t validators{};
-    consensus::Ed25519VoteVerifier verifier;
+    VerifiedVotes votes;
+    std::atomic<std::uint64_t> final_view{};
+
+    [[nodiscard]] bool is_redundant(const consensus::QuorumCertificate& certificate) const;
   };
   /// The progress of verifying one frame, which can take several turns if the frame has many envelopes.
   struct FrameJob {
@@ -165,12 +172,12 @@ class PeerInbox {
   Result<bool> open_envelopes(std::size_t peer, FrameJob& job);
   Result<EnvelopePtr> open_or_find(const std::string& signed_bytes);
   Result<std::optional<PeerInput>> open_without_envelopes(std::size_t peer, const FrameJob& job) const;
-  Result<PeerInput> open(const v1::PeerMessage& message, const Voters& voters) const;
-  [[nodiscard]] std::shared_ptr<const Voters> voters() const;
+  static Result<std::optional<PeerInput>> open(const v1::PeerMessage& message, const Voters& voters);
+  [[nodiscard]] std::shared_ptr<Voters> voters() const;
 
   Parts parts_;
   mutable std::mutex mutex_;
-  std::shared_ptr<const Voters> voters_;
+  std::shared_ptr<Voters> voters_;
   std::size_t last_peer_{};           ///< the sender of the last small frame
   std::size_t consecutive_inline_{};  ///< the number of consecutive small frames from `last_peer_`
   Deliver deliver_;

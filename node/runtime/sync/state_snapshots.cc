@@ -1,5 +1,6 @@
 #include "node/runtime/sync/state_snapshots.h"
 
+#include <algorithm>
 #include <boost/asio/post.hpp>
 #include <utility>
 
@@ -13,29 +14,50 @@
 namespace kimberlite::runtime {
 
 StateSnapshots::StateSnapshots(std::filesystem::path folder, std::uint64_t every_blocks, const storage::Store& store,
-                               boost::asio::any_io_executor workers)
+                               boost::asio::any_io_executor thread, Pause pause)
     : folder_(std::move(folder)),
       every_blocks_(every_blocks),
       store_(store),
-      workers_(std::move(workers)),
+      thread_(std::move(thread)),
+      pause_(pause ? std::move(pause) : [](std::chrono::microseconds) { return true; }),
       newest_(storage::StateSnapshot::newest(folder_)) {}
 
-void StateSnapshots::take(std::shared_ptr<const storage::Snapshot> state, std::string finalization) {
+void StateSnapshots::take(std::shared_ptr<const storage::Snapshot> state, std::string finalization,
+                          std::size_t validator) {
   {
     const std::lock_guard lock(mutex_);
     if (std::exchange(taking_, true)) return;
   }
-  boost::asio::post(workers_, [this, state = std::move(state), finalization = std::move(finalization)]() mutable {
-    auto taken = storage::StateSnapshot::take(folder_, *state, std::move(finalization));
-    if (!taken) log_event(Level::kWarn, "snapshot_failed", {{"why", taken.error().to_string()}});
-    if (taken)
-      log_event(Level::kInfo, "snapshot_taken",
-                {{"height", state->tip().height.value},
-                 {"chunks", std::uint64_t{storage::chunk_count((*taken)->manifest().depth)}}});
-    const std::lock_guard lock(mutex_);
-    taking_ = false;
-    if (taken) newest_ = *std::move(taken);
-  });
+  boost::asio::post(thread_,
+                    [this, validator, state = std::move(state), finalization = std::move(finalization)]() mutable {
+                      auto taken = write(*state, std::move(finalization), validator);
+                      const std::lock_guard lock(mutex_);
+                      taking_ = false;
+                      if (taken) newest_ = std::move(taken);
+                    });
+}
+
+// Returns null if the snapshot failed or was abandoned.
+std::shared_ptr<const storage::StateSnapshot> StateSnapshots::write(const storage::Snapshot& state,
+                                                                    std::string finalization,
+                                                                    std::size_t validator) const {
+  using std::chrono::microseconds;
+  const auto entries = static_cast<microseconds::rep>(state.tip().log_size.value);
+  const microseconds turn = std::min<microseconds>(entries * kSnapshotTurnPerEntry, kSnapshotTurnMax);
+  bool proceeds = pause_(turn * static_cast<microseconds::rep>(validator % kSnapshotGroups));
+  if (!proceeds) return nullptr;
+  auto taken = storage::StateSnapshot::take(
+      folder_, state, std::move(finalization), storage::kChunkBytesTarget, [&](std::uint64_t bytes) {
+        return proceeds = pause_(microseconds(std::chrono::seconds(bytes)) / kSnapshotBytesPerSecond);
+      });
+  if (!taken) {
+    if (proceeds) log_event(Level::kWarn, "snapshot_failed", {{"why", taken.error().to_string()}});
+    return nullptr;
+  }
+  log_event(Level::kInfo, "snapshot_taken",
+            {{"height", state.tip().height.value},
+             {"chunks", std::uint64_t{storage::chunk_count((*taken)->manifest().depth)}}});
+  return *std::move(taken);
 }
 
 std::shared_ptr<const storage::StateSnapshot> StateSnapshots::newest() const {

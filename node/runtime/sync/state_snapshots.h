@@ -1,10 +1,13 @@
-// StateSnapshots takes periodic state snapshots and serves them to joining nodes. Snapshots are written on a worker
-// while the node keeps running. Thread-safe.
+// StateSnapshots takes periodic state snapshots and serves them to joining nodes. Snapshots are written in the
+// background while the node keeps running. Thread-safe.
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -19,17 +22,32 @@ namespace kimberlite::runtime {
 /// at 1 Mbit/s.
 inline constexpr std::size_t kEpochLinksBytesMax = 256 * 1024;
 
+/// The rate at which a snapshot reads the state and writes its files. It reads the state twice.
+inline constexpr std::uint64_t kSnapshotBytesPerSecond = 8UL * 1024 * 1024;
+/// The validators write their snapshots in this many groups, one after another, so that a quorum is never busy with
+/// one.
+inline constexpr std::size_t kSnapshotGroups = 4;
+/// The time between the starts of two groups, for each entry in the log. An entry adds about 250 bytes to the state,
+/// which take this long to read twice at the rate above.
+inline constexpr std::chrono::microseconds kSnapshotTurnPerEntry{60};
+/// The limit on the time between two groups. A waiting node keeps overwritten data on its disk.
+inline constexpr std::chrono::minutes kSnapshotTurnMax{10};
+
 class StateSnapshots {
  public:
-  /// `every_blocks` is the snapshot interval; 0 disables snapshots. `store` and the workers must outlive this object.
+  /// Blocks the writing thread for a time. Returns false if the snapshot must be abandoned.
+  using Pause = std::function<bool(std::chrono::microseconds)>;
+  /// `every_blocks` is the snapshot interval; 0 disables snapshots. `store` and `thread` must outlive this object. If
+  /// `pause` is empty, snapshots are written immediately and at full speed.
   StateSnapshots(std::filesystem::path folder, std::uint64_t every_blocks, const storage::Store& store,
-                 boost::asio::any_io_executor workers);
+                 boost::asio::any_io_executor thread, Pause pause = {});
 
   /// Returns true if a snapshot is due at this height. Nodes with the same interval pick the same heights, so a joining
   /// node can download one snapshot from several peers. REQUIRES: the block has its own finalization certificate.
   [[nodiscard]] bool due(Height height) const { return every_blocks_ > 0 && height.value % every_blocks_ == 0; }
-  /// Starts taking a snapshot on a worker. Does nothing if one is already in progress.
-  void take(std::shared_ptr<const storage::Snapshot> state, std::string finalization);
+  /// Schedules a snapshot of `state` for the turn of the validator with this index. Does nothing if a snapshot is
+  /// already waiting or in progress.
+  void take(std::shared_ptr<const storage::Snapshot> state, std::string finalization, std::size_t validator = 0);
   [[nodiscard]] std::shared_ptr<const storage::StateSnapshot> newest() const;
 
   /// These three functions build the responses for a joining node, as serialised PeerMessages. They return an empty
@@ -39,10 +57,15 @@ class StateSnapshots {
   [[nodiscard]] std::string epoch_links(Epoch first) const;
 
  private:
+  [[nodiscard]] std::shared_ptr<const storage::StateSnapshot> write(const storage::Snapshot& state,
+                                                                    std::string finalization,
+                                                                    std::size_t validator) const;
+
   std::filesystem::path folder_;
   std::uint64_t every_blocks_;
   const storage::Store& store_;
-  boost::asio::any_io_executor workers_;
+  boost::asio::any_io_executor thread_;
+  Pause pause_;
   mutable std::mutex mutex_;
   std::shared_ptr<const storage::StateSnapshot> newest_;
   bool taking_{};

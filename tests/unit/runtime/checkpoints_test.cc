@@ -24,6 +24,7 @@ struct World {
   std::vector<SecretKey> keys;
   ValidatorSet validators;
   std::vector<std::string> published;
+  bool is_complete{};  // whether the last note was reported as complete
   std::vector<CheckpointContradiction> contradictions;
   std::unique_ptr<Checkpoints> checkpoints;
 
@@ -36,7 +37,10 @@ struct World {
     validators = ValidatorSet(set);
     checkpoints = std::make_unique<Checkpoints>(
         kOrigin, CheckpointSigners{validators, LogSize{}, validators}, "",
-        [this](const std::string& note) { published.push_back(note); },
+        [this](const std::string& note, bool complete) {
+          published.push_back(note);
+          is_complete = complete;
+        },
         [this](const CheckpointContradiction& pair) { contradictions.push_back(pair); });
   }
 
@@ -66,7 +70,9 @@ TEST(Checkpoints, PublishesAtQuorumAndAddsLateSignatures) {
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(2, 5, root)));
   ASSERT_EQ(world.published.size(), 1U);
   EXPECT_TRUE(verify_checkpoint(world.published[0], kOrigin, world.validators, 3));
+  EXPECT_FALSE(world.is_complete);
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(3, 5, root)));
+  EXPECT_TRUE(world.is_complete);
   ASSERT_EQ(world.published.size(), 2U);
   EXPECT_TRUE(verify_checkpoint(world.published[1], kOrigin, world.validators, 4));
   EXPECT_EQ(world.checkpoints->newest().signatures, 4U);
@@ -87,7 +93,7 @@ TEST(Checkpoints, SerializesPublicationAcrossThreads) {
   World world;
   std::atomic<bool> telling = false;
   std::string last;
-  const auto tell = [&](const std::string& note) {
+  const auto tell = [&](const std::string& note, bool) {
     EXPECT_FALSE(telling.exchange(true));
     std::this_thread::sleep_for(std::chrono::milliseconds(2));
     last = note;
@@ -316,12 +322,13 @@ TEST(Checkpoints, StoredNoteSurvivesARestart) {
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(1, 5, root)));
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(2, 5, root)));
   const CheckpointSigners signers{world.validators, LogSize{}, world.validators};
-  const Checkpoints again(kOrigin, signers, world.published.back(), [](const std::string&) {}, kExpectNoContradiction);
+  const Checkpoints again(
+      kOrigin, signers, world.published.back(), [](const std::string&, bool) {}, kExpectNoContradiction);
   EXPECT_EQ(again.newest().size.value, 5U);
   EXPECT_EQ(again.newest().bytes, world.checkpoints->newest().bytes);
   EXPECT_EQ(again.newest().cosigned, world.checkpoints->newest().cosigned);
   const Checkpoints damaged(
-      kOrigin, signers, world.published.back().substr(1), [](const std::string&) {}, kExpectNoContradiction);
+      kOrigin, signers, world.published.back().substr(1), [](const std::string&, bool) {}, kExpectNoContradiction);
   EXPECT_TRUE(damaged.newest().bytes.empty());
 }
 
@@ -472,7 +479,8 @@ TEST_F(NextEpoch, AStoredNoteOfTheClosingPrefixSurvivesARestart) {
   add(3, 10);
   ASSERT_EQ(world_.published.size(), 1U);
   const CheckpointSigners signers{world_.validators, LogSize{10}, next_};
-  const Checkpoints again(kOrigin, signers, world_.published.back(), [](const std::string&) {}, kExpectNoContradiction);
+  const Checkpoints again(
+      kOrigin, signers, world_.published.back(), [](const std::string&, bool) {}, kExpectNoContradiction);
   EXPECT_EQ(again.newest().size.value, 10U);
 }
 

@@ -11,7 +11,7 @@ namespace kimberlite::runtime {
 
 using consensus::ValidatorIndex;
 
-CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max)
+CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects)
     : order_(network_.genesis().chain_id, validators().size()), self_(order_.leader(View{2})) {
   for (const Validator& validator : validators().all())
     keys_.push_back(*read_key_file(network_.configuration(validator.participant).key_file));
@@ -47,7 +47,7 @@ CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max)
           .on_peers_changed = [] {}});
   process_->start();
   for (ValidatorIndex peer = 0; peer < keys_.size(); ++peer) {
-    if (peer == self_) continue;
+    if (peer == self_ || (!leader_connects && peer == leader(View{1}))) continue;
     core().peer_connected(*process_->network().index_of(keys_[peer].public_key()), {"test", 0, 0});
     settle();
   }

@@ -49,8 +49,9 @@ class CoreHarness {
  public:
   static constexpr std::int64_t kDeltaMs = 1'000;
 
-  /// Starts the node as a voting validator at genesis, in view 1, which another validator leads.
-  explicit CoreHarness(std::uint64_t undecided_bytes_max = kUndecidedBytesMax);
+  /// Starts the node as a voting validator at genesis, in view 1, which another validator leads. If `leader_connects`
+  /// is false, that validator never connects.
+  explicit CoreHarness(std::uint64_t undecided_bytes_max = kUndecidedBytesMax, bool leader_connects = true);
 
   [[nodiscard]] Core& core() { return process_->core(); }
   [[nodiscard]] TestNetwork& network() { return network_; }

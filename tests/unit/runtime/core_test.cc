@@ -249,5 +249,14 @@ TEST(Core, BoundsTheDiskUsageOfUndecidedBlocks) {
   EXPECT_EQ(harness.core().status().replica.final_height, Height{1});
 }
 
+// The delay gives peers the time to send back votes that a rolled-back journal lacks.
+TEST(OfflineValidators, OneThatNeverConnectedIsSkippedOnceAQuorumHasBeenConnectedForDelta) {
+  CoreHarness harness(kUndecidedBytesMax, false);
+  const auto start = NodeClock::now();
+  ASSERT_TRUE(harness.advance_until([&] { return !harness.core().status().replica.skipped.empty(); }));
+  EXPECT_EQ(NodeClock::now() - start, std::chrono::milliseconds(CoreHarness::kDeltaMs));
+  EXPECT_EQ(harness.core().status().replica.skipped, std::vector{harness.leader(View{1})});
+}
+
 }  // namespace
 }  // namespace kimberlite::runtime

@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/peer.pb.h"
+#include "node/runtime/peers/codec.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {
@@ -83,6 +84,112 @@ TEST_F(PeerInboxTest, AForgedSignatureOverAKnownPayloadIsRefused) {
   receive(1, forged.SerializeAsString());
   EXPECT_EQ(taken_.size(), 1U);
   EXPECT_EQ(punished_, std::vector{Reason::BAD_SIGNATURE});
+}
+
+/// An inbox of seven validators that receives votes and certificates.
+class VotesInboxTest : public ::testing::Test {
+ protected:
+  using Signers = std::vector<consensus::ValidatorIndex>;
+
+  consensus::Vote vote(consensus::ValidatorIndex by, const Digest& block, std::uint64_t view = 1) const {
+    consensus::Vote made{consensus::VoteKind::kNotarize, Epoch{1}, View{view}, block, by, {}};
+    made.signature = consensus::Ed25519VoteSigner(chain_id_, keys_[by]).sign(made);
+    return made;
+  }
+  consensus::QuorumCertificate certificate(const Signers& signers) const {
+    consensus::QuorumCertificate made{consensus::VoteKind::kNotarize, Epoch{1}, View{1}, block_, {}, signers, {}};
+    for (const auto signer : signers) made.signatures.push_back(vote(signer, block_).signature);
+    return made;
+  }
+  /// These two functions deliver a message, and return the number of signatures that it cost.
+  std::size_t cost_of(const consensus::Vote& sent) {
+    v1::PeerMessage message;
+    encode(sent, *message.mutable_vote()->mutable_vote());
+    return cost_of(message);
+  }
+  std::size_t cost_of(const consensus::QuorumCertificate& sent) {
+    v1::PeerMessage message;
+    encode(sent, *message.mutable_certificate());
+    return cost_of(message);
+  }
+  std::size_t cost_of(const v1::PeerMessage& message) {
+    verified_ = 0;
+    inbox_.receive(0, std::make_shared<const Bytes>(message.SerializeAsString()));
+    context_.restart();
+    context_.run();
+    return verified_;
+  }
+  ValidatorSet make_validators() {
+    std::vector<Validator> validators;
+    for (char code = 'A'; code <= 'G'; ++code)
+      validators.push_back({std::string(2, code), keys_.emplace_back(SecretKey::generate()).public_key()});
+    return ValidatorSet(validators);
+  }
+
+  const Digest chain_id_ = sha256("chain");
+  const Digest block_ = sha256("block");
+  std::vector<SecretKey> keys_;
+  const ValidatorSet validators_ = make_validators();
+  boost::asio::io_context context_;
+  std::size_t verified_{};
+  std::size_t certificates_{};  // the number that reached the core
+  std::vector<Reason> punished_;
+  PeerInbox inbox_{{.chain_id = chain_id_,
+                    .epoch = Epoch{1},
+                    .validators = validators_,
+                    .checkpoint = {},
+                    .verified = [this](std::size_t count) { verified_ += count; }},
+                   context_.get_executor(),
+                   context_,
+                   [this](std::size_t, const PeerInput& input) {
+                     if (std::holds_alternative<consensus::QuorumCertificate>(input)) ++certificates_;
+                   },
+                   [this](std::size_t, const Error& why) { punished_.push_back(why.reason); }};
+};
+
+TEST_F(VotesInboxTest, VerifiesEachSignatureOnceWhetherItComesAloneOrInACertificate) {
+  for (const consensus::ValidatorIndex by : {0, 1, 2}) EXPECT_EQ(cost_of(vote(by, block_)), 1U);
+  EXPECT_EQ(cost_of(certificate({0, 1, 2, 3, 4})), 2U);
+  EXPECT_EQ(cost_of(certificate({0, 1, 2, 3, 4})), 0U);
+  EXPECT_EQ(cost_of(vote(4, block_)), 0U);
+  EXPECT_EQ(certificates_, 2U);
+  EXPECT_TRUE(punished_.empty());
+}
+
+TEST_F(VotesInboxTest, AVerifiedSignatureVouchesForNothingElse) {
+  const auto genuine = certificate({0, 1, 2, 3, 4});
+  cost_of(genuine);
+  std::vector forged(5, genuine);
+  forged[0].kind = consensus::VoteKind::kFinalize;
+  forged[1].view = View{2};
+  forged[2].block = sha256("other");
+  forged[3].validators.back() = 5;
+  forged[4].signatures.back().bytes[0] ^= 1;
+  for (const auto& one : forged) cost_of(one);
+  cost_of(forged[4]);
+  EXPECT_EQ(punished_, std::vector(6, Reason::BAD_SIGNATURE));
+  EXPECT_EQ(certificates_, 1U);
+}
+
+TEST_F(VotesInboxTest, DropsACertificateOfADecidedViewWithoutVerifyingIt) {
+  inbox_.set_final_view(View{1});
+  EXPECT_EQ(cost_of(certificate({0, 1, 2, 3, 4})), 0U);
+  EXPECT_EQ(certificates_, 0U);
+  inbox_.begin_epoch(Epoch{1}, validators_);
+  EXPECT_EQ(cost_of(certificate({0, 1, 2, 3, 4})), 5U) << "a new epoch has no decided view";
+}
+
+TEST_F(VotesInboxTest, VerifiesACertificateOfADecidedViewThatMayProveEquivocation) {
+  cost_of(vote(3, sha256("other")));
+  inbox_.set_final_view(View{1});
+  EXPECT_EQ(cost_of(certificate({0, 1, 2, 3, 4})), 5U);
+  EXPECT_EQ(certificates_, 1U);
+}
+
+TEST_F(VotesInboxTest, AValidatorsFloodEvictsOnlyItsOwnVotes) {
+  cost_of(certificate({0, 1, 2, 3, 4}));
+  for (std::uint64_t view = 2; view < 2 + kVerifiedVotesPerValidatorMax; ++view) cost_of(vote(0, block_, view));
+  EXPECT_EQ(cost_of(certificate({0, 1, 2, 3, 4})), 1U);
 }
 
 /// An inbox whose worker tasks run only when the test runs them.

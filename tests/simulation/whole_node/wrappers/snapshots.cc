@@ -4,7 +4,7 @@
 
 #define TAKE                                                                                          \
   "_ZN10kimberlite7storage13StateSnapshot4takeERKNSt10filesystem7__cxx114pathERKNS0_8SnapshotENSt7__" \
-  "cxx1112basic_stringIcSt11char_traitsIcESaIcEEEm"
+  "cxx1112basic_stringIcSt11char_traitsIcESaIcEEEmRKSt8functionIFbmEE"
 
 namespace kimberlite::whole_node {
 
@@ -14,13 +14,16 @@ using SnapshotPtr = std::shared_ptr<const storage::StateSnapshot>;
 constexpr std::size_t kSmallChunk = 1024;
 
 Result<SnapshotPtr> real_take(const std::filesystem::path& folder, const storage::Snapshot& state,
-                              std::string finalization, std::size_t aim) __asm__("__real_" TAKE);
+                              std::string finalization, std::size_t aim,
+                              const storage::StateSnapshot::Pace& pace) __asm__("__real_" TAKE);
 Result<SnapshotPtr> wrapped_take(const std::filesystem::path& folder, const storage::Snapshot& state,
-                                 std::string finalization, std::size_t aim) __asm__("__wrap_" TAKE);
+                                 std::string finalization, std::size_t aim,
+                                 const storage::StateSnapshot::Pace& pace) __asm__("__wrap_" TAKE);
 
 Result<SnapshotPtr> wrapped_take(const std::filesystem::path& folder, const storage::Snapshot& state,
-                                 std::string finalization, std::size_t /*aim*/) {
-  return real_take(folder, state, std::move(finalization), kSmallChunk);
+                                 std::string finalization, std::size_t /*aim*/,
+                                 const storage::StateSnapshot::Pace& pace) {
+  return real_take(folder, state, std::move(finalization), kSmallChunk, pace);
 }
 
 }  // namespace kimberlite::whole_node
