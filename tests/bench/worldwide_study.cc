@@ -14,6 +14,7 @@
 
 #include "consensus/leader_order.h"
 #include "kimberlite/v1/peer.pb.h"
+#include "proto/frequent_signer.h"
 #include "tests/bench/costs.h"
 #include "tests/bench/distances.h"
 #include "tests/bench/load.h"
@@ -28,10 +29,11 @@ namespace {
 constexpr std::uint64_t kDistancesSeed = 1;
 constexpr std::int64_t kWorldReadyMs = 180'000;
 constexpr std::int64_t kEventTimeoutMs = 120'000;
-constexpr std::size_t kWorldWarmUpEvents = 3;
 constexpr std::chrono::seconds kIdlePeriod{20};
 /// A validator sends each peer two votes and a checkpoint message, which has two signatures.
-constexpr double kSignaturesPerPeer = 4;
+constexpr std::size_t kSignaturesPerPeer = 4;
+/// After this many events, the nodes have the tables for fast signature checks, as they do in a running network.
+constexpr std::size_t kWorldWarmUpEvents = kValidSignaturesBeforeTables / kSignaturesPerPeer + 1;
 
 /// Returns the bytes that a message causes on the wire: its frame, a TLS record, a packet and an acknowledgement.
 double wire_bytes(const v1::PeerMessage& message) {
@@ -114,7 +116,7 @@ class World {
     signal_offline(SIGCONT);
     if (!network_.wait_equal(1, kWorldReadyMs) || !network_.wait_all_ready(kWorldReadyMs))
       return failed("the silent nodes did not catch up");
-    for (std::size_t event = 0; event < kWorldWarmUpEvents; ++event) submit(load_.sign(1).front());
+    submit(load_.sign(1).front());
     signal_offline(SIGKILL);
     measure_events("a third killed");
     if (!restart_one()) return false;
@@ -212,7 +214,7 @@ class World {
     text_.line("| %zu | %s | %s | %.0f | %.0f | %.0f | %.1f | %.0f | %.2f | %.1f | %.2f | %.0f | %.1f |",
                network_.codes().size(), situation, daemon_.name, median(taken_ms), median(minimum_ms),
                std::ranges::max(taken_ms), spent.processor_us / each / 1e3, signatures,
-               signatures / (kSignaturesPerPeer * static_cast<double>(online_.size() - 1)), bytes / 1e3,
+               signatures / static_cast<double>(kSignaturesPerPeer * (online_.size() - 1)), bytes / 1e3,
                bytes / needed_bytes(online_.size(), envelopes.front()), spent.disk_bytes / each / 1e3,
                spent.synced_writes / each);
   }
