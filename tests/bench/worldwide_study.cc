@@ -43,9 +43,10 @@ double wire_bytes(const v1::PeerMessage& message) {
                              2 * chaos::kPacketHeaderBytes);
 }
 
-/// Returns the bytes that each of `online` validators must send for one event, on average. Each sends its votes and its
-/// checkpoint signature to all others. One of them also sends the envelope, and one the proposal.
-double needed_bytes(std::size_t online, const std::string& envelope) {
+/// Returns the bytes that a validator must send to one peer for one event, on average. It sends two votes, a checkpoint
+/// signature, and a nullify vote for each of the event's `skipped_views`. One of the `online` validators also sends the
+/// envelope, and one the proposal.
+double needed_bytes_per_peer(std::size_t online, double skipped_views, const std::string& envelope) {
   constexpr std::size_t kBlockRecordBytes = 200;
   const std::string digest(Digest::kSize, 'd');
   const std::string signature(Signature::kSize, 's');
@@ -69,8 +70,8 @@ double needed_bytes(std::size_t online, const std::string& envelope) {
   v1::PeerMessage gossip;
   gossip.mutable_envelopes()->add_envelopes(envelope);
   const double once = wire_bytes(gossip) + kBlockRecordBytes + Digest::kSize;
-  return static_cast<double>(online - 1) *
-         (2 * wire_bytes(vote) + wire_bytes(checkpoint) + once / static_cast<double>(online));
+  return 2 * wire_bytes(vote) + skipped_views * (wire_bytes(vote) - Digest::kSize) + wire_bytes(checkpoint) +
+         once / static_cast<double>(online);
 }
 
 /// The relay needs a listener and two sockets for each pair of validators.
@@ -99,7 +100,7 @@ class World {
     network_.start_all();
     if (!network_.wait_all_ready(kWorldReadyMs)) return failed("the nodes did not become ready");
     for (std::size_t event = 0; event < kWorldWarmUpEvents; ++event) submit(load_.sign(1).front());
-    measure_events("all online");
+    measure_events("all online", network_.codes().size());
     measure_idle();
 
     const std::vector<std::size_t> all = online_;
@@ -108,9 +109,9 @@ class World {
       for (std::size_t node = online_.size(); node < all.size(); ++node) network_.signal(code(node), number);
     };
     signal_offline(SIGSTOP);
-    measure_events("a third silent");
+    measure_events("a third silent", network_.codes().size());
     if (!restart_one()) return false;
-    measure_events("silent, one restarted");
+    measure_events("silent, one restarted", network_.codes().size());
 
     // The silent validators must vote again, or the others would already skip them when they are killed.
     signal_offline(SIGCONT);
@@ -118,9 +119,9 @@ class World {
       return failed("the silent nodes did not catch up");
     submit(load_.sign(1).front());
     signal_offline(SIGKILL);
-    measure_events("a third killed");
+    measure_events("a third killed", online_.size());
     if (!restart_one()) return false;
-    measure_events("killed, one restarted");
+    measure_events("killed, one restarted", online_.size());
     return network_.wait_equal(1, kWorldReadyMs) || failed("the nodes ended with different logs");
   }
 
@@ -197,7 +198,8 @@ class World {
     return sum;
   }
 
-  void measure_events(const char* situation) {
+  /// `connected` is the number of validators that have connections. A node cannot tell which of them are silent.
+  void measure_events(const char* situation, std::size_t connected) {
     const std::vector<std::string> envelopes = load_.sign(study_.events);
     std::vector<double> taken_ms;
     std::vector<double> minimum_ms;
@@ -211,12 +213,14 @@ class World {
     const auto each = static_cast<double>(online_.size() * envelopes.size());
     const double signatures = spent.signatures_verified / each;
     const double bytes = spent.peer_bytes / each;
+    const double skipped_views = spent.views / static_cast<double>(envelopes.size()) - 1;
+    const double needed_signatures = (kSignaturesPerPeer + skipped_views) * static_cast<double>(online_.size() - 1);
+    const double needed_bytes =
+        needed_bytes_per_peer(online_.size(), skipped_views, envelopes.front()) * static_cast<double>(connected - 1);
     text_.line("| %zu | %s | %s | %.0f | %.0f | %.0f | %.1f | %.0f | %.2f | %.1f | %.2f | %.0f | %.1f |",
                network_.codes().size(), situation, daemon_.name, median(taken_ms), median(minimum_ms),
-               std::ranges::max(taken_ms), spent.processor_us / each / 1e3, signatures,
-               signatures / static_cast<double>(kSignaturesPerPeer * (online_.size() - 1)), bytes / 1e3,
-               bytes / needed_bytes(online_.size(), envelopes.front()), spent.disk_bytes / each / 1e3,
-               spent.synced_writes / each);
+               std::ranges::max(taken_ms), spent.processor_us / each / 1e3, signatures, signatures / needed_signatures,
+               bytes / 1e3, bytes / needed_bytes, spent.disk_bytes / each / 1e3, spent.synced_writes / each);
   }
 
   void measure_idle() {
