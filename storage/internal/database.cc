@@ -3,7 +3,6 @@
 #include <rocksdb/cache.h>
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/options.h>
-#include <rocksdb/perf_level.h>
 #include <rocksdb/table.h>
 
 #include <algorithm>
@@ -224,7 +223,6 @@ std::string Database::damage() const {
 
 Result<std::optional<std::string>> Database::get(const rocksdb::ReadOptions& options, Family family_of_key,
                                                  std::string_view key) const {
-  rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable);  // otherwise this thread counts every key comparison
   std::string value;
   const rocksdb::Status status = rocks_->Get(options, family(family_of_key), slice(key), &value);
   if (status.IsNotFound()) return std::optional<std::string>();
