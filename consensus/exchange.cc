@@ -131,11 +131,15 @@ void Replica::Impl::forward_certificates(Forwarding& group) {
   if (owes_finalization) schedule_forward(group, now_);
 }
 
-void Replica::Impl::send_position(ValidatorIndex to) {
-  if (entered_by_) send(to, *entered_by_);
+// Sends the entry certificate, and the newest finalization if the peer lacks it. A finalization of the same view makes
+// the entry certificate redundant, unless the peer needs to see all votes.
+void Replica::Impl::send_position(ValidatorIndex to, Position detail) {
   const QuorumCertificate* finalization = certificates_.finalization();
-  if (finalization != nullptr && entered_by_ != *finalization && peers_[to].final_view < finalization->view)
-    send(to, *finalization);
+  const bool lacks_finalization =
+      finalization != nullptr && entered_by_ != *finalization && peers_[to].final_view < finalization->view;
+  const bool is_redundant = lacks_finalization && entered_by_ && entered_by_->view == finalization->view;
+  if (entered_by_ && (!is_redundant || detail == Position::kAllVotes)) send(to, *entered_by_);
+  if (lacks_finalization) send(to, *finalization);
 }
 
 // ---- pulling (rule 15) --------------------------------------------------------------------------------------------
@@ -225,7 +229,7 @@ void Replica::Impl::on(const PeerConnected& input) {
   peers_[input.peer].disconnected = peers_[input.peer].unresponsive = false;
   peers_[input.peer].reached_view = View{};
   peers_[input.peer].final_view = View{};
-  send_position(input.peer);
+  send_position(input.peer, Position::kAllVotes);  // rule 18: the peer may find a vote that its journal lost
   send_votes(input.peer);
   echo_peer_votes(input.peer);
 }

@@ -77,6 +77,7 @@ class Replica::Impl {
     View final_view = {};  ///< our final view at that time
   };
   enum class ProposalCheck { kReady, kWaiting, kInvalid };
+  enum class Position { kShortest, kAllVotes };
 
   // replica.cc
   void on(const Received& input);
@@ -156,7 +157,7 @@ class Replica::Impl {
   [[nodiscard]] std::optional<TimeMs> certificate_request_due() const;
   void send_initial_requests();
   void serve_certificate_request(const QuorumCertificateRequest& request, ValidatorIndex to);
-  void send_position(ValidatorIndex to);
+  void send_position(ValidatorIndex to, Position detail = Position::kShortest);
   void echo_peer_votes(ValidatorIndex peer);  // sends a peer its own newest votes
   void send_votes(std::optional<ValidatorIndex> to);
   void send(std::optional<ValidatorIndex> to, Message message);

@@ -127,6 +127,16 @@ TEST(Rule10Forward, ServesThreeNeighboursEarlyAndTheOthersLater) {
   EXPECT_EQ(bench.forwarded_after(1).size(), kScheme - 2 - neighbours.size());
 }
 
+TEST(Rule10Forward, AFinalizationReplacesTheNotarizationExceptForAPeerThatConnects) {
+  ManyValidators bench;
+  bench.certificate(VoteKind::kNotarize, 1, kFirst.digest);
+  bench.certificate(VoteKind::kFinalize, 1, kFirst.digest);
+  const auto forwarded = sent<QuorumCertificate>(bench.wait(kDelta));
+  EXPECT_EQ(forwarded.size(), kScheme - 2);
+  for (const auto& [to, certificate] : forwarded) EXPECT_EQ(certificate.kind, VoteKind::kFinalize);
+  EXPECT_EQ(sent<QuorumCertificate>(bench.step(PeerConnected{bench.others().back()})).size(), 2U);
+}
+
 TEST(Rule10Forward, SendsADistantPeerNothingMoreUntilItResponds) {
   ManyValidators bench;
   const auto distant = static_cast<ValidatorIndex>((bench.self() + kScheme / 2) % kScheme);
