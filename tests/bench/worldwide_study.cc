@@ -96,9 +96,10 @@ class World {
     for (const std::size_t node : online_) route_through_relay(node);
   }
 
-  bool run() {
+  /// Throws std::runtime_error if the network stops making progress.
+  void run() {
     network_.start_all();
-    if (!network_.wait_all_ready(kWorldReadyMs)) return failed("the nodes did not become ready");
+    require(network_.wait_all_ready(kWorldReadyMs), "the nodes did not become ready");
     for (std::size_t event = 0; event < kWorldWarmUpEvents; ++event) submit(load_.sign(1).front());
     measure_events("all online", network_.codes().size());
     measure_idle();
@@ -110,19 +111,19 @@ class World {
     };
     signal_offline(SIGSTOP);
     measure_events("a third silent", network_.codes().size());
-    if (!restart_one()) return false;
+    restart_one();
     measure_events("silent, one restarted", network_.codes().size());
 
     // The silent validators must vote again, or the others would already skip them when they are killed.
     signal_offline(SIGCONT);
-    if (!network_.wait_equal(1, kWorldReadyMs) || !network_.wait_all_ready(kWorldReadyMs))
-      return failed("the silent nodes did not catch up");
+    require(network_.wait_equal(1, kWorldReadyMs) && network_.wait_all_ready(kWorldReadyMs),
+            "the silent nodes did not catch up");
     submit(load_.sign(1).front());
     signal_offline(SIGKILL);
     measure_events("a third killed", online_.size());
-    if (!restart_one()) return false;
+    restart_one();
     measure_events("killed, one restarted", online_.size());
-    return network_.wait_equal(1, kWorldReadyMs) || failed("the nodes ended with different logs");
+    require(network_.wait_equal(1, kWorldReadyMs), "the nodes ended with different logs");
   }
 
   /// Returns the row of the table of idle costs. REQUIRES: run() has succeeded.
@@ -136,9 +137,8 @@ class World {
 
   [[nodiscard]] const std::string& code(std::size_t node) const { return network_.codes()[node]; }
 
-  bool failed(const char* what) {
-    text_.line("%s:%s", what, network_.describe().c_str());
-    return false;
+  static void require(bool holds, const std::string& failure) {
+    if (!holds) throw std::runtime_error(failure);
   }
 
   void route_through_relay(std::size_t node) {
@@ -153,11 +153,11 @@ class World {
     network_.set_peers(code(node), peers);
   }
 
-  bool restart_one() {
+  void restart_one() {
     const std::string& restarted = code(online_.back());
     network_.signal(restarted, SIGKILL);
     network_.start(restarted);
-    return network_.wait_ready(restarted, kWorldReadyMs) || failed("the restarted node did not become ready");
+    require(network_.wait_ready(restarted, kWorldReadyMs), "the restarted node did not become ready");
   }
 
   /// Returns the first leader at or after the node's current view that is online.
@@ -180,7 +180,7 @@ class World {
       const auto response = network_.client(code(entry)).submit(envelope, kEventTimeoutMs);
       return response && response->outcome() == v1::OUTCOME_FINAL;
     });
-    if (!is_final) throw std::runtime_error("an event did not become final at " + code(entry));
+    require(is_final, "an event did not become final at " + code(entry));
     const std::chrono::duration<double, std::milli> taken = std::chrono::steady_clock::now() - start;
     std::this_thread::sleep_for(std::chrono::duration<double>(study_.pause_seconds));
     return {taken.count(), minimum_ms};
@@ -260,18 +260,25 @@ bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& dae
       "kB sent | x needed | kB written | syncs |");
   text.line("|---:|---|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|");
   std::vector<std::string> idle_rows;
+  bool succeeded = true;
   for (const std::size_t validators : study.sizes) {
     for (const Daemon& daemon : daemons) {
-      World world(study, validators, daemon, text);
-      if (!world.run()) return false;
-      idle_rows.push_back(world.idle_row());
+      try {
+        World world(study, validators, daemon, text);
+        world.run();
+        idle_rows.push_back(world.idle_row());
+      } catch (const std::runtime_error& error) {
+        // Go on, because one daemon's failure at one size says nothing about the other rows.
+        text.line("| %zu | failed: %s | %s |", validators, error.what(), daemon.name);
+        succeeded = false;
+      }
     }
   }
   text.line("\nAn idle node, with all validators online:\n");
   text.line("| validators | daemon | % of a core | bytes sent per second | syncs | MiB of memory |");
   text.line("|---:|---|---:|---:|---:|---:|");
   for (const std::string& row : idle_rows) text.line(row.c_str());
-  return true;
+  return succeeded;
 }
 
 }  // namespace kimberlite::bench

@@ -86,9 +86,29 @@ cli::NewNetwork unpack(const std::string& archive, const std::filesystem::path& 
   return {.genesis = *std::move(genesis), .client = *std::move(client)};
 }
 
+/// Returns the client's simple network. Participants beyond its built-in list are copies of the first one, with codes
+/// that ISO 3166 leaves to users.
+cli::NetworkTemplate template_of(const NetworkOptions& options) {
+  constexpr std::size_t kLetters = 26;
+  auto wanted = cli::simple_network(std::min(options.nodes, cli::kSimpleNodesMax), options.clock, options.begin);
+  v1::Genesis& genesis = *wanted.genesis;
+  for (std::size_t extra = 0; extra + cli::kSimpleNodesMax < options.nodes; ++extra) {
+    const std::string code{extra < kLetters ? 'X' : 'Q', static_cast<char>('Z' - extra % kLetters)};
+    v1::GenesisParticipant participant = genesis.participants(0);
+    participant.set_code(code);
+    participant.set_name(code);
+    for (auto& office : *participant.mutable_bodies()) office.mutable_holder()->replace(0, code.size(), code);
+    for (auto& trader : *participant.mutable_traders()) trader.mutable_holder()->replace(0, code.size(), code);
+    *genesis.add_participants() = std::move(participant);
+    test::fill(*genesis.add_prefixes(), {{"prefix", code}, {"participant", code}});
+    wanted.validators.insert(code);
+  }
+  return wanted;
+}
+
 cli::NewNetwork make(const NetworkOptions& options, const std::filesystem::path& folder, std::uint16_t first_port) {
   if (!options.archive.empty()) return unpack(options.archive, folder);
-  auto wanted = cli::simple_network(options.nodes, options.clock, options.begin);
+  auto wanted = template_of(options);
   if (options.voters > 0) {
     wanted.validators.clear();
     for (std::size_t index = 0; index < options.voters; ++index)
