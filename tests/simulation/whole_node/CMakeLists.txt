@@ -19,8 +19,7 @@ add_test(NAME node_simulation.archive COMMAND node_simulation --archive ${CMAKE_
 foreach(check determinism canary evidence judge recovery words)
   add_test(NAME node_simulation.${check} COMMAND node_simulation --check ${check})
 endforeach()
-# Start the search shortly before the first seed that is known to trigger the failure.
-add_test(NAME node_simulation.credulous COMMAND node_simulation --check credulous --seed 3000)
+add_test(NAME node_simulation.credulous COMMAND node_simulation --check credulous --seed 1)
 # With this seed, a block became final just as the previous checkpoint was due to be signed.
 add_test(NAME node_simulation.quiet COMMAND node_simulation --check quiet --seed 6)
 get_property(whole_node_tests DIRECTORY PROPERTY TESTS)

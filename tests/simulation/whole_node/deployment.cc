@@ -101,14 +101,14 @@ void Deployment::corrupt(std::size_t byzantine_count) {
         if (nodes_[id]->started()) nodes_[id]->submit(envelope, [](const runtime::SubmitResult&) {});
       });
     };
-    const bool forges = options_.broken == Broken::kAnySnapshot;
     const ByzantineEnvironment environment{world,
                                            connections,
                                            participants,
                                            oracle.log(),
                                            options_.delta_ms,
                                            options_.snapshot_every > 0,
-                                           forges,
+                                           options_.broken == Broken::kAnySnapshot,
+                                           options_.broken == Broken::kAnyRange,
                                            options_.byzantine_idle,
                                            submit};
     nodes_[id]->set_interceptor(std::make_unique<ByzantineNode>(environment, id, coalition));

@@ -46,6 +46,7 @@ void ByzantineNode::draw_behaviours() {
   simulation::Random& random = context_.random();
   injects_per_mille_ = kInjectsPerMille[random.below(std::size(kInjectsPerMille))];
   false_heights_per_mille_ = random.chance(200) ? 500 : 0;
+  if (context_.environment().forges_ranges) behaviours_.push_back(false_ranges(context_));
   if (context_.environment().idle) behaviours_.push_back(idleness(context_));
   if (random.chance(kEquivocatesPerMille)) behaviours_.push_back(equivocation(context_, coalition_));
   for (const BehaviourFactory make : kCovertBehaviours)

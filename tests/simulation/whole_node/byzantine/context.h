@@ -32,6 +32,7 @@ struct ByzantineEnvironment {
   std::int64_t delta_ms{};
   bool snapshots{};         ///< Nodes take snapshots in this run.
   bool forges_snapshots{};  ///< Byzantine nodes always forge snapshots.
+  bool forges_ranges{};     ///< Byzantine nodes always alter a leaf of the log ranges that they serve.
   bool idle{};              ///< Byzantine nodes never propose.
   /// Submits an envelope to the Byzantine node's own pool.
   std::function<void(const std::string& envelope)> submit;

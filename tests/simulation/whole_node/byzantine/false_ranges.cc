@@ -8,7 +8,8 @@ namespace {
 
 class FalseRanges final : public Behaviour {
  public:
-  explicit FalseRanges(ByzantineContext& context) : Behaviour(context), per_mille_(random().chance(500) ? 1000 : 400) {}
+  explicit FalseRanges(ByzantineContext& context)
+      : Behaviour(context), per_mille_(context.environment().forges_ranges || random().chance(500) ? 1000 : 400) {}
 
   bool intercept(const OutgoingMessage& outgoing) override {
     if (!outgoing.message.has_log_range() || !random().chance(per_mille_)) return false;
@@ -33,7 +34,7 @@ class FalseRanges final : public Behaviour {
     auto& leaves = *range.mutable_leaves();
     if (leaves.empty()) return;
     const int one = static_cast<int>(random().below(static_cast<std::uint64_t>(leaves.size())));
-    switch (random().below(10)) {
+    switch (context().environment().forges_ranges ? 0 : random().below(10)) {
       case 0:
         return context().flip_bit(leaves[one]);
       case 1:
