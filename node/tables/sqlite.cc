@@ -130,11 +130,6 @@ Statement& Statement::bind(int parameter, std::string_view text) {
   return *this;
 }
 
-Statement& Statement::bind_null(int parameter) {
-  sqlite3_bind_null(statement_.get(), parameter + 1);
-  return *this;
-}
-
 Statement& Statement::bind_pointer(int parameter, void* pointer, const char* type) {
   sqlite3_bind_pointer(statement_.get(), parameter + 1, pointer, type, nullptr);
   return *this;

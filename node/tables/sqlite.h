@@ -36,7 +36,6 @@ class Statement {
   Statement& bind(int parameter, std::int64_t number);
   /// Binds a copy of `text`.
   Statement& bind(int parameter, std::string_view text);
-  Statement& bind_null(int parameter);
   /// Binds a pointer that only a virtual table can read, and only if it asks for `type`, which must be a constant.
   Statement& bind_pointer(int parameter, void* pointer, const char* type);
   /// Advances to the next row, and returns false if there is none. Fails with OVERLOADED if cancelled, with BAD_REQUEST
