@@ -56,7 +56,7 @@ bool ends_inside_a_field(std::string_view file) {
   return static_cast<std::size_t>(input.CurrentPosition()) < file.size();
 }
 
-Result<void> read_file(std::string_view file, v1::StateProof& proof) {
+Result<void> parse_proof_file(std::string_view file, v1::StateProof& proof) {
   Result<void> parsed = parse_strict(file, proof, kProofLimits);
   if (!parsed && ends_inside_a_field(file)) {
     return fail(Reason::PROOF_TRUNCATED, "",
@@ -214,7 +214,7 @@ Result<void> verify_map_proof(const Digest& state_root, std::string_view key, st
 // first step that fails is the faulty one.
 Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocument& genesis) {
   v1::StateProof proof;
-  TRY(read_file(file, proof));
+  TRY(parse_proof_file(file, proof));
   TRY(check_network(proof, genesis));
   TRY_ASSIGN(EpochSets known, check_epochs(proof, genesis));
   TRY_ASSIGN(VerifiedCheckpoint checkpoint, check_checkpoint(proof, genesis, known.sets.back()));

@@ -15,12 +15,12 @@
 #include <thread>
 #include <vector>
 
-#include "cli/audit/leaf_bundle.h"
 #include "cli/nodes/tile_source.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/digest.h"
 #include "proto/envelope.h"
+#include "proto/leaf_bundle.h"
 #include "proto/tile_path.h"
 
 namespace kimberlite::cli {

@@ -1,9 +1,9 @@
 // Fuzzes tile paths and entry bundles. Every tile must have exactly one path, and a valid bundle exactly one encoding.
 #include "proto/tile_path.h"
 
-#include "cli/audit/leaf_bundle.h"
 #include "edits.h"
 #include "proto/base/assert.h"
+#include "proto/leaf_bundle.h"
 
 namespace {
 
@@ -18,7 +18,7 @@ void check_path(const std::string& path) {
 }
 
 void check_bundle(const std::string& bytes, std::uint64_t width) {
-  const cli::LeafBundle bundle = cli::split_bundle(bytes, width, false);
+  const LeafBundle bundle = split_bundle(bytes, width, false);
   if (!bundle.fault.empty()) return;
   KIMBERLITE_ASSERT(bundle.leaves.size() == width, "a valid bundle has the requested number of leaves");
   std::string again;

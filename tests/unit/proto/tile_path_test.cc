@@ -3,7 +3,9 @@
 #include "proto/tile_path.h"
 
 #include <gtest/gtest.h>
+
 #include <rapidcheck.h>
+#include "proto/leaf_bundle.h"
 
 #include <limits>
 #include <string>
@@ -183,6 +185,16 @@ TEST(TileExists, AgreesWithTheDefinition) {
     RC_ASSERT(tile_exists(hashes(level, index, width), LogSize{size}) == (last_entry < size));
   });
   EXPECT_TRUE(holds);
+}
+
+TEST(LeafBundle, DescribesParseErrors) {
+  const std::string two("\0\1a\0\2bc", 7);
+  EXPECT_EQ(split_bundle(two, 2, false).leaves, (std::vector<std::string_view>{"a", "bc"}));
+  EXPECT_TRUE(split_bundle(two, 2, false).fault.empty());
+  EXPECT_NE(split_bundle(two, 1, false).fault.find("follow the last leaf"), std::string::npos);
+  EXPECT_TRUE(split_bundle(two, 1, true).fault.empty());
+  EXPECT_NE(split_bundle(two, 3, false).fault.find("ends after 2 of 3"), std::string::npos);
+  EXPECT_NE(split_bundle(two.substr(0, 6), 2, false).fault.find("extends past the end"), std::string::npos);
 }
 
 }  // namespace

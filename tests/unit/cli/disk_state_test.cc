@@ -1,25 +1,14 @@
-// Tests the parsing of entry bundles, and the audit's state root against a reference implementation.
-#include "cli/audit/leaf_bundle.h"
+// Tests the audit's state root against a reference implementation.
+#include "cli/audit/disk_state.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "cli/audit/disk_state.h"
 #include "proto/state_map.h"
 
 namespace kimberlite::cli {
 namespace {
-
-TEST(LeafBundle, DescribesParseErrors) {
-  const std::string two("\0\1a\0\2bc", 7);
-  EXPECT_EQ(split_bundle(two, 2, false).leaves, (std::vector<std::string_view>{"a", "bc"}));
-  EXPECT_TRUE(split_bundle(two, 2, false).fault.empty());
-  EXPECT_NE(split_bundle(two, 1, false).fault.find("follow the last leaf"), std::string::npos);
-  EXPECT_TRUE(split_bundle(two, 1, true).fault.empty());
-  EXPECT_NE(split_bundle(two, 3, false).fault.find("ends after 2 of 3"), std::string::npos);
-  EXPECT_NE(split_bundle(two.substr(0, 6), 2, false).fault.find("extends past the end"), std::string::npos);
-}
 
 /// Reference implementation: computes the sparse Merkle root recursively from all leaves.
 Digest by_definition(const std::map<Digest, Digest>& leaves, unsigned depth) {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace kimberlite::cli {
+namespace kimberlite {
 
 /// The leaves that could be parsed from an entry bundle.
 struct LeafBundle {
@@ -17,4 +17,4 @@ struct LeafBundle {
 /// Splits a bundle that should contain `width` leaves. If `may_be_longer` is set, trailing bytes are not an error.
 LeafBundle split_bundle(std::string_view bytes, std::uint64_t width, bool may_be_longer);
 
-}  // namespace kimberlite::cli
+}  // namespace kimberlite

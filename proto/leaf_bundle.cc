@@ -1,25 +1,24 @@
-// Splitting entry bundles: see leaf_bundle.h.
-#include "cli/audit/leaf_bundle.h"
+#include "proto/leaf_bundle.h"
 
-namespace kimberlite::cli {
+namespace kimberlite {
 
 namespace {
 
-constexpr std::size_t kLengthBytes = 2;
+constexpr std::size_t kLeafLengthBytes = 2;
 
 }  // namespace
 
 LeafBundle split_bundle(std::string_view bytes, std::uint64_t width, bool may_be_longer) {
   LeafBundle bundle;
   while (bundle.leaves.size() < width) {
-    if (bytes.size() < kLengthBytes) {
+    if (bytes.size() < kLeafLengthBytes) {
       bundle.fault =
           "the bundle ends after " + std::to_string(bundle.leaves.size()) + " of " + std::to_string(width) + " leaves";
       return bundle;
     }
     const std::size_t length =
         static_cast<std::size_t>(static_cast<unsigned char>(bytes[0])) * 256 + static_cast<unsigned char>(bytes[1]);
-    bytes.remove_prefix(kLengthBytes);
+    bytes.remove_prefix(kLeafLengthBytes);
     if (bytes.size() < length) {
       bundle.fault = "a leaf of " + std::to_string(length) + " bytes extends past the end of the bundle";
       return bundle;
@@ -32,4 +31,4 @@ LeafBundle split_bundle(std::string_view bytes, std::uint64_t width, bool may_be
   return bundle;
 }
 
-}  // namespace kimberlite::cli
+}  // namespace kimberlite
