@@ -72,10 +72,6 @@ void Auditor::add(Finding finding) {
   if (report_.findings.size() < kFindingsMax) report_.findings.push_back(std::move(finding));
 }
 
-Digest hash_in_tile(std::string_view bytes, std::uint64_t at) {
-  return Digest::from_bytes(bytes.substr(at * Digest::kSize, Digest::kSize)).value_or(Digest{});
-}
-
 Result<bool> Auditor::check_tile_complete(const TileId& tile, const Result<std::string>& bytes) {
   ++report_.tiles;
   const auto missing = [&](std::string expected, std::string found) {

@@ -1,10 +1,10 @@
 #include "cli/audit/mirror.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 #include "cli/audit/checkpoint_check.h"
-#include "cli/audit/leaf_bundle.h"
 #include "cli/audit/tile_fetch.h"
 #include "cli/audit/witness.h"
 #include "cli/home/files.h"
@@ -12,6 +12,7 @@
 #include "proto/block.h"
 #include "proto/envelope.h"
 #include "proto/genesis_copy.h"
+#include "proto/leaf_bundle.h"
 #include "proto/merkle_log.h"
 #include "proto/tile_path.h"
 
@@ -35,12 +36,11 @@ Result<VerifiedCheckpoint> verify_mirror_checkpoint(std::string_view note, const
   return std::move(*verified);
 }
 
-/// Checks that the source's log (`presented`) extends the log in the folder. Returns the number of leaves in the
-/// folder's log, or 0 if the folder has no log yet.
-Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocument& genesis,
-                                     const ObservedCheckpoint& presented) {
+/// Checks that the source's log (`presented`) extends the log in the folder, if there is one.
+Result<void> check_extends_mirror(const fs::path& folder, const GenesisDocument& genesis,
+                                  const ObservedCheckpoint& presented) {
   const auto note = read_text_file(folder / "checkpoint");
-  if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<LogSize>{} : std::unexpected(note.error());
+  if (!note) return note.error().reason == Reason::NOT_FOUND ? Result<void>() : std::unexpected(note.error());
   TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
   // Verify the folder's checkpoint with the validator history (epoch links) stored in the folder, because the source's
   // history may belong to a fork.
@@ -55,7 +55,7 @@ Result<LogSize> check_extends_mirror(const fs::path& folder, const GenesisDocume
                     " entries of the same log. Try again when the source has caught up, or choose another source with "
                     "--tiles.");
   }
-  return stored.checkpoint.size;
+  return {};
 }
 
 /// Checks that the genesis document matches the log's first leaf, and the folder's copy if there is one. A mirror with
@@ -93,124 +93,120 @@ std::uint64_t remove_partial_tiles(const fs::path& folder, const TileId& tile) {
   return status || removed == 0 ? 0 : removed - kFolderItself;
 }
 
-Result<void> copy_tile(TileSource& source, const fs::path& folder, const TileId& tile, MirrorReport& report) {
-  const fs::path path = folder / tile.path();
-  std::error_code status;
-  if (tile.width == kTileWidth && fs::exists(path, status)) {
-    ++report.kept;
-    return {};
+/// The partial hash tiles of a log, in memory. They are the right edge of its Merkle tree, and determine its root.
+struct EdgeTiles final : TileSource {
+  Result<std::string> get(const std::string& path) override {
+    const auto found = tiles.find(path);
+    return found == tiles.end() ? fail(Reason::NOT_FOUND, path, "the tile is missing")
+                                : Result<std::string>(found->second);
   }
-  TRY_ASSIGN(const auto bytes, fetch_tile(source, tile));
-  TRY(make_folder(path.parent_path()));
-  ++report.fetched;
-  return replace_file(path, bytes);
-}
+  [[nodiscard]] std::string name() const override { return source; }
 
-/// Verifies a mirror's tiles against the checkpoint's root. The top-level and partial tiles must yield that root. Each
-/// full hash tile must hash to its entry in the parent tile, and each bundle's leaves must match their level-0 tile.
-class MirrorVerifier {
+  std::string source;
+  std::map<std::string, std::string> tiles;
+};
+
+/// Brings a folder's tiles up to a checkpoint. It verifies every tile against the checkpoint's root, whether the tile
+/// comes from the folder or from the source, and it writes only verified tiles.
+class TileCopier {
  public:
-  MirrorVerifier(TileSource& copy, const Checkpoint& checkpoint) : copy_(copy), checkpoint_(checkpoint) {}
+  TileCopier(TileSource& source, const fs::path& folder, const Checkpoint& checkpoint, MirrorReport& report)
+      : source_(source), folder_(folder), checkpoint_(checkpoint), report_(report) {}
 
-  /// Verifies `tiles`, adds the invalid ones to `wrong`, and returns the first error. If the root itself does not
-  /// match, all tiles count as invalid.
-  Result<void> check(std::vector<TileId> tiles, std::vector<TileId>& wrong) const {
-    if (auto valid = check_root(); !valid) {
-      wrong = std::move(tiles);
-      return valid;
-    }
-    // Verify from the top down, so that each parent tile has been checked before a child is compared with it.
+  Result<void> copy_all(const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
+    std::vector<TileId> tiles = all_tiles(checkpoint_.size);
+    TRY(copy_edge(tiles));
+    // Work from the top down, so that each tile's parent is verified and in the folder.
     std::ranges::sort(tiles, [](const TileId& a, const TileId& b) {
       return std::tuple(a.entries, b.level, a.index) < std::tuple(b.entries, a.level, b.index);
     });
-    Result<void> first;
+    std::uint64_t done = 0;
     for (const TileId& tile : tiles) {
-      auto valid = tile.entries ? check_bundle(tile) : check_hashes(tile);
-      if (valid) continue;
-      wrong.push_back(tile);
-      if (first) first = std::move(valid);
+      if (!is_edge(tile)) TRY(copy_tile(tile));
+      progress(++done, tiles.size());
     }
-    return first;
-  }
-
- private:
-  [[nodiscard]] Result<void> check_root() const {
-    TRY_ASSIGN(const auto root, log_root(checkpoint_.size, tile_nodes(copy_, checkpoint_.size)));
-    if (root == checkpoint_.root) return {};
-    return altered("checkpoint", "the hash tiles produce the root " + root.hex() +
-                                     ", but the checkpoint has the root " + checkpoint_.root.hex());
-  }
-
-  [[nodiscard]] std::unexpected<Error> altered(const std::string& path, std::string what) const {
-    return fail(Reason::PROOF_INVALID, path, std::move(what));
-  }
-
-  [[nodiscard]] Result<std::string> hashes(const TileId& tile) const {
-    auto bytes = fetch_tile(copy_, tile);
-    if (bytes && bytes->size() != tile.width * Digest::kSize)
-      return altered(tile.path(), "the tile has " + std::to_string(bytes->size()) + " bytes instead of " +
-                                      std::to_string(tile.width * Digest::kSize));
-    return bytes;
-  }
-
-  [[nodiscard]] Result<void> check_hashes(const TileId& tile) const {
-    TRY_ASSIGN(const auto bytes, hashes(tile));
-    if (tile.width < kTileWidth || tile.level + 1 == tile_levels(checkpoint_.size)) return {};
-    CompactRange row;
-    for (std::uint64_t at = 0; at < tile.width; ++at) row.append(hash_at(bytes, at));
-    const TileId above = tile_at(checkpoint_.size, tile.level + 1, tile.index / kTileWidth);
-    TRY_ASSIGN(const auto entries, hashes(above));
-    if (hash_at(entries, tile.index % kTileWidth) != row.root())
-      return altered(tile.path(), "the hashes in this tile do not match the parent tile " + above.path());
     return {};
   }
 
-  [[nodiscard]] Result<void> check_bundle(const TileId& tile) const {
-    TRY_ASSIGN(const auto bytes, fetch_tile(copy_, tile));
+ private:
+  static bool is_edge(const TileId& tile) { return !tile.entries && tile.width < kTileWidth; }
+
+  static std::unexpected<Error> altered(const std::string& path, std::string what) {
+    return fail(Reason::PROOF_INVALID, path, std::move(what));
+  }
+
+  static Result<void> check_size(const TileId& tile, std::string_view bytes) {
+    if (bytes.size() == tile.width * Digest::kSize) return {};
+    return altered(tile.path(), "the tile has " + std::to_string(bytes.size()) + " bytes instead of " +
+                                    std::to_string(tile.width * Digest::kSize));
+  }
+
+  Result<void> copy_edge(const std::vector<TileId>& tiles) {
+    EdgeTiles edge;
+    edge.source = source_.name();
+    for (const TileId& tile : tiles) {
+      if (!is_edge(tile)) continue;
+      TRY_ASSIGN(auto bytes, fetch_tile(source_, tile));
+      TRY(check_size(tile, bytes));
+      edge.tiles.emplace(tile.path(), std::move(bytes));
+    }
+    TRY_ASSIGN(const auto root, log_root(checkpoint_.size, tile_nodes(edge, checkpoint_.size)));
+    if (root != checkpoint_.root)
+      return altered("checkpoint", "the hash tiles produce the root " + root.hex() +
+                                       ", but the checkpoint has the root " + checkpoint_.root.hex());
+    for (const auto& [path, bytes] : edge.tiles) TRY(store(folder_ / path, bytes));
+    return {};
+  }
+
+  Result<void> copy_tile(const TileId& tile) {
+    const TileId parent = tile.entries ? tile_at(checkpoint_.size, 0, tile.index)
+                                       : tile_at(checkpoint_.size, tile.level + 1, tile.index / kTileWidth);
+    TRY_ASSIGN(const auto hashes, read_file(folder_ / parent.path()));
+    const auto check = [&](std::string_view bytes) {
+      return tile.entries ? check_bundle(tile, bytes, hashes) : check_hashes(tile, bytes, parent, hashes);
+    };
+    const fs::path path = folder_ / tile.path();
+    const auto present = read_file(path);
+    if (tile.width == kTileWidth && present && check(*present)) {
+      ++report_.kept;
+      return {};
+    }
+    TRY_ASSIGN(const auto bytes, fetch_tile(source_, tile));
+    TRY(check(bytes));
+    return store(path, bytes);
+  }
+
+  Result<void> store(const fs::path& path, std::string_view bytes) {
+    const auto present = read_file(path);
+    if (present ? *present != bytes : present.error().reason != Reason::NOT_FOUND) ++report_.repaired;
+    ++report_.fetched;
+    TRY(make_folder(path.parent_path()));
+    return replace_file(path, bytes);
+  }
+
+  static Result<void> check_hashes(const TileId& tile, std::string_view bytes, const TileId& parent,
+                                   std::string_view parent_hashes) {
+    TRY(check_size(tile, bytes));
+    CompactRange row;
+    for (std::uint64_t at = 0; at < tile.width; ++at) row.append(hash_in_tile(bytes, at));
+    if (hash_in_tile(parent_hashes, tile.index % kTileWidth) == row.root()) return {};
+    return altered(tile.path(), "the hashes in this tile do not match the parent tile " + parent.path());
+  }
+
+  static Result<void> check_bundle(const TileId& tile, std::string_view bytes, std::string_view hashes) {
     const LeafBundle bundle = split_bundle(bytes, tile.width, false);
     if (!bundle.fault.empty()) return altered(tile.path(), bundle.fault);
-    TRY_ASSIGN(const auto entries, hashes(tile_at(checkpoint_.size, 0, tile.index)));
     for (std::uint64_t at = 0; at < tile.width; ++at)
-      if (leaf_hash(bundle.leaves[at]) != hash_at(entries, at))
+      if (leaf_hash(bundle.leaves[at]) != hash_in_tile(hashes, at))
         return altered(tile.path(), "leaf " + std::to_string(tile.index * kTileWidth + at) + " was altered");
     return {};
   }
 
-  static Digest hash_at(std::string_view bytes, std::uint64_t at) {
-    return Digest::from_bytes(bytes.substr(at * Digest::kSize, Digest::kSize)).value_or(Digest{});
-  }
-
-  TileSource& copy_;
+  TileSource& source_;
+  const fs::path& folder_;
   const Checkpoint& checkpoint_;
+  MirrorReport& report_;
 };
-
-/// Returns whether the tile is already full in a log of `size` leaves. If that log is the existing mirror, an earlier
-/// run has verified the tile.
-bool is_within(const TileId& tile, LogSize size) {
-  std::uint64_t leaves = (tile.index + 1) * kTileWidth;
-  for (unsigned level = 0; level < tile.level; ++level) leaves *= kTileWidth;
-  return leaves <= size.value;
-}
-
-/// Fetches and verifies the tiles that the folder lacks. Deletes invalid tiles, because a full tile that exists on disk
-/// is never fetched again.
-Result<void> copy_tiles(TileSource& source, const fs::path& folder, LogSize mirrored_size, const Checkpoint& checkpoint,
-                        MirrorReport& report, const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
-  const auto tiles = all_tiles(checkpoint.size);
-  std::vector<TileId> unchecked;
-  std::uint64_t done = 0;
-  for (const TileId& tile : tiles) {
-    TRY(copy_tile(source, folder, tile, report));
-    if (!is_within(tile, mirrored_size)) unchecked.push_back(tile);
-    progress(++done, tiles.size());
-  }
-  TRY_ASSIGN(const auto copy, open_tiles(folder.string(), 0));
-  std::vector<TileId> wrong;
-  auto valid = MirrorVerifier(*copy, checkpoint).check(std::move(unchecked), wrong);
-  std::error_code status;
-  for (const TileId& tile : wrong) fs::remove(folder / tile.path(), status);
-  return valid;
-}
 
 }  // namespace
 
@@ -225,12 +221,12 @@ Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genes
   TRY_ASSIGN(const auto verified, verify_mirror_checkpoint(note, genesis, epochs, source.name() + "/checkpoint"));
   MirrorReport report{.size = verified.checkpoint.size};
   const ObservedCheckpoint presented{.note = note, .checkpoint = verified.checkpoint, .log = &source};
-  TRY_ASSIGN(const auto mirrored_size, check_extends_mirror(folder, genesis, presented));
+  TRY(check_extends_mirror(folder, genesis, presented));
   TRY(check_genesis(source, genesis, report.size, folder));
   TRY(make_folder(folder));
   TRY(replace_file(folder / "genesis.json", genesis.bytes));
   if (chain && !chain->empty()) TRY(replace_file(folder / kEpochsFile, *chain));
-  TRY(copy_tiles(source, folder, mirrored_size, verified.checkpoint, report, progress));
+  TRY(TileCopier(source, folder, verified.checkpoint, report).copy_all(progress));
   TRY(replace_file(folder / "checkpoint", note));
   for (const auto& tile : all_tiles(report.size))
     if (tile.width == kTileWidth) report.removed += remove_partial_tiles(folder, tile);

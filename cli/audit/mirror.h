@@ -1,6 +1,6 @@
 // Copies a log into a folder in the tlog-tiles layout. The checkpoint is written last, so the folder always contains
-// all tiles of its checkpoint. Full tiles never change and are fetched only once. Partial tiles are kept until the full
-// tile exists, because readers of earlier checkpoints need them. Not thread-safe.
+// all tiles of its checkpoint. A full tile never changes, so it is fetched again only if it is damaged. Partial tiles
+// are kept until the full tile exists, because readers of earlier checkpoints need them. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +16,15 @@ namespace kimberlite::cli {
 
 struct MirrorReport {
   LogSize size;
-  std::uint64_t fetched{};  ///< number of tiles and bundles downloaded
-  std::uint64_t kept{};     ///< number of full tiles that the folder already had
-  std::uint64_t removed{};  ///< number of partial tiles that a full tile replaced
+  std::uint64_t fetched{};   ///< number of tiles and bundles downloaded
+  std::uint64_t kept{};      ///< number of full tiles that the folder already had
+  std::uint64_t removed{};   ///< number of partial tiles that a full tile replaced
+  std::uint64_t repaired{};  ///< number of the downloads that replaced a damaged file
 };
 
-/// Mirrors the log up to the source's checkpoint. Verifies the checkpoint's signatures first, and verifies the fetched
-/// tiles against its root before replacing the folder's checkpoint. Errors:
-/// - PROOF_INVALID: some fetched tiles are invalid. They are deleted again.
+/// Mirrors the log up to the source's checkpoint. Verifies the checkpoint's signatures first, and verifies all
+/// tiles, old and new, against its root before replacing the folder's checkpoint. Errors:
+/// - PROOF_INVALID: a fetched tile is invalid. It is not written.
 /// - LOG_INCONSISTENT: the source's log does not extend the folder's log. The mirror is unchanged, and both checkpoints
 ///   are saved (witness.h).
 /// - UNAVAILABLE: the source's log is shorter than the folder's. A mirror never shrinks.

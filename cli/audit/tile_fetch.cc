@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "cli/audit/leaf_bundle.h"
+#include "proto/leaf_bundle.h"
 
 namespace kimberlite::cli {
 
@@ -27,6 +27,10 @@ Result<std::string> fetch_tile(TileSource& source, const TileId& tile) {
   bytes = source.get(tile.full_path());
   if (bytes) bytes->resize(partial_bytes(tile, *bytes));
   return bytes;
+}
+
+Digest hash_in_tile(std::string_view bytes, std::uint64_t at) {
+  return Digest::from_bytes(bytes.substr(at * Digest::kSize, Digest::kSize)).value_or(Digest{});
 }
 
 NodeReader tile_nodes(TileSource& source, LogSize size) {

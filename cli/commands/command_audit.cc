@@ -346,12 +346,13 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
   });
   progress->finish();
   if (!report) return context.report(report.error());
+  if (report->repaired > 0)
+    context.err << "warning: replaced " << format_count(report->repaired) << " damaged "
+                << (report->repaired == 1 ? "tile" : "tiles") << " in " << options.out
+                << ". Check the disk, and whether another program writes to that folder.\n";
   if (context.options.json) {
-    context.out << json::object{{"folder", options.out},
-                                {"leaves", report->size.value},
-                                {"fetched", report->fetched},
-                                {"kept", report->kept},
-                                {"removed", report->removed}}
+    context.out << json::object{{"folder", options.out}, {"leaves", report->size.value}, {"fetched", report->fetched},
+                                {"kept", report->kept},  {"removed", report->removed},   {"repaired", report->repaired}}
                 << '\n';
   } else {
     context.out << "Mirrored " << format_count(report->size.value) << " log entries in " << options.out << ": "
