@@ -1,6 +1,8 @@
 // Opens a store and runs every consistency check that does not require reading all data. Each entry of
 // kConsistencyChecks has a test in tests/unit/storage/open_test.cc.
+#include <fcntl.h>
 #include <rocksdb/env.h>
+#include <unistd.h>
 
 #include <array>
 #include <utility>
@@ -266,6 +268,26 @@ Result<std::shared_ptr<Database>> open_or_create(const StoreOptions& options, ro
   return database;
 }
 
+Result<PublishedState> open_for_reading(const std::filesystem::path& directory, const Digest& chain_id,
+                                        decltype(&Database::open_read_only) open_database) {
+  rocksdb::Env& env = *rocksdb::Env::Default();
+  TRY_ASSIGN(const Database::Contents contents, Database::inspect(directory, env));
+  TRY(check_current_file(contents, directory));
+  if (!contents.exists) return PublishedState{};
+  TRY_ASSIGN(const std::shared_ptr<Database> database, open_database(directory, env));
+  TRY_ASSIGN(const std::optional<std::uint32_t> format, read_format(*database));
+  if (!format) {
+    TRY(check_holds_nothing(*database));
+    return PublishedState{};
+  }
+  TRY(check_families(contents, directory));
+  TRY_ASSIGN(const TipRecord record, read_tip(*database, directory, chain_id));
+  TRY_ASSIGN(const std::optional<std::string> checkpoint, database->get({}, Family::kCertificates, kCheckpointKey));
+  return PublishedState{
+      std::make_shared<const DatabaseSnapshot>(database, std::make_shared<PageCache>(record.tip.height), record),
+      checkpoint.value_or("")};
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::Env& env) {
@@ -282,19 +304,22 @@ Result<std::unique_ptr<Store>> open_store(const StoreOptions& options, rocksdb::
 }
 
 Result<std::shared_ptr<const Snapshot>> open_read_only(const std::filesystem::path& directory, const Digest& chain_id) {
-  rocksdb::Env& env = *rocksdb::Env::Default();
-  TRY_ASSIGN(const Database::Contents contents, Database::inspect(directory, env));
-  TRY(check_current_file(contents, directory));
-  if (!contents.exists) return nullptr;
-  TRY_ASSIGN(const std::shared_ptr<Database> database, Database::open_read_only(directory, env));
-  TRY_ASSIGN(const std::optional<std::uint32_t> format, read_format(*database));
-  if (!format) {
-    TRY(check_holds_nothing(*database));
-    return nullptr;
-  }
-  TRY(check_families(contents, directory));
-  TRY_ASSIGN(const TipRecord record, read_tip(*database, directory, chain_id));
-  return std::make_shared<const DatabaseSnapshot>(database, std::make_shared<PageCache>(record.tip.height), record);
+  TRY_ASSIGN(auto state, open_for_reading(directory, chain_id, Database::open_read_only));
+  return std::move(state.snapshot);
+}
+
+Result<PublishedState> open_while_running(const std::filesystem::path& directory, const Digest& chain_id) {
+  return open_for_reading(directory, chain_id, Database::open_secondary);
+}
+
+bool is_in_use(const std::filesystem::path& directory) {
+  const int file = ::open((directory / "LOCK").c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) return false;
+  struct flock lock{};
+  lock.l_type = F_WRLCK;
+  const bool locked = ::fcntl(file, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+  ::close(file);
+  return locked;
 }
 
 std::optional<Digest> stored_chain_id(const std::filesystem::path& directory) {

@@ -150,17 +150,30 @@ Result<void> check_free_space(const std::filesystem::path& directory, rocksdb::E
 
 Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& directory, rocksdb::Env& env,
                                                  bool create) {
-  return open_with(directory, database_options(env, create), false);
+  return open_with(directory, database_options(env, create), Access::kWrite);
 }
 
 Result<std::shared_ptr<Database>> Database::open_read_only(const std::filesystem::path& directory, rocksdb::Env& env) {
   rocksdb::DBOptions options = database_options(env, false);
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;  // the log may still end in a torn record
-  return open_with(directory, options, true);
+  return open_with(directory, options, Access::kRead);
+}
+
+Result<std::shared_ptr<Database>> Database::open_secondary(const std::filesystem::path& directory, rocksdb::Env& env) {
+  // Without a logger of its own, a secondary instance writes a log file.
+  struct NoLog final : rocksdb::Logger {
+    using rocksdb::Logger::Logv;
+    void Logv(const char* /*format*/, va_list /*arguments*/) override {}
+  };
+  rocksdb::DBOptions options = database_options(env, false);
+  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
+  options.info_log = std::make_shared<NoLog>();
+  options.max_open_files = -1;  // A table that is open stays readable after the writer's compaction has deleted it.
+  return open_with(directory, options, Access::kSecondary);
 }
 
 Result<std::shared_ptr<Database>> Database::open_with(const std::filesystem::path& directory,
-                                                      const rocksdb::DBOptions& options, bool read_only) {
+                                                      const rocksdb::DBOptions& options, Access access) {
   const bool create = options.create_if_missing;
   std::vector<std::string> names;
   const rocksdb::Status listed = rocksdb::DB::ListColumnFamilies(options, directory.string(), &names);
@@ -176,13 +189,16 @@ Result<std::shared_ptr<Database>> Database::open_with(const std::filesystem::pat
     descriptors.emplace_back(name, family_options(family_named(name).value_or(Family::kMeta), cache));
   rocksdb::DB* rocks = nullptr;
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
+  const std::string path = directory.string();
   const rocksdb::Status opened =
-      read_only ? rocksdb::DB::OpenForReadOnly(options, directory.string(), descriptors, &handles, &rocks)
-                : rocksdb::DB::Open(options, directory.string(), descriptors, &handles, &rocks);
+      access == Access::kWrite  ? rocksdb::DB::Open(options, path, descriptors, &handles, &rocks)
+      : access == Access::kRead ? rocksdb::DB::OpenForReadOnly(options, path, descriptors, &handles, &rocks)
+                                : rocksdb::DB::OpenAsSecondary(options, path, path, descriptors, &handles, &rocks);
   if (!opened.ok()) return opening_error(opened, directory);
 
   std::shared_ptr<Database> database(new Database());
   database->rocks_.reset(rocks);
+  database->is_secondary_ = access == Access::kSecondary;
   database->cache_ = cache;
   for (std::size_t index = 0; index < names.size(); ++index) {
     if (const auto family = family_named(names[index])) {

@@ -76,6 +76,8 @@ class Database {
   static Result<std::shared_ptr<Database>> open(const std::filesystem::path& directory, rocksdb::Env& env, bool create);
   /// Opens for reading, without a lock and without changing any file. Errors: STORE_CORRUPT, STORE_IO.
   static Result<std::shared_ptr<Database>> open_read_only(const std::filesystem::path& directory, rocksdb::Env& env);
+  /// Like open_read_only(), but another process may be writing. The contents do not change after the call.
+  static Result<std::shared_ptr<Database>> open_secondary(const std::filesystem::path& directory, rocksdb::Env& env);
 
   ~Database();
   Database(const Database&) = delete;
@@ -104,17 +106,20 @@ class Database {
   [[nodiscard]] std::string damage() const;
   /// Flushes all memtables, so that no data exists only in the write-ahead log. Errors: STORE_IO, STORE_CORRUPT.
   [[nodiscard]] Result<void> flush_memtables() const;
+  [[nodiscard]] bool is_secondary() const { return is_secondary_; }
 
  private:
+  enum class Access { kWrite, kRead, kSecondary };
   Database() = default;
   static Result<std::shared_ptr<Database>> open_with(const std::filesystem::path& directory,
-                                                     const rocksdb::DBOptions& options, bool read_only);
+                                                     const rocksdb::DBOptions& options, Access access);
   /// Like database_error(), but also records corruption for damage().
   [[nodiscard]] std::unexpected<Error> read_error(const rocksdb::Status& status, Family family) const;
   /// Returns true if a table of the family has range deletions, or if the table properties cannot be read.
   [[nodiscard]] bool may_hold_range_deletions(rocksdb::ColumnFamilyHandle* handle) const;
 
   std::unique_ptr<rocksdb::DB> rocks_;
+  bool is_secondary_{};
   std::shared_ptr<rocksdb::Cache> cache_;
   std::array<rocksdb::ColumnFamilyHandle*, kFamilies> families_{};
   // Per family, whether it may contain range deletions. Only stores from older releases have them.

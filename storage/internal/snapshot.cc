@@ -41,7 +41,8 @@ DatabaseSnapshot::DatabaseSnapshot(std::shared_ptr<const Database> database, std
       pages_(std::move(pages)),
       record_(std::move(tip)),
       snapshot_(database_->rocks().GetSnapshot()) {
-  options_.snapshot = snapshot_;
+  // A secondary instance rejects snapshots. It needs none, because it never catches up with the writer.
+  if (!database_->is_secondary()) options_.snapshot = snapshot_;
 }
 
 DatabaseSnapshot::~DatabaseSnapshot() {
