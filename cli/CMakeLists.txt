@@ -12,8 +12,9 @@ add_library(kimberlite_cli STATIC ${cli_sources} "${CMAKE_BINARY_DIR}/generated/
 # signal.
 target_link_libraries(kimberlite_cli
   PUBLIC kimberlite_proto kimberlite_registers kimberlite_ledger kimberlite_guidance kimberlite_tables kimberlite_console kimberlite_rpc Boost::headers
-  PRIVATE kimberlite_warnings OpenSSL::SSL CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd PkgConfig::p11kit
+    PkgConfig::p11kit
+  PRIVATE kimberlite_warnings OpenSSL::SSL CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd
     Threads::Threads)
 
 add_executable(kimberlite main.cc)
-target_link_libraries(kimberlite PRIVATE kimberlite_warnings kimberlite_cli)
+target_link_libraries(kimberlite PRIVATE kimberlite_warnings kimberlite_commit kimberlite_cli)

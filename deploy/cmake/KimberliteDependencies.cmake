@@ -1,7 +1,7 @@
-# Finds all third-party libraries. Their Debian 12 package names are in deploy/packages.txt.
+# Finds all third-party libraries. Their Debian package names are in deploy/packages.txt.
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
-find_package(Boost 1.81 REQUIRED)
+find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(SQLite3 3.40 REQUIRED)
 find_package(EXPAT 2.5 REQUIRED)

@@ -1,4 +1,4 @@
-# Builds a CMake preset. Source this file after common.sh.
+# Builds a CMake preset, and describes the source. Source this file after common.sh.
 
 # build PRESET [TARGET...]: configures build/PRESET if necessary and builds the targets (default: all). On a terminal,
 # ninja shows its progress. Otherwise the output goes to build/PRESET.log, and the errors are printed if the build
@@ -27,3 +27,10 @@ build() {
   fi
   say "the $preset build finished in $(span $(($(now_s) - begin)))"
 }
+
+# Prints the release's version, such as 0.4.0.
+project_version() { sed -n 's/^project(kimberlite VERSION \([0-9.]*\) .*/\1/p' "$KIMBERLITE_ROOT/CMakeLists.txt"; }
+
+# Prints the date of the changelog's newest entry in Unix seconds. Every file of a release gets this date, so that two
+# builds are identical.
+source_date() { date --date "$(sed -n '/^ -- /{s/.*>  //p;q}' "$KIMBERLITE_ROOT/deploy/package/changelog")" +%s; }

@@ -22,6 +22,10 @@ span() {
   if [ "$seconds" -lt 60 ]; then printf '%d s' "$seconds"; else printf '%d min %02d s' $((seconds / 60)) $((seconds % 60)); fi
 }
 
+# Prints this system's name and version, such as "debian 12".
+# shellcheck source=/dev/null
+system_release() { (. /etc/os-release && printf '%s %s' "$ID" "${VERSION_ID:-}"); }
+
 # usage_of SCRIPT: prints the comment at the top of SCRIPT, which is its help text.
 usage_of() { awk 'NR > 1 { if (!/^#/) exit; sub(/^# ?/, ""); print }' "$1"; }
 

@@ -246,19 +246,19 @@ class Checker {
 
   template <typename Entries, typename CodeOf>
   void check_dated(std::string_view list, const Entries& entries, CodeOf code_of) {
-    std::map<std::string, std::vector<int>> by_code;
+    std::map<std::string, std::vector<std::pair<std::string, const typename Entries::value_type*>>> by_code;
     for (int i = 0; i < entries.size(); ++i) {
       const std::string path = at(list, i);
       const std::string code = code_of(entries[i]);
       require(is_participant_code(code), path, "'" + code + "' is not two capital letters");
       require_participant(entries[i].participant(), path + ".participant");
       check_period(entries[i].from_ms(), entries[i].to_ms(), path);
-      std::vector<int>& earlier = by_code[code];
-      for (const int other : earlier) {
-        require(!overlap(entries[other].from_ms(), entries[other].to_ms(), entries[i].from_ms(), entries[i].to_ms()),
-                path, "'" + code + "' is also assigned in " + at(list, other) + " for an overlapping period");
+      auto& earlier = by_code[code];
+      for (const auto& [other_path, other] : earlier) {
+        require(!overlap(other->from_ms(), other->to_ms(), entries[i].from_ms(), entries[i].to_ms()), path,
+                ("'" + code).append("' is also assigned in ").append(other_path).append(" for an overlapping period"));
       }
-      earlier.push_back(i);
+      earlier.emplace_back(path, &entries[i]);
     }
   }
 
