@@ -11,6 +11,7 @@
 #include "cli/commands/command_overview.h"
 #include "cli/commands/commands.h"
 #include "cli/home/passphrase.h"
+#include "cli/home/token_key.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "proto/base/release.h"
@@ -171,6 +172,8 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
   set_passphrase_source(context.options.passphrase_file);
   try {
     return context.action ? context.action() : ExitCode::kUsage;
+  } catch (const TokenFailure& failure) {
+    return context.report(failure.error, ExitCode::kUsage);
   } catch (const std::exception& problem) {
     return context.report(Error{Reason::BAD_REQUEST, "", problem.what()}, ExitCode::kUsage);
   }

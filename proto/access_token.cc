@@ -1,5 +1,7 @@
 #include "proto/access_token.h"
 
+#include <strings.h>
+
 #include "kimberlite/v1/access.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/forms.h"
@@ -47,6 +49,12 @@ Result<AccessToken> open_access_token(std::string_view text, const Digest& chain
   if (!verify_tagged(key, kAccessTokenTag, signed_token.payload(), signature))
     return fail(Reason::BAD_SIGNATURE, "pass", "the access token's signature is not valid for key " + key.hex());
   return AccessToken{key, token.party(), token.node(), TimeMs{token.until_ms()}};
+}
+
+std::string_view bearer_token(std::string_view authorization) {
+  const bool is_bearer =
+      authorization.size() >= kBearer.size() && strncasecmp(authorization.data(), kBearer.data(), kBearer.size()) == 0;
+  return is_bearer ? authorization.substr(kBearer.size()) : std::string_view();
 }
 
 }  // namespace kimberlite

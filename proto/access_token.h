@@ -19,6 +19,9 @@ inline constexpr std::int64_t kAccessTokenLifetimeMs = 15LL * 60 * 1'000;
 inline constexpr std::string_view kAccessTokenTag = "kimberlite/v1/read-pass";
 /// The prefix of an access token in the "Authorization" header.
 inline constexpr std::string_view kBearer = "Bearer ";
+/// Returns the token in the value of an Authorization header, or an empty text for another scheme. The scheme's name
+/// may have any letter case.
+std::string_view bearer_token(std::string_view authorization);
 
 struct AccessToken {
   PublicKey key;      ///< the key that signed the token

@@ -14,6 +14,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -231,10 +232,24 @@ Result<void> write_offer(const Context& context, const OfferArguments& arguments
   return write_new_file(file, format_offer(part, *root.key, complete_offer_proofs(context, part, own, typed_proofs)));
 }
 
+/// Warns if the root key has a passphrase or is on a token, but the recovery key that can replace it is unprotected.
+void warn_about_recovery_key(const Context& context, const std::string& code) {
+  const auto folder = std::filesystem::path(context.options.home) / "keys" / code;
+  std::ostringstream repeated_warnings;
+  const auto root = read_stored_key(folder / "root.key", repeated_warnings);
+  const auto next = read_stored_key(folder / "next.key", repeated_warnings);
+  if (!root || !next || !root->needs_unlocking() || next->needs_unlocking()) return;
+  const std::string file = (folder / "next.key").string();
+  context.err << "warning: your root key is protected, but the recovery key " << file
+              << " is not, and anyone who copies it can replace your root key. Run `kimberlite keys protect " << file
+              << "`, and move the file to offline storage.\n";
+}
+
 ExitCode make_offer(const Context& context, OfferArguments arguments) {
   if (arguments.offices.empty()) arguments.offices.push_back(arguments.code + "-AUTHORITY");
   const std::string file = arguments.out.empty() ? arguments.code + ".offer" : arguments.out;
   if (const auto written = write_offer(context, arguments, file); !written) return context.report(written.error());
+  warn_about_recovery_key(context, arguments.code);
   if (context.options.json) {
     context.out << json::object{{"file", file}} << '\n';
     return ExitCode::kOk;

@@ -85,15 +85,24 @@ ExitCode make_token_key_file(const Context& context, const std::string& file, co
     return context.report(Error{Reason::BAD_REQUEST, file,
                                 "a node key cannot be stored on a hardware token, because the node signs its votes "
                                 "unattended. Create the key with `kimberlite keys new`."});
-  const auto key = token_public_key(uri);
-  if (!key) return context.report(key.error());
-  if (const auto saved = save_token_key(file, uri, *key); !saved) return context.report(saved.error());
+  const auto tested = test_token_key(uri, file, context.err);
+  if (!tested) return context.report(tested.error());
+  const PublicKey& key = tested->public_key;
+  if (const auto saved = save_token_key(file, tested->uri, key); !saved) return context.report(saved.error());
+  if (!tested->has_signed)
+    context.err << "warning: no PIN was available, so the key has not made a trial signature. Before you register it, "
+                   "run `kimberlite keys show --unlock "
+                << file << "`.\n";
   if (context.options.json)
-    context.out << json::object{{"file", file}, {"public_key", key->hex()}, {"digest", sha256(key->view()).hex()}}
+    context.out << json::object{{"file", file},
+                                {"public_key", key.hex()},
+                                {"digest", sha256(key.view()).hex()},
+                                {"trial_signature", tested->has_signed}}
                 << '\n';
   else
-    context.out << "Created " << file << ", which refers to the key on the hardware token.\npublic key " << key->hex()
-                << "\nkey digest " << sha256(key->view()).hex() << '\n';
+    context.out << "Created " << file << ", which refers to the key on the hardware token.\n"
+                << (tested->has_signed ? "The key made a valid trial signature.\n" : "") << "public key " << key.hex()
+                << "\nkey digest " << sha256(key.view()).hex() << '\n';
   return ExitCode::kOk;
 }
 
@@ -145,7 +154,14 @@ std::vector<std::string> home_key_files(const std::string& home) {
   return key_files_under(std::filesystem::path(home) / "keys");
 }
 
-ExitCode show_keys(const Context& context, std::vector<std::string> files) {
+/// Returns the public key that the file's secret really has. The file's comment may name another.
+Result<PublicKey> public_key_by_signing(const Context& context, const std::string& file) {
+  TRY_ASSIGN(const auto key, load_key(file, context.err));
+  TRY(make_trial_signature(key));
+  return key.public_key();
+}
+
+ExitCode show_keys(const Context& context, std::vector<std::string> files, bool unlock) {
   if (files.empty()) {
     files = home_key_files(context.options.home);
     for (std::string& file : key_files_under(home_viewing_keys(context.options.home))) files.push_back(std::move(file));
@@ -164,7 +180,7 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files) {
       list.push_back(json::object{{"file", file}, {"public_key", to_hex(viewing->public_key())}, {"viewing", true}});
       continue;
     }
-    const auto key = public_key_for_display(file, context.err);
+    const auto key = unlock ? public_key_by_signing(context, file) : public_key_for_display(file, context.err);
     if (!key) return context.report(key.error());
     table.add({file, key->hex(), sha256(key->view()).hex()});
     list.push_back(json::object{{"file", file}, {"public_key", key->hex()}, {"digest", sha256(key->view()).hex()}});
@@ -297,8 +313,9 @@ void add_key_commands(CLI::App& app, Context& context) {
       return *viewing ? make_viewing_key(context, *file) : make_key(context, *file, *with_passphrase);
     };
   });
-  auto* token =
-      keys->add_subcommand("token", "Create a key file that refers to a key on a smart card, hardware token or HSM");
+  auto* token = keys->add_subcommand(
+      "token",
+      "Create a key file that refers to a key on a smart card, hardware token or HSM, after a trial signature");
   const auto uri = std::make_shared<std::string>();
   token->add_option("FILE", *file, "Key file to create, such as keys/BW/root.key")->required();
   token->add_option("URI", *uri, "PKCS#11 URI of an Ed25519 key, such as \"pkcs11:token=Ministry;object=root\"")
@@ -322,7 +339,11 @@ void add_key_commands(CLI::App& app, Context& context) {
   auto* show = keys->add_subcommand("show", "Show the public keys of key files, never the secret keys");
   const auto files = std::make_shared<std::vector<std::string>>();
   show->add_option("FILE", *files, "Key files to show (default: all key files in the home folder)");
-  show->callback([&context, files] { context.action = [&context, files] { return show_keys(context, *files); }; });
+  const auto unlock = std::make_shared<bool>(false);
+  show->add_flag("--unlock", *unlock, "Ask for each key's passphrase or PIN, and check that the key can sign");
+  show->callback([&context, files, unlock] {
+    context.action = [&context, files, unlock] { return show_keys(context, *files, *unlock); };
+  });
   add_key_proof_command(*keys, context);
 }
 

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "cli/home/token_key.h"
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/access_token.h"
@@ -17,6 +18,8 @@ namespace {
 
 /// Lifetime of an access token. It is below the nodes' limit, to tolerate clock skew.
 constexpr std::int64_t kTokenLifetimeMs = kAccessTokenLifetimeMs * 2 / 3;
+/// How long one access token is reused. A smart card may ask for its PIN at every signature.
+constexpr std::int64_t kTokenReuseMs = 60'000;
 /// Limit on the clock correction, so that a node that reports a false time cannot obtain a token for the distant
 /// future.
 constexpr std::int64_t kClockCorrectionMaxMs = kDayMs;
@@ -99,7 +102,14 @@ Result<std::string> AccessKey::authorization(std::string_view node, std::int64_t
   std::call_once(opened_, [this] { key_.emplace(load_key(file_)); });
   if (!*key_) return std::unexpected(key_->error());
   const TimeMs until{wall_time().value + clock_ahead_ms + kTokenLifetimeMs};
-  return std::string(kBearer) + sign_access_token(**key_, chain_id_, party_, node, until);
+  const std::lock_guard lock(mutex_);
+  SignedHeader& newest = newest_[std::string(node)];
+  if (until < newest.until || until.value - newest.until.value >= kTokenReuseMs) {
+    TRY_ASSIGN(const auto token,
+               catch_token_failure([&] { return sign_access_token(**key_, chain_id_, party_, node, until); }));
+    newest = {until, std::string(kBearer) + token};
+  }
+  return newest.text;
 }
 
 Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& options, const GenesisDocument& genesis) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -31,9 +32,9 @@ class AccessKey {
   /// Signs with a key that is already unlocked. REQUIRES: `key` outlives this object.
   AccessKey(std::string party, const SecretKey& key, Digest chain_id);
 
-  /// Returns an "authorization" header value with a newly signed access token. `node` is the participant whose node
-  /// gets the request. That node's clock is `clock_ahead_ms` ahead of this machine's, and the token's expiry is shifted
-  /// to match. Fails with the errors of load_key.
+  /// Returns an "authorization" header value with an access token that was signed in the last minute. `node` is the
+  /// participant whose node gets the request. That node's clock is `clock_ahead_ms` ahead of this machine's, and the
+  /// token's expiry is shifted to match. Fails with the errors of load_key, or if a hardware token cannot sign.
   [[nodiscard]] Result<std::string> authorization(std::string_view node, std::int64_t clock_ahead_ms = 0) const;
 
  private:
@@ -42,6 +43,12 @@ class AccessKey {
   const Digest chain_id_;
   mutable std::once_flag opened_;
   mutable std::optional<Result<SecretKey>> key_;
+  struct SignedHeader {
+    TimeMs until;
+    std::string text;
+  };
+  mutable std::mutex mutex_;
+  mutable std::map<std::string, SignedHeader> newest_;  ///< by node; guarded by `mutex_`
 };
 
 /// Returns the key that signs access tokens. With --read-as, that is the named key, and a missing key fails with

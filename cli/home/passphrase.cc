@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
+#include <fstream>
 #include <iostream>
 #include <map>
 #include <mutex>
@@ -68,9 +69,15 @@ class Passphrases {
     return copy_of(opened_.emplace(key, *std::move(opened)).first->second);
   }
 
-  Result<SecretText> pin(const std::string& file, bool last_try) {
+  bool has_source() {
     const std::lock_guard lock(mutex_);
-    const std::string warning = last_try ? "One more wrong PIN locks this token. " : "";
+    return !source_.empty();
+  }
+
+  Result<SecretText> pin(const std::string& file, const std::string& pin_file, bool last_try) {
+    const std::lock_guard lock(mutex_);
+    if (source_.empty() && !pin_file.empty() && !last_try) return read_pin_file(pin_file);
+    const std::string warning(last_try ? kLastPinWarning : "");
     if (source_.empty()) return prompt_for_secret(warning + "Hardware token PIN for " + printable(file) + ": ", file);
     if (last_try)
       return fail(Reason::BAD_REQUEST, file,
@@ -100,6 +107,16 @@ class Passphrases {
     // Force a heap buffer. Moving a short, inline string would leave a copy of the secret behind.
     copy.reserve(kPassphraseBytesMax);
     return SecretText(std::move(copy.append(text)));
+  }
+
+  static Result<SecretText> read_pin_file(const std::string& pin_file) {
+    const auto read = read_key_text(pin_file, kSourceBytesMax);
+    const SecretText text = normalize_lines(read ? read->text.view() : "");
+    if (text.view().empty())
+      return fail(Reason::BAD_REQUEST, "pin-source",
+                  "the file is empty or cannot be read. Name a file whose first line is the PIN, or remove pin-source "
+                  "from the URI.");
+    return copy_of(text.view().substr(0, text.view().find('\n')));
   }
 
   static Result<SecretKey> open_from_terminal(const ProtectedKey& key, const std::string& file) {
@@ -204,8 +221,16 @@ Result<SecretKey> open_by_passphrase(const ProtectedKey& key, const std::string&
   return process_passphrases().open(key, file);
 }
 
-Result<SecretText> read_token_pin(const std::string& file, bool last_try) {
-  return process_passphrases().pin(file, last_try);
+Result<SecretText> read_token_pin(const std::string& file, const std::string& pin_file, bool last_try) {
+  return process_passphrases().pin(file, pin_file, last_try);
+}
+
+bool has_pin_file(const std::string& pin_file) {
+  return !pin_file.empty() || process_passphrases().has_source();
+}
+
+bool can_read_token_pin(const std::string& pin_file) {
+  return has_pin_file(pin_file) || std::ifstream("/dev/tty").is_open();
 }
 
 Result<SecretText> new_passphrase(const std::string& file) {

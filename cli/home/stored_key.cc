@@ -132,7 +132,7 @@ Result<SecretKey> load_key(const std::filesystem::path& path, std::ostream& warn
   const auto* protected_key = std::get_if<ProtectedKey>(&stored.key);
   const auto* uri = std::get_if<std::string>(&stored.key);
   auto key = protected_key != nullptr ? open_by_passphrase(*protected_key, path.string())
-             : uri != nullptr         ? open_token_key(*uri, path.string())
+             : uri != nullptr         ? open_token_key(*uri, path.string(), warnings)
                                       : Result<SecretKey>(std::get<SecretKey>(std::move(stored.key)));
   if (key && stored.commented_public_key && *stored.commented_public_key != key->public_key())
     warnings << "warning: the public key comment in " << printable(path.string())
@@ -144,7 +144,8 @@ Result<PublicKey> public_key_for_display(const std::filesystem::path& path, std:
   TRY_ASSIGN(const auto stored, read_stored_key(path, warnings));
   if (!stored.needs_unlocking()) return std::get<SecretKey>(stored.key).public_key();
   if (stored.commented_public_key) return *stored.commented_public_key;
-  if (const auto* uri = std::get_if<std::string>(&stored.key)) return token_public_key(*uri);
+  if (const auto* uri = std::get_if<std::string>(&stored.key))
+    if (const auto visible = visible_token_key(*uri)) return *visible;
   const auto key = load_key(path, warnings);
   return key ? Result<PublicKey>(key->public_key()) : std::unexpected(key.error());
 }

@@ -1,248 +1,296 @@
 #include "cli/home/token_key.h"
 
-#include <p11-kit/p11-kit.h>
-#include <p11-kit/uri.h>
-
 #include <algorithm>
 #include <array>
-#include <iterator>
+#include <iostream>
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
-#include <stdexcept>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "cli/home/passphrase.h"
+#include "cli/home/token_session.h"
+#include "cli/home/token_uri.h"
+#include "proto/base/printable.h"
 
 namespace kimberlite::cli {
 
 namespace {
 
-std::unexpected<Error> token_error(const std::string& uri, std::string why) {
-  return fail(Reason::BAD_REQUEST, uri, std::move(why));
+constexpr std::string_view kTrialSignatureTag = "kimberlite/v1/trial-signature";
+
+/// The results with which modules report that a token was removed, or that its session or login has ended.
+constexpr std::array<CK_RV, 9> kDisconnected{
+    CKR_DEVICE_REMOVED,        CKR_DEVICE_ERROR,       CKR_TOKEN_NOT_PRESENT,
+    CKR_SESSION_CLOSED,        CKR_SLOT_ID_INVALID,    CKR_SESSION_HANDLE_INVALID,
+    CKR_OBJECT_HANDLE_INVALID, CKR_KEY_HANDLE_INVALID, CKR_USER_NOT_LOGGED_IN};
+
+bool is_disconnected(CK_RV status) {
+  return std::ranges::find(kDisconnected, status) != kDisconnected.end();
 }
 
-/// Returns the null-terminated list of PKCS#11 modules. They stay loaded until the process exits.
-CK_FUNCTION_LIST** modules() {
-  static CK_FUNCTION_LIST** const loaded = p11_kit_modules_load_and_initialize(0);
-  return loaded;
-}
+class TokenKey;
 
-template <typename T>
-CK_ATTRIBUTE attribute(CK_ATTRIBUTE_TYPE type, T& value) {
-  return {type, &value, sizeof value};
-}
-
-/// An open PKCS#11 session with the token that holds a key, and the key's identifiers.
-struct TokenKey {
-  CK_FUNCTION_LIST* module{};
-  CK_SLOT_ID slot{};
-  CK_SESSION_HANDLE session{};
-  PublicKey public_key;
-  std::string id;  ///< CKA_ID, shared by the public and private key objects
-
-  TokenKey() = default;
-  TokenKey(const TokenKey&) = delete;
-  TokenKey& operator=(const TokenKey&) = delete;
-  ~TokenKey() {
-    if (module != nullptr) module->C_CloseSession(session);
-  }
-};
-
-std::string value_of(const TokenKey& token, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type) {
-  CK_ATTRIBUTE wanted{type, nullptr, 0};
-  if (token.module->C_GetAttributeValue(token.session, object, &wanted, 1) != CKR_OK ||
-      wanted.ulValueLen == CK_UNAVAILABLE_INFORMATION)
-    return {};
-  std::string value(wanted.ulValueLen, '\0');
-  wanted.pValue = value.data();
-  return token.module->C_GetAttributeValue(token.session, object, &wanted, 1) == CKR_OK ? value : std::string();
-}
-
-/// Parses a CKA_EC_POINT value: either the raw point or, as most modules return it, a DER octet string.
-std::optional<PublicKey> key_of_point(std::string_view point) {
-  constexpr std::string_view kOctetsOf32 = "\x04\x20";
-  if (point.size() == kOctetsOf32.size() + PublicKey::kSize && point.starts_with(kOctetsOf32))
-    point.remove_prefix(kOctetsOf32.size());
-  return PublicKey::from_bytes(point);
-}
-
-using Uri = std::unique_ptr<P11KitUri, decltype(&p11_kit_uri_free)>;
-
-/// Appends an entry to `found` for each Ed25519 key in `slot` that matches the URI, up to two.
-void find_keys_on_token(CK_FUNCTION_LIST* module, CK_SLOT_ID slot, P11KitUri* uri,
-                        std::vector<std::shared_ptr<TokenKey>>& found) {
-  CK_OBJECT_CLASS kind = CKO_PUBLIC_KEY;
-  CK_KEY_TYPE type = CKK_EC_EDWARDS;
-  std::vector<CK_ATTRIBUTE> wanted{attribute(CKA_CLASS, kind), attribute(CKA_KEY_TYPE, type)};
-  CK_ULONG named = 0;
-  const CK_ATTRIBUTE* names = p11_kit_uri_get_attributes(uri, &named);
-  std::copy_if(names, names + named, std::back_inserter(wanted),
-               [](const CK_ATTRIBUTE& one) { return one.type != CKA_CLASS; });
-  constexpr CK_ULONG kKeysMax = 2;  // Two matches are enough to detect an ambiguous URI.
-  std::array<CK_OBJECT_HANDLE, kKeysMax> objects{};
-  CK_ULONG count = 0;
-  auto token = std::make_shared<TokenKey>();
-  if (module->C_OpenSession(slot, CKF_SERIAL_SESSION, nullptr, nullptr, &token->session) != CKR_OK) return;
-  token->module = module;
-  token->slot = slot;
-  module->C_FindObjectsInit(token->session, wanted.data(), wanted.size());
-  module->C_FindObjects(token->session, objects.data(), kKeysMax, &count);
-  module->C_FindObjectsFinal(token->session);
-  if (count == 0) return;
-  token->id = value_of(*token, objects[0], CKA_ID);
-  token->public_key = key_of_point(value_of(*token, objects[0], CKA_EC_POINT)).value_or(PublicKey{});
-  found.insert(found.end(), count, token);
-}
-
-Result<std::shared_ptr<TokenKey>> find_token_key(const std::string& uri) {
-  if (modules() == nullptr)
-    return token_error(
-        uri,
-        "no PKCS#11 module is configured on this machine. Install the token's module and register it with p11-kit.");
-  const Uri parsed(p11_kit_uri_new(), p11_kit_uri_free);
-  if (p11_kit_uri_parse(uri.c_str(), P11_KIT_URI_FOR_ANY, parsed.get()) != P11_KIT_URI_OK)
-    return token_error(uri,
-                       "this is not a valid PKCS#11 URI. Use a URI such as \"pkcs11:token=Ministry;object=root\".");
-  std::vector<std::shared_ptr<TokenKey>> found;
-  for (CK_FUNCTION_LIST** module = modules(); *module != nullptr; ++module) {
-    CK_ULONG count = 0;
-    (*module)->C_GetSlotList(CK_TRUE, nullptr, &count);
-    std::vector<CK_SLOT_ID> slots(count);
-    if (count == 0 || (*module)->C_GetSlotList(CK_TRUE, slots.data(), &count) != CKR_OK) continue;
-    for (const CK_SLOT_ID slot : slots) {
-      CK_TOKEN_INFO token{};
-      if ((*module)->C_GetTokenInfo(slot, &token) == CKR_OK && p11_kit_uri_match_token_info(parsed.get(), &token) == 1)
-        find_keys_on_token(*module, slot, parsed.get(), found);
-    }
-  }
-  if (found.empty())
-    return token_error(
-        uri,
-        "no connected hardware token has an Ed25519 key that matches this URI. Check that the token is plugged in.");
-  if (found.size() > 1) return token_error(uri, "the URI matches more than one key. Add object= or id= to select one.");
-  if (found[0]->public_key == PublicKey{})
-    return token_error(
-        uri, "the hardware token did not return the public key. Check the key with the tool that came with the token.");
-  return found[0];
-}
-
-/// This process's logins to hardware tokens. `mutex` guards the other members.
-struct TokenLogins {
+/// This process's use of hardware tokens. `mutex` guards the other members, and every call to a module.
+struct Tokens {
   std::mutex mutex;
-  std::map<std::string, std::pair<std::shared_ptr<TokenKey>, CK_OBJECT_HANDLE>> opened;  ///< keyed by URI
+  std::map<std::string, std::shared_ptr<TokenKey>> opened;                ///< keyed by URI
   std::map<std::pair<CK_FUNCTION_LIST*, CK_SLOT_ID>, Error> without_pin;  ///< tokens for which no PIN was obtained
   std::optional<Error> rejection;
 };
 
-TokenLogins& token_logins() {
+Tokens& process_tokens() {
   // Never destroyed, because the modules are unloaded first when the program ends.
-  static TokenLogins& logins = *std::make_unique<TokenLogins>().release();
-  return logins;
+  static Tokens& tokens = *std::make_unique<Tokens>().release();
+  return tokens;
 }
 
-/// Returns whether the process is logged in to the token. A login covers all sessions, so a second key needs no PIN.
-bool is_logged_in(const TokenKey& token) {
-  CK_SESSION_INFO session{};
-  return token.module->C_GetSessionInfo(token.session, &session) == CKR_OK && session.state == CKS_RO_USER_FUNCTIONS;
+/// A public key object that matches a URI, with the session in which it was found.
+struct TokenMatch {
+  std::shared_ptr<TokenSession> session;
+  TokenObject object;
+};
+
+Result<std::vector<std::shared_ptr<TokenSession>>> open_sessions(const TokenUri& uri) {
+  TRY_ASSIGN(const auto tokens, uri.find_tokens());
+  std::vector<std::shared_ptr<TokenSession>> sessions;
+  for (const TokenSlot& token : tokens)
+    if (auto session = TokenSession::open(token)) sessions.push_back(std::move(session));
+  return sessions;
 }
 
-Result<void> log_in(const TokenKey& token, const std::string& uri, const std::string& file, TokenLogins& logins) {
-  if (is_logged_in(token)) return {};
-  const auto reject = [&](std::string why) {
-    logins.rejection = token_error(uri, std::move(why)).error();
-    return std::unexpected(*logins.rejection);
-  };
-  CK_TOKEN_INFO info{};
-  if (const CK_RV status = token.module->C_GetTokenInfo(token.slot, &info); status != CKR_OK)
-    return token_error(uri, std::string("cannot read the state of the hardware token: ") + p11_kit_strerror(status) +
-                                ". Reconnect the token and try again.");
-  if ((info.flags & CKF_USER_PIN_LOCKED) != 0)
-    return reject("the token's PIN is locked. Unlock it with the tool that came with the token.");
-  const std::pair place(token.module, token.slot);
-  if (const auto earlier = logins.without_pin.find(place); earlier != logins.without_pin.end())
-    return std::unexpected(earlier->second);
-  const bool last_try = (info.flags & CKF_USER_PIN_FINAL_TRY) != 0;
-  const auto pin = read_token_pin(file, last_try);
-  if (!pin) {
-    if (last_try) logins.rejection = pin.error();
-    return std::unexpected(logins.without_pin.emplace(place, pin.error()).first->second);
+std::vector<TokenMatch> find_public_keys(const TokenUri& uri,
+                                         const std::vector<std::shared_ptr<TokenSession>>& sessions) {
+  std::vector<TokenMatch> matches;
+  for (const auto& session : sessions)
+    for (TokenObject& object : session->find_keys(CKO_PUBLIC_KEY, uri.key_attributes()))
+      matches.push_back({session, std::move(object)});
+  return matches;
+}
+
+/// One key on a token. Call its functions with the lock of process_tokens() held.
+class TokenKey {
+ public:
+  /// `pin` is used for the first login, instead of asking for one.
+  TokenKey(TokenUri uri, std::string file, std::optional<SecretText> pin)
+      : uri_(std::move(uri)), file_(std::move(file)), unused_pin_(std::move(pin)) {}
+
+  /// Finds the key pair and logs in. After the first success, accepts only the same public key.
+  Result<void> connect() {
+    TRY_ASSIGN(const auto sessions, open_sessions(uri_));
+    const std::vector<TokenMatch> visible = find_public_keys(uri_, sessions);
+    TRY_ASSIGN(const auto matches, visible.empty() ? find_hidden_keys(sessions) : visible);
+    if (matches.size() > 1) return uri_.error("the URI matches more than one key. Add object= or id= to select one.");
+    const auto& [session, object] = matches.front();
+    if (!object.public_key)
+      return uri_.error(
+          "the token does not reveal an Ed25519 public key for this key. Generate an Ed25519 key pair, and "
+          "keep both of its halves on the token.");
+    if (public_key_ && public_key_ != object.public_key)
+      return uri_.error("the connected token has a different key than before. Insert the original card.");
+    TRY(log_in(*session));
+    std::vector<TokenObject> halves = other_halves(object, session->find_keys(CKO_PRIVATE_KEY, {}));
+    if (halves.size() != 1)
+      return uri_.error(
+          "the token has no single private key with the id and label of this public key. Give both halves "
+          "of the key pair an id that no other key has, with the token's own software.");
+    private_key_ = std::move(halves.front());
+    if (!private_key_.needs_pin_to_sign) unused_pin_.reset();
+    public_key_ = object.public_key;
+    session_ = session;
+    return {};
   }
-  std::string typed(pin->view());
-  const CK_RV status = token.module->C_Login(token.session, CKU_USER, reinterpret_cast<unsigned char*>(typed.data()),
-                                             static_cast<CK_ULONG>(typed.size()));
-  const SecretText wiped(std::move(typed));
-  if (status == CKR_OK || status == CKR_USER_ALREADY_LOGGED_IN) return {};
-  return reject(std::string("the hardware token rejected the PIN: ") + p11_kit_strerror(status) +
-                ". The PIN was tried only once. Check it before you run the command again, because a few wrong PINs "
-                "lock the token.");
-}
 
-Result<CK_OBJECT_HANDLE> find_private_key(TokenKey& token, const std::string& uri) {
-  CK_OBJECT_CLASS kind = CKO_PRIVATE_KEY;
-  std::array wanted{attribute(CKA_CLASS, kind),
-                    CK_ATTRIBUTE{CKA_ID, token.id.data(), static_cast<CK_ULONG>(token.id.size())}};
-  CK_OBJECT_HANDLE object = 0;
-  CK_ULONG count = 0;
-  token.module->C_FindObjectsInit(token.session, wanted.data(), wanted.size());
-  token.module->C_FindObjects(token.session, &object, 1, &count);
-  token.module->C_FindObjectsFinal(token.session);
-  if (count == 0)
-    return token_error(uri,
-                       "the hardware token has no private key with the same id as this public key. Check the key pair "
-                       "with the tool that came with the token.");
-  return object;
-}
+  /// REQUIRES: connect() has succeeded once.
+  [[nodiscard]] const PublicKey& public_key() const { return *public_key_; }
 
-Signature sign(const TokenKey& token, CK_OBJECT_HANDLE key, std::string_view message) {
-  CK_MECHANISM mechanism{CKM_EDDSA, nullptr, 0};
-  Signature signature;
-  CK_ULONG size = Signature::kSize;
-  std::string bytes(message);
-  CK_RV status = token.module->C_SignInit(token.session, &mechanism, key);
-  if (status == CKR_OK)
-    status = token.module->C_Sign(token.session, reinterpret_cast<unsigned char*>(bytes.data()),
-                                  static_cast<CK_ULONG>(bytes.size()), signature.bytes.data(), &size);
-  if (status != CKR_OK || !verify_signature(token.public_key, message, signature))
-    throw std::runtime_error(std::string("the hardware token did not produce a valid signature: ") +
-                             p11_kit_strerror(status));
-  return signature;
+  Result<Signature> sign(std::string_view message) {
+    Signature signature;
+    TRY_ASSIGN(CK_RV status, session_ ? try_to_sign(message, signature) : CKR_SESSION_CLOSED);
+    if (is_disconnected(status)) {
+      session_.reset();
+      TRY(connect());
+      TRY_ASSIGN(status, try_to_sign(message, signature));
+    }
+    if (status != CKR_OK)
+      return uri_.error("the hardware token did not sign a message of " + std::to_string(message.size()) +
+                        " bytes: " + p11_kit_strerror(status) +
+                        ". Check that the token is connected, that the key may sign, and the token's size limit.");
+    if (!verify_signature(*public_key_, message, signature))
+      return uri_.error(
+          "the token's signature is not valid for this public key. Give both halves of the key pair an id "
+          "that no other key has, with the token's own software.");
+    return signature;
+  }
+
+ private:
+  /// Logs in and searches again, because some tokens show no key before that. Never returns an empty list.
+  Result<std::vector<TokenMatch>> find_hidden_keys(std::vector<std::shared_ptr<TokenSession>> sessions) {
+    const auto has_other_type = [this](const auto& session) { return session->has_any_key(uri_.key_attributes()); };
+    const auto other_type = uri_.error("the key that matches this URI is not an Ed25519 key. Generate an Ed25519 key.");
+    if (!uri_.key_attributes().empty() && std::ranges::any_of(sessions, has_other_type)) return other_type;
+    // This leaves out p11-kit's own store of CA certificates, which every URI without token= matches.
+    std::erase_if(sessions, [](const auto& session) {
+      return (session->flags().value_or(0) & (CKF_LOGIN_REQUIRED | CKF_USER_PIN_INITIALIZED)) == 0;
+    });
+    if (sessions.size() != 1)
+      return uri_.error(
+          "no connected token shows a key that matches this URI. Insert the token. If it shows its keys "
+          "only after a login, add token= or serial= to the URI, so that no other token gets its PIN.");
+    const std::shared_ptr<TokenSession>& session = sessions.front();
+    TRY(log_in(*session));
+    std::vector<TokenMatch> matches = find_public_keys(uri_, sessions);
+    if (!matches.empty()) return matches;
+    // The URI may name the private half, whose label often differs from that of the public half.
+    for (TokenObject& secret : session->find_keys(CKO_PRIVATE_KEY, uri_.key_attributes())) {
+      std::vector<TokenObject> halves = other_halves(secret, session->find_keys(CKO_PUBLIC_KEY, {}));
+      matches.push_back({session, std::move(halves.size() == 1 ? halves.front() : secret)});
+    }
+    if (!matches.empty()) return matches;
+    if (has_other_type(session)) return other_type;
+    return uri_.error("the token has no key that matches this URI. List its keys with the token's own software.");
+  }
+
+  Result<void> log_in(const TokenSession& session) {
+    return session.needs_login() ? present_pin(session, CKU_USER) : Result<void>();
+  }
+
+  /// Returns the PIN, or nullopt if the user enters it on the reader's keypad.
+  Result<std::optional<SecretText>> obtain_pin(const TokenSession& session, CK_FLAGS flags) {
+    const bool last_try = (flags & CKF_USER_PIN_FINAL_TRY) != 0;
+    auto given = std::exchange(unused_pin_, std::nullopt);
+    if (given && !last_try) return given;
+    if ((flags & CKF_PROTECTED_AUTHENTICATION_PATH) != 0 && !has_pin_file(uri_.pin_file())) {
+      std::cerr << (last_try ? kLastPinWarning : "") << "Enter the PIN for " << printable(file_)
+                << " on the reader's keypad.\n";
+      return std::nullopt;
+    }
+    Tokens& tokens = process_tokens();
+    const std::pair place(session.token().module, session.token().slot);
+    if (const auto earlier = tokens.without_pin.find(place); earlier != tokens.without_pin.end())
+      return std::unexpected(earlier->second);
+    auto pin = read_token_pin(file_, uri_.pin_file(), last_try);
+    if (pin) return *std::move(pin);
+    // A key that has been open asks again at its next signature, because its user may simply have missed the prompt.
+    if (public_key_) return std::unexpected(pin.error());
+    if (last_try) tokens.rejection = pin.error();
+    return std::unexpected(tokens.without_pin.emplace(place, pin.error()).first->second);
+  }
+
+  /// Logs in as `user`, which is CKU_USER for the session or CKU_CONTEXT_SPECIFIC for one signature.
+  Result<void> present_pin(const TokenSession& session, CK_USER_TYPE user) {
+    std::optional<Error>& rejection = process_tokens().rejection;
+    if (rejection) return std::unexpected(*rejection);
+    const auto reject = [&](std::string why) {
+      return std::unexpected(rejection.emplace(uri_.error(std::move(why)).error()));
+    };
+    const auto removed = uri_.error("the hardware token was removed. Insert it, and try again.");
+    const auto flags = session.flags();
+    if (!flags) return removed;
+    if ((*flags & CKF_USER_PIN_LOCKED) != 0)
+      return reject("the token's PIN is locked. Unlock it with the tool that came with the token.");
+    TRY_ASSIGN(auto pin, obtain_pin(session, *flags));
+    // PKCS#11 declares the PIN as writable, but no module changes it.
+    auto* digits = pin ? reinterpret_cast<unsigned char*>(const_cast<char*>(pin->view().data())) : nullptr;
+    const CK_RV status = session.module().C_Login(session.handle(), user, digits, pin ? pin->view().size() : 0);
+    if (status == CKR_DEVICE_REMOVED || status == CKR_TOKEN_NOT_PRESENT || status == CKR_SESSION_HANDLE_INVALID)
+      return removed;
+    if (status != CKR_OK && status != CKR_USER_ALREADY_LOGGED_IN)
+      return reject(std::string("the hardware token rejected the PIN: ") + p11_kit_strerror(status) +
+                    ". The PIN was tried only once. Check it before you run the command again, because a few wrong "
+                    "PINs lock the token.");
+    // The PIN of a login also authorizes the first signature, so that one signature needs only one prompt.
+    if (pin && user == CKU_USER) unused_pin_.emplace(*std::move(pin));
+    return {};
+  }
+
+  /// Returns the module's result. Fails only if the token did not accept a PIN for this signature.
+  Result<CK_RV> try_to_sign(std::string_view message, Signature& signature) {
+    CK_FUNCTION_LIST& module = session_->module();
+    CK_MECHANISM mechanism{CKM_EDDSA, nullptr, 0};
+    if (const CK_RV status = module.C_SignInit(session_->handle(), &mechanism, private_key_.handle); status != CKR_OK)
+      return status;
+    if (private_key_.needs_pin_to_sign) {
+      if (auto presented = present_pin(*session_, CKU_CONTEXT_SPECIFIC); !presented) {
+        session_.reset();  // Closing the session is the only portable way to cancel the signature.
+        return std::unexpected(std::move(presented).error());
+      }
+    }
+    std::string bytes(message);
+    CK_ULONG size = Signature::kSize;
+    return module.C_Sign(session_->handle(), reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(),
+                         signature.bytes.data(), &size);
+  }
+
+  const TokenUri uri_;
+  const std::string file_;
+  std::optional<SecretText> unused_pin_;
+  std::optional<PublicKey> public_key_;    ///< set by the first connect()
+  std::shared_ptr<TokenSession> session_;  ///< null while the token is disconnected
+  TokenObject private_key_;
+};
+
+Result<SecretKey> open_key(const TokenUri& uri, const std::string& file, std::optional<SecretText> pin) {
+  Tokens& tokens = process_tokens();
+  const std::lock_guard lock(tokens.mutex);
+  if (tokens.rejection) return std::unexpected(*tokens.rejection);
+  auto known = tokens.opened.find(uri.text());
+  if (known == tokens.opened.end()) {
+    auto key = std::make_shared<TokenKey>(uri, file, std::move(pin));
+    TRY(key->connect());
+    known = tokens.opened.emplace(uri.text(), std::move(key)).first;
+  }
+  return SecretKey::from_external_signer(known->second->public_key(), [key = known->second](std::string_view message) {
+    const std::lock_guard signing(process_tokens().mutex);
+    auto signature = key->sign(message);
+    if (!signature) throw TokenFailure(std::move(signature).error());
+    return *signature;
+  });
 }
 
 }  // namespace
 
-Result<PublicKey> token_public_key(const std::string& uri) {
-  TRY_ASSIGN(const auto token, find_token_key(uri));
-  return token->public_key;
+std::optional<PublicKey> visible_token_key(const std::string& uri) {
+  const std::lock_guard lock(process_tokens().mutex);
+  const auto parsed = TokenUri::parse(uri);
+  const auto sessions = parsed ? open_sessions(*parsed) : std::unexpected(parsed.error());
+  const auto matches = sessions ? find_public_keys(*parsed, *sessions) : std::vector<TokenMatch>();
+  return matches.size() == 1 ? matches.front().object.public_key : std::nullopt;
 }
 
-Result<SecretKey> open_token_key(const std::string& uri, const std::string& file) {
-  TokenLogins& logins = token_logins();
-  const std::lock_guard lock(logins.mutex);
-  if (logins.rejection) return std::unexpected(*logins.rejection);
-  auto& opened = logins.opened;
-  auto known = opened.find(uri);
-  if (known == opened.end()) {
-    TRY_ASSIGN(const auto token, find_token_key(uri));
-    TRY(log_in(*token, uri, file, logins));
-    TRY_ASSIGN(const auto secret, find_private_key(*token, uri));
-    known = opened.emplace(uri, std::pair(token, secret)).first;
-  }
-  const auto& [token, secret] = known->second;
-  return SecretKey::from_external_signer(token->public_key, [token, secret](std::string_view message) {
-    static std::mutex signing;  // A PKCS#11 session supports only one operation at a time.
-    const std::lock_guard one(signing);
-    return sign(*token, secret, message);
-  });
+Result<SecretKey> open_token_key(const std::string& uri, const std::string& file, std::ostream& warnings) {
+  const auto parsed = TokenUri::parse(uri);
+  if (!parsed) return fail(parsed.error().reason, file, parsed.error().message);
+  if (parsed->pin_value())
+    warnings << "warning: " << printable(file)
+             << " contains a PIN, which is not used. Remove pin-value from the file, and change the token's PIN.\n";
+  return open_key(*parsed, file, std::nullopt);
+}
+
+Result<TokenKeyReference> test_token_key(const std::string& uri, const std::string& file, std::ostream& warnings) {
+  TRY_ASSIGN(const auto parsed, TokenUri::parse(uri));
+  auto pin = parsed.pin_value();
+  if (pin)
+    warnings << "warning: pin-value is used for the trial signature, and is not stored. Your shell's history may "
+                "contain the PIN.\n";
+  // A script that has no PIN can still create the key file.
+  if (!pin && !can_read_token_pin(parsed.pin_file()))
+    if (const auto visible = visible_token_key(uri)) return TokenKeyReference{parsed.text(), *visible, false};
+  TRY_ASSIGN(const auto key, open_key(parsed, file, std::move(pin)));
+  TRY(make_trial_signature(key));
+  return TokenKeyReference{parsed.text(), key.public_key(), true};
+}
+
+Result<void> make_trial_signature(const SecretKey& key) {
+  TRY(catch_token_failure([&key] { return key.sign_tagged(kTrialSignatureTag, ""); }));
+  return {};
 }
 
 Result<void> check_no_pin_rejected() {
-  TokenLogins& logins = token_logins();
-  const std::lock_guard lock(logins.mutex);
-  if (logins.rejection) return std::unexpected(*logins.rejection);
+  Tokens& tokens = process_tokens();
+  const std::lock_guard lock(tokens.mutex);
+  if (tokens.rejection) return std::unexpected(*tokens.rejection);
   return {};
 }
 

@@ -1,8 +1,16 @@
-// Signs with keys on a smart card, hardware token or HSM, through the PKCS#11 modules registered with p11-kit. A key
-// file refers to such a key by its URI (RFC 7512). Thread-safe.
+// Signs with keys on a smart card, hardware token or HSM, through a PKCS#11 module. A key file refers to such a key by
+// its URI (RFC 7512). Thread-safe.
+//
+// Tokens lock after a few wrong PINs. A process therefore tries a PIN on only one token, and attempts no further login
+// after any rejection.
 #pragma once
 
+#include <iosfwd>
+#include <optional>
+#include <stdexcept>
 #include <string>
+#include <type_traits>
+#include <utility>
 
 #include "proto/base/error.h"
 #include "proto/ed25519.h"
@@ -12,17 +20,46 @@ namespace kimberlite::cli {
 /// Prefix of the line in a key file that holds a PKCS#11 URI.
 inline constexpr std::string_view kTokenLinePrefix = "kimberlite-key-token-v1 ";
 
-/// Returns the public key, without asking for a PIN. Fails with BAD_REQUEST unless the URI matches exactly one Ed25519
-/// key on the connected tokens.
-Result<PublicKey> token_public_key(const std::string& uri);
+/// What a token's key throws if it cannot sign, for example because its card has been removed. The key stays usable,
+/// and logs in again once the card is back.
+struct TokenFailure : std::runtime_error {
+  explicit TokenFailure(Error why) : std::runtime_error(why.to_string()), error(std::move(why)) {}
+  Error error;
+};
 
-/// Returns a key that signs on the token. Logs in with a PIN from the terminal or from --passphrase-file; the prompt
-/// names `file`. Tokens lock after a few wrong PINs, so a process asks for each token's PIN once, and attempts no
-/// further login after any rejection.
+/// Returns the result of the callback `sign`, or the error of a token that failed during it. A program that keeps
+/// running, or that signs on another thread, must sign through this function.
+template <typename Sign>
+Result<std::invoke_result_t<Sign>> catch_token_failure(const Sign& sign) {
+  try {
+    return sign();
+  } catch (const TokenFailure& failure) {
+    return std::unexpected(failure.error);
+  }
+}
+
+/// Returns the public key if exactly one Ed25519 key matches the URI without a login, and otherwise nullopt.
+std::optional<PublicKey> visible_token_key(const std::string& uri);
+
+/// Returns a key that signs on the token. Logs in with the PIN from --passphrase-file, from the file in the URI's
+/// `pin-source`, or from the terminal; the prompt names `file`. Ignores `pin-value`, with a warning.
 ///
 /// Fails with BAD_REQUEST if the URI does not match exactly one key, if there is no PIN, or if the token rejects the
-/// PIN or is locked. If the token later fails to sign, the key throws std::runtime_error.
-Result<SecretKey> open_token_key(const std::string& uri, const std::string& file);
+/// PIN or is locked.
+Result<SecretKey> open_token_key(const std::string& uri, const std::string& file, std::ostream& warnings);
+
+/// A token's key, as a new key file describes it.
+struct TokenKeyReference {
+  std::string uri;  ///< without any PIN
+  PublicKey public_key;
+  bool has_signed{};  ///< false if no PIN was available for a trial signature
+};
+/// Finds the key and makes a trial signature with it. The URI's `pin-value` is used for this one login. Fails like
+/// open_token_key, or if the key cannot sign.
+Result<TokenKeyReference> test_token_key(const std::string& uri, const std::string& file, std::ostream& warnings);
+
+/// Signs a text that is valid for no other purpose. Fails with the token's error.
+Result<void> make_trial_signature(const SecretKey& key);
 
 /// Fails if a token has rejected a PIN in this process. A command that signs many events calls this to stop early.
 Result<void> check_no_pin_rejected();

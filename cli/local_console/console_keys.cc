@@ -8,6 +8,7 @@
 #include <boost/json.hpp>
 #include <utility>
 
+#include "cli/home/token_key.h"
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
@@ -121,8 +122,8 @@ std::set<std::string> ConsoleKeys::parties() const {
 }
 
 std::set<std::string> ConsoleKeys::parties_of_caller(std::string_view authorization) const {
-  if (!chain_id_ || !authorization.starts_with(kBearer)) return parties();
-  const auto token = open_access_token(authorization.substr(kBearer.size()), *chain_id_);
+  if (!chain_id_) return parties();
+  const auto token = open_access_token(bearer_token(authorization), *chain_id_);
   return token ? std::set{token->party} : parties();
 }
 
@@ -140,7 +141,9 @@ Result<Digest> ConsoleKeys::draft_secret(std::string_view public_key) const {
   TRY_ASSIGN(const auto found, find(public_key));
   // A hardware token does not reveal its seed, so use its deterministic signature of the tag as the HMAC key.
   const SecretKey& key = found->key;
-  const SecretText seed(key.holds_secret() ? key.seed() : std::string(key.sign_tagged(kDraftsTag, "").view()));
+  TRY_ASSIGN(const SecretText seed, catch_token_failure([&key] {
+               return SecretText(key.holds_secret() ? key.seed() : std::string(key.sign_tagged(kDraftsTag, "").view()));
+             }));
   Digest secret;
   const auto* made =
       HMAC(EVP_sha256(), seed.view().data(), static_cast<int>(seed.view().size()),
@@ -155,17 +158,20 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
   const std::size_t end = message.find('\n');
   const std::string_view tag = message.substr(0, end);
   const std::string_view payload = end == std::string_view::npos ? "" : message.substr(end + 1);
+  std::string description;
   if (tag == kEnvelopeSignatureTag) {
-    TRY_ASSIGN(const auto description, describe_envelope(payload, chain_id_));
-    log << "signed as " << entry.user.party << (entry.user.holder.empty() ? "" : "/" + entry.user.holder) << ": "
-        << description << '\n'
-        << std::flush;
+    TRY_ASSIGN(description, describe_envelope(payload, chain_id_));
   } else if (tag != kAccessTokenTag) {
     return fail(Reason::BAD_REQUEST, "message",
                 "the local console signs only envelopes (groups of events) and access tokens, and this request is for "
                 "neither. Nothing was signed. Reload the page and try again.");
   }
-  return entry.key.sign(message);
+  auto signature = catch_token_failure([&] { return entry.key.sign(message); });
+  if (signature && !description.empty())
+    log << "signed as " << entry.user.party << (entry.user.holder.empty() ? "" : "/" + entry.user.holder) << ": "
+        << description << '\n'
+        << std::flush;
+  return signature;
 }
 
 }  // namespace kimberlite::cli

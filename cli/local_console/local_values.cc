@@ -100,8 +100,7 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
 }  // namespace
 
 std::optional<ConsoleUser> LocalValues::user_of(std::string_view authorization) const {
-  if (!authorization.starts_with(kBearer)) return std::nullopt;
-  const auto token = open_access_token(authorization.substr(kBearer.size()), genesis_.chain_id);
+  const auto token = open_access_token(bearer_token(authorization), genesis_.chain_id);
   const auto user = token ? keys_.user(token->key.hex()) : std::unexpected(token.error());
   return user ? std::optional(*user) : std::nullopt;
 }
