@@ -136,7 +136,7 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
   const auto verdict = submit(submission, arguments);
   if (submission.saved()) {
     context.err << "Saved the signed event to " << arguments.save
-                << " without submitting it. The file is valid for one day.\n";
+                << " without submitting it. The file is valid for one day. Submit it with `kimberlite send`.\n";
     submission.attachments().print_upload_instructions(context.err);
     return ExitCode::kOk;
   }
@@ -567,11 +567,12 @@ void add_key_review(CLI::App& app, Context& context) {
 void add_event_commands(CLI::App& app, Context& context) {
   for (const EventVerb& verb : event_verbs()) add_verb(app, context, verb);
   add_verb(app, context, grouped_record_verb());
-  auto* send = app.add_subcommand("send", "Submit any event, written as JSON");
+  auto* send = app.add_subcommand("send", "Submit any event, written as JSON, or a signed file that --save wrote");
   send->footer(
       "Run `kimberlite help events` to list the events, and `kimberlite help EVENT` to list an event's fields.");
   const auto arguments = std::make_shared<EventArguments>();
-  send->add_option("EVENT", arguments->raw, "The event as a JSON object, with its name in the field \"action\"")
+  send->add_option("EVENT", arguments->raw,
+                   "The event as a JSON object, with its name in the field \"action\", or the path of a signed file")
       ->required();
   send->add_option("--as", arguments->party, "Code of the party that signs (default: the event's \"actor\" field)")
       ->type_name("CODE");

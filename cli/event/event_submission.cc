@@ -108,7 +108,11 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   }
   if (!arguments.party.empty()) return arguments.party;
   if (signer == Option::CLOCK) return "CLOCK";
-  if (signer == Option::CHAIR) return chair();
+  if (signer == Option::CHAIR) {
+    auto party = chair();
+    if (party || save_.empty() || party.error().reason != Reason::UNAVAILABLE) return party;
+    return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the Chair is unknown. Name the Chair with --as.");
+  }
   if (signer == Option::EXPORTING_BODY || signer == Option::ANY_BODY || signer == Option::TRADER) {
     if (std::string known = exporter(arguments.first); !known.empty()) return known;
     return fail(Reason::BAD_REQUEST, arguments.first,
@@ -562,6 +566,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
 
 Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   apply_send_options(arguments);
+  if (arguments.raw.find('{') == std::string::npos) return submit_file(arguments);
   TRY_ASSIGN(const auto object, parse_object(arguments.raw, "EVENT"));
   TRY_ASSIGN(auto parsed, event_from_json(object));
   v1::Event event = std::move(parsed);

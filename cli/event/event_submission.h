@@ -59,6 +59,7 @@ class EventSubmission {
   EventSubmission(const Context& context, ClientConfig config, GenesisDocument genesis);
 
   Result<Verdict> submit(const EventVerb& verb, EventArguments arguments);
+  /// Submits `arguments.raw`, which is an event in JSON or the path of a file that --save wrote.
   Result<Verdict> submit_raw(const EventArguments& arguments);
   /// Submits the event that an adopted motion contains. `arguments.first` is the motion's id.
   Result<Verdict> carry_out(EventArguments arguments);
@@ -97,6 +98,8 @@ class EventSubmission {
   [[nodiscard]] const Attachments& attachments() const { return attachments_; }
 
  private:
+  /// Submits a signed transaction file unchanged. This needs no key.
+  Result<Verdict> submit_file(const EventArguments& arguments);
   /// Returns the party that signs, and replaces a printed number in `arguments.first` with the id of its record. Also
   /// calls fetch_ledger_time().
   Result<std::string> choose_party(const EventVerb& verb, EventArguments& arguments);

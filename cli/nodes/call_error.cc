@@ -5,6 +5,7 @@
 #include <optional>
 #include <string_view>
 
+#include "cli/nodes/web_proxy.h"
 #include "kimberlite/v1/service.pb.h"
 
 namespace kimberlite::cli {
@@ -51,6 +52,9 @@ Error error_of_call(const grpc::Status& status, const std::string& address) {
     if (const auto reason = reason_from_name(refusal->reason()))
       return {*reason, refusal->field().empty() ? address : refusal->field(), refusal->message()};
   }
+  // gRPC's own message does not mention the proxy.
+  if (std::string why = proxy_failure(address); !why.empty() && status.error_code() == grpc::StatusCode::UNAVAILABLE)
+    return {Reason::UNAVAILABLE, address, std::move(why)};
   return {reason_of(status), address, status.error_message()};
 }
 

@@ -12,6 +12,7 @@
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
 #include "cli/nodes/call_error.h"
+#include "cli/nodes/web_proxy.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/genesis_copy.h"
@@ -49,7 +50,13 @@ std::shared_ptr<grpc::Channel> connect(const NodeAddress& address) {
   arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, kReconnectMinMs);
   arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, kConnectTimeoutMs);
   arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, kReconnectMaxMs);
-  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
+  const auto server = parse_http_authority(address.grpc);
+  const auto proxy = server && !server->port.empty() ? proxy_for(*server) : std::nullopt;
+  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, proxy ? 1 : 0);
+  if (proxy) arguments.SetString(GRPC_ARG_HTTP_PROXY, "http://" + proxy->server.to_string());
+  // gRPC cannot read a password that contains "@" from the proxy's URL.
+  if (proxy && !proxy->authorization.empty())
+    arguments.SetString("grpc.http_connect_headers", "Proxy-Authorization:" + proxy->authorization);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPingIntervalMs);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPingTimeoutMs);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // 0 means unlimited.

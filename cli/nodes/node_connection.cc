@@ -3,6 +3,8 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/error.hpp>
 #include <boost/asio/ssl/host_name_verification.hpp>
+#include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/http.hpp>
 #include <chrono>
 #include <utility>
 
@@ -31,18 +33,50 @@ std::size_t run_to_completion(boost::asio::io_context& io, error_code& error, co
 
 }  // namespace
 
-Result<void> NodeConnection::open(const HttpAuthority& server, const std::string& tls, std::int64_t timeout_ms) {
-  const std::string port = !server.port.empty() ? server.port : tls.empty() ? "80" : "443";
+Result<void> NodeConnection::connect(const HttpAuthority& server, const std::optional<WebProxy>& proxy,
+                                     std::int64_t timeout_ms) {
+  const HttpAuthority& first_hop = proxy ? proxy->server : server;
   error_code error;
   boost::asio::ip::tcp::resolver resolver(io_);
-  const auto endpoints = resolver.resolve(server.host, port, error);
+  const auto endpoints = resolver.resolve(first_hop.host, first_hop.port, error);
   expires_after(timeout_ms);
   if (!error) {
     run_to_completion(io_, error, [&](auto done) {
       stream_.async_connect(endpoints, [done](const error_code& outcome, const auto&) { done(outcome, 0); });
     });
   }
-  if (error) return fail(Reason::UNAVAILABLE, server.to_string(), "cannot connect: " + error.message());
+  const std::string problem = error ? error.message() : proxy ? open_tunnel(server, *proxy) : "";
+  if (problem.empty()) return {};
+  const std::string route = proxy ? " through the web proxy " + proxy->server.to_string() : "";
+  return fail(Reason::UNAVAILABLE, server.to_string(), "cannot connect" + route + ": " + problem);
+}
+
+std::string NodeConnection::open_tunnel(const HttpAuthority& server, const WebProxy& proxy) {
+  namespace http = boost::beast::http;
+  http::request<http::empty_body> request(http::verb::connect, server.to_string(), 11);
+  request.set(http::field::host, server.to_string());
+  if (!proxy.authorization.empty()) request.set(http::field::proxy_authorization, proxy.authorization);
+  error_code error;
+  http::write(*this, request, error);
+  // Whatever a gRPC server sends before the client speaks is lost with this buffer, so only a probe may reach one.
+  boost::beast::flat_buffer buffer;
+  http::response_parser<http::empty_body> parser;
+  parser.skip(true);
+  if (!error) http::read(*this, buffer, parser, error);
+  if (error) return error.message();
+  const unsigned status = parser.get().result_int();
+  if (status / 100 == 2) return "";
+  return "the proxy responded with HTTP status " + std::to_string(status) +
+         (parser.get().result() == http::status::proxy_authentication_required
+              ? ". Put your user name and password into the variable, as in http://USER:PASSWORD@HOST:PORT."
+              : ". Check that the node is running and that the proxy allows CONNECT to this port, or list the node in "
+                "no_proxy.");
+}
+
+Result<void> NodeConnection::open(const HttpAuthority& server, const std::string& tls, std::int64_t timeout_ms) {
+  const HttpAuthority target{server.host, !server.port.empty() ? server.port : tls.empty() ? "80" : "443"};
+  TRY(connect(target, proxy_for(target), timeout_ms));
+  error_code error;
   expires_after(timeout_ms);
   if (!tls.empty()) error = start_tls(server.host, tls);
   if (!error) return {};
