@@ -105,15 +105,17 @@ add_dependencies(kimberlite_generated kimberlite_console_source)
 add_library(kimberlite_console STATIC console/pages.cc "${console_folder}/console.cc")
 target_link_libraries(kimberlite_console PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
 
-file(GLOB api_sources CONFIGURE_DEPENDS api/*.cc api/http/*.cc api/http/internal/*.cc)
+file(GLOB api_sources CONFIGURE_DEPENDS api/*.cc api/http/*.cc api/http/internal/*.cc api/openapi/*.cc)
 add_library(kimberlite_api STATIC ${api_sources})
 target_link_libraries(kimberlite_api
   PUBLIC kimberlite_runtime kimberlite_console kimberlite_guidance kimberlite_registers
   PRIVATE kimberlite_warnings kimberlite_rpc gRPC::grpc++ gRPC::grpc++_reflection PkgConfig::qrencode)
 
 add_executable(kimberlited
-  main.cc allocator_settings.cc doctor.cc folder_owner.cc help.cc recovery_commands.cc service_user.cc)
-target_link_libraries(kimberlited PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
+  main.cc allocator_settings.cc backup_commands.cc doctor.cc folder_owner.cc help.cc recovery_commands.cc
+  reload.cc service_user.cc)
+target_link_libraries(kimberlited
+  PRIVATE kimberlite_warnings kimberlite_commit kimberlite_api CLI11::CLI11 absl::synchronization)
 # Use jemalloc. The node's threads free each other's allocations of all sizes, and with glibc's allocator that takes a
 # fifth of a loaded node's time. Sanitizer builds have their own allocator.
 if(NOT KIMBERLITE_SANITIZE)

@@ -43,20 +43,23 @@ const std::vector<Topic>& topics() {
         {std::to_string(kExitNeedsFix), "`kimberlited doctor` found a problem."},
         {std::to_string(kExitUsage), "The configuration or the command line is invalid."},
         {std::to_string(kExitRefused),
-         "The node could not start, or a recovery command failed. The error message gives the cause, such as a wrong "
+         "The node could not start, or a backup, restore or recovery command failed. The error message gives the "
+         "cause, such as a wrong "
          "key, a wrong clock, a missing file or a port in use. A running node also exits with this status if the "
          "network moves to a rules version that it does not support."},
         {std::to_string(runtime::kExitDisk), "A disk failed while the node was running."}}},
       {"signals",
        {{"SIGTERM, SIGINT", "The node responds to waiting clients, stops consensus, flushes its data and exits."},
-        {"SIGHUP", "The node logs the signal and keeps running."},
+        {"SIGHUP",
+         "The node reads its configuration again, and applies the log level, the TLS certificate, the peers and the "
+         "readers. If the file is invalid, it logs the error and keeps its settings."},
         {"SIGKILL", "The node stops immediately. It loses no event that it has reported as final."}}},
       {"files",
        {{"/etc/kimberlite/kimberlited.toml", "The node's configuration."},
         {"/etc/kimberlite/genesis.json", "The genesis document, which defines the network."},
         {"/etc/kimberlite/node.key", "The secret key that signs this node's votes. Never use it on a second machine."},
         {"/var/lib/kimberlite/",
-         "The ledger, the query tables and the vote journal. Never copy this folder or restore it from a backup."},
+         "The ledger, the query tables and the vote journal. Never copy this folder: use `kimberlited backup`."},
         {"/usr/share/doc/kimberlite/manual/", "The manual. Start with README.md."}}},
       {"metrics", metric_lines()},
   };
@@ -87,7 +90,9 @@ void print_settings(bool as_json) {
   }
   std::vector<HelpLine> lines;
   for (const runtime::Setting& setting : runtime::settings())
-    lines.push_back({std::string(setting.key), std::string(setting.meaning), {{"default", setting.fallback}}});
+    lines.push_back({std::string(setting.key),
+                     std::string(setting.meaning),
+                     {{"default", setting.fallback}, {"reloadable", setting.reloadable}}});
   print_json(lines);
 }
 

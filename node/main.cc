@@ -7,6 +7,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <chrono>
 #include <cstdio>
 #include <functional>
 #include <memory>
@@ -15,11 +16,13 @@
 
 #include "node/api/grpc_server.h"
 #include "node/api/http/http_server.h"
+#include "node/backup_commands.h"
 #include "node/doctor.h"
 #include "node/folder_owner.h"
 #include "node/help.h"
 #include "node/recovery_commands.h"
 #include "node/registers/process/reader_process.h"
+#include "node/reload.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/daemon/node.h"
@@ -40,6 +43,9 @@ namespace {
 /// The file descriptor limit to request. It is high, so that a flood of gRPC connections cannot starve the store.
 constexpr rlim_t kOpenFilesWanted = 65'536;
 constexpr rlim_t kOpenFilesWarningThreshold = 4'096;
+/// The interval between status reports to the service manager, and between attempts to start.
+constexpr std::chrono::microseconds kStatusInterval = std::chrono::seconds(10);
+constexpr int kPingsPerWatchdogTimeout = 3;
 
 std::string software() {
   return "kimberlited " + std::string(release_version());
@@ -62,15 +68,11 @@ sigset_t block_signals() {
   return set;
 }
 
-/// Waits up to ten seconds for SIGTERM or SIGINT. Returns the signal, or 0 if neither arrived.
-int wait_briefly_for_stop(const sigset_t& signals) {
-  constexpr timespec kTimeout{.tv_sec = 10, .tv_nsec = 0};
-  const int received = sigtimedwait(&signals, nullptr, &kTimeout);
-  if (received != SIGHUP) return std::max(received, 0);
-  runtime::log_event(
-      runtime::Level::kInfo, "sighup_ignored",
-      {{"why", "the node reloads its TLS certificate automatically. To apply other settings, restart the node"}});
-  return 0;
+/// Waits for a blocked signal. Returns it, or 0 if none arrives in time.
+int wait_for_signal(const sigset_t& signals, std::chrono::microseconds time) {
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
+  const timespec timeout{.tv_sec = seconds.count(), .tv_nsec = std::chrono::nanoseconds(time - seconds).count()};
+  return std::max(sigtimedwait(&signals, nullptr, &timeout), 0);
 }
 
 /// Sends the watchdog keep-alive and the node's status to the service manager.
@@ -83,14 +85,19 @@ void report_to_watchdog(runtime::Node& node) {
   });
 }
 
-int wait_for_signal(const sigset_t& signals, runtime::Node& node) {
-  int received = 0;
+/// Reports to the service manager until SIGTERM or SIGINT arrives, and returns that signal. Calls `reload` on SIGHUP.
+int wait_for_stop(const sigset_t& signals, runtime::Node& node, const std::function<void()>& reload) {
+  const auto watchdog = runtime::watchdog_timeout();
+  const auto interval = watchdog ? std::min(*watchdog / kPingsPerWatchdogTimeout, kStatusInterval) : kStatusInterval;
   runtime::notify_service_manager("READY=1");
-  while (received == 0) {
+  while (true) {
     if (runtime::is_supervised()) report_to_watchdog(node);
-    received = wait_briefly_for_stop(signals);
+    const int received = wait_for_signal(signals, interval);
+    if (received == SIGHUP)
+      reload();
+    else if (received != 0)
+      return received;
   }
-  return received;
 }
 
 // Raises the soft limit on open files towards kOpenFilesWanted, and warns if the hard limit is too low.
@@ -144,7 +151,9 @@ std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& co
     const std::string why = servers.error().to_string();
     runtime::log_event(runtime::Level::kWarn, "start_waits", {{"why", why}});
     runtime::notify_service_manager("STATUS=waiting to start: " + printable(why));
-    if (wait_briefly_for_stop(signals) != 0) return std::nullopt;
+    sigset_t stop_signals = signals;
+    sigdelset(&stop_signals, SIGHUP);  // A reload stays pending until the node has started.
+    if (wait_for_signal(stop_signals, kStatusInterval) != 0) return std::nullopt;
   }
 }
 
@@ -175,10 +184,12 @@ int run(const std::string& file) {
   });
   if (!servers) return 0;
   if (!*servers) return report_fatal_error(servers->error(), kExitRefused);
-  auto& [node, http, grpc] = **servers;
+  Servers& running = **servers;
+  auto& [node, http, grpc] = running;
   runtime::log_event(runtime::Level::kInfo, "serving",
                      {{"grpc", configuration->listen_grpc}, {"http", configuration->listen_http}});
-  const int received = wait_for_signal(signals, *node);
+  const int received =
+      wait_for_stop(signals, *node, [&] { reload_configuration(file, *configuration, *running.node, *running.http); });
   runtime::log_event(runtime::Level::kInfo, "stopping", {{"signal", static_cast<std::uint64_t>(received)}});
   // Shutdown order: respond to waiting clients, stop the servers, then stop consensus and flush the disk.
   node->drain();
@@ -223,16 +234,17 @@ int main_with(int argc, char** argv) {
   add_help_commands(app);
   for (auto* command : {run_command, check_command, doctor_command})
     command->add_option("--config", file, "Path of the configuration file")->type_name("FILE")->capture_default_str();
-  std::function<Result<void>()> recovery_command;
-  add_recovery_commands(app, file, recovery_command);
+  std::function<Result<void>()> chosen_command;
+  add_backup_commands(app, file, chosen_command);
+  add_recovery_commands(app, file, chosen_command);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& problem) {
     return app.exit(problem) == 0 ? 0 : kExitUsage;
   }
   if (app.got_subcommand("help") || app.got_subcommand("settings")) return 0;
-  if (recovery_command) {
-    const auto done = recovery_command();
+  if (chosen_command) {
+    const auto done = chosen_command();
     return done ? 0 : report_fatal_error(done.error(), kExitRefused);
   }
   if (doctor_command->parsed()) {

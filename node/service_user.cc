@@ -32,6 +32,14 @@ Result<void> switch_user(const passwd& account) {
 
 }  // namespace
 
+std::optional<FolderOwner> service_account(const std::filesystem::path& data_dir) {
+  if (geteuid() != 0) return std::nullopt;
+  struct stat folder{};
+  if (stat(data_dir.c_str(), &folder) == 0) return FolderOwner{folder.st_uid, folder.st_gid};
+  const passwd* account = getpwnam(kPackageAccount);
+  return account == nullptr ? std::nullopt : std::optional(FolderOwner{account->pw_uid, account->pw_gid});
+}
+
 Result<void> switch_to_service_user(const std::string& name, const std::filesystem::path& data_dir) {
   if (!name.empty()) {
     const passwd* account = getpwnam(name.c_str());
@@ -39,14 +47,10 @@ Result<void> switch_to_service_user(const std::string& name, const std::filesyst
     return fail(Reason::BAD_REQUEST, "--user",
                 "user " + name + " does not exist. Specify the user that runs the node.");
   }
-  if (geteuid() != 0) return {};
-  struct stat folder{};
-  if (stat(data_dir.c_str(), &folder) != 0) {
-    const passwd* account = getpwnam(kPackageAccount);
-    return account == nullptr ? Result<void>() : switch_user(*account);
-  }
-  const passwd* owner = getpwuid(folder.st_uid);
-  return owner == nullptr ? switch_user(folder.st_uid, folder.st_gid, nullptr) : switch_user(*owner);
+  const auto account = service_account(data_dir);
+  if (!account) return {};
+  const passwd* owner = getpwuid(account->user);
+  return owner == nullptr ? switch_user(account->user, account->group, nullptr) : switch_user(*owner);
 }
 
 std::string current_user_name() {

@@ -3,15 +3,20 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
+#include "node/folder_owner.h"
 #include "proto/base/error.h"
 
 namespace kimberlite {
 
-/// Permanently switches this process to the account `name`. If `name` is empty:
-/// - Root switches to the owner of `data_dir`, or to the account "kimberlite" if that folder does not exist yet.
-/// - Any other user is left unchanged.
+/// Returns the account for which root acts: the owner of `data_dir`, or the account "kimberlite" if that folder does
+/// not exist yet. Returns nullopt if there is no such account, or if this process is not root.
+std::optional<FolderOwner> service_account(const std::filesystem::path& data_dir);
+
+/// Permanently switches this process to the account `name`. If `name` is empty, switches to the result of
+/// service_account(), if there is one.
 ///
 /// Returns BAD_REQUEST if the named account does not exist or the process may not switch to it.
 Result<void> switch_to_service_user(const std::string& name, const std::filesystem::path& data_dir);

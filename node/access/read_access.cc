@@ -124,10 +124,17 @@ Result<Reader> ReadAccess::token_holder(const Caller& caller, const AccessContex
   return reader;
 }
 
+void ReadAccess::set_readers(std::vector<ReaderAddresses> readers) {
+  const std::lock_guard lock(mutex_);
+  rules_.readers = std::move(readers);
+}
+
 Reader ReadAccess::anonymous_reader(const Caller& caller, const AccessContext& context) const {
+  std::unique_lock lock(mutex_);
   const bool reads = std::ranges::any_of(rules_.readers, [&](const ReaderAddresses& readers) {
     return readers.contains(caller.address) && (!caller.forwarded || readers.trusts_proxies());
   });
+  lock.unlock();
   if (!reads) return {};
   const bool by_own_name = caller.host.empty() || rules_.names.contains(caller.host, context.state, rules_.node);
   if (!by_own_name) return Reader{.unrecognized_host = caller.host};

@@ -60,6 +60,9 @@ class ReadAccess {
   };
   explicit ReadAccess(Rules rules) : rules_(std::move(rules)) {}
 
+  /// Replaces the addresses that may read without a key.
+  void set_readers(std::vector<ReaderAddresses> readers);
+
   /// Returns the caller's identity and access scope. A caller without a token is identified by its address, provided
   /// that it used one of this node's host names. Fails with PASS_REFUSED if the token is invalid, has expired, is for
   /// another network or node, or is signed by a key without read access.
@@ -70,8 +73,8 @@ class ReadAccess {
   [[nodiscard]] Result<Reader> token_holder(const Caller& caller, const AccessContext& context) const;
   [[nodiscard]] Reader anonymous_reader(const Caller& caller, const AccessContext& context) const;
 
-  const Rules rules_;
-  mutable std::mutex mutex_;
+  Rules rules_;
+  mutable std::mutex mutex_;  ///< Guards `rules_.readers` and `verified_`. The other rules never change.
   /// Verified access tokens, indexed by their encoded text.
   mutable std::map<std::string, AccessToken, std::less<>> verified_;
 };

@@ -45,8 +45,7 @@ access::Caller caller_of(const grpc::CallbackServerContext& context) {
       kProxyHeaders, [&](std::string_view name) { return fields.contains({name.data(), name.size()}); });
   const auto shown = fields.find("authorization");
   if (shown == fields.end()) return caller;
-  const std::string_view text(shown->second.data(), shown->second.size());
-  if (text.starts_with(kBearer)) caller.access_token = text.substr(kBearer.size());
+  caller.access_token = bearer_token({shown->second.data(), shown->second.size()});
   return caller;
 }
 

@@ -35,10 +35,17 @@ Result<std::shared_ptr<ssl::context>> ServerCertificate::read() const {
 
 Result<std::shared_ptr<ServerCertificate>> ServerCertificate::load(const CertificateFiles& files) {
   std::shared_ptr<ServerCertificate> certificate(new ServerCertificate(files));
-  certificate->read_at_ = certificate->last_modified();
-  TRY_ASSIGN(auto context, certificate->read());
-  certificate->context_ = std::move(context);
+  TRY(certificate->reload());
   return certificate;
+}
+
+Result<void> ServerCertificate::reload() {
+  const std::lock_guard lock(mutex_);
+  const auto written = last_modified();
+  TRY_ASSIGN(auto context, read());
+  read_at_ = written;
+  context_ = std::move(context);
+  return {};
 }
 
 std::shared_ptr<ssl::context> ServerCertificate::current() {

@@ -19,7 +19,7 @@ struct CertificateFiles {
 };
 
 /// How often gRPC checks the certificate files for changes.
-inline constexpr unsigned kCertificatePollSeconds = 60;
+inline constexpr unsigned kCertificatePollSeconds = 5;
 
 class ServerCertificate {
  public:
@@ -29,6 +29,9 @@ class ServerCertificate {
   /// Returns the TLS context for a new connection, reloading the files if they have changed. If the new files are
   /// unusable, the previous certificate stays in use.
   std::shared_ptr<boost::asio::ssl::context> current();
+  /// Loads the files again, even if their modification time is unchanged. Fails like load(), and then keeps the
+  /// previous certificate.
+  Result<void> reload();
 
  private:
   explicit ServerCertificate(CertificateFiles files) : files_(std::move(files)) {}

@@ -127,6 +127,10 @@ bool has_parties(std::string_view column) {
   return is_listed(kParties, column);
 }
 
+TableColumn computed_column(const std::string& name) {
+  return {.name = name, .value_kind = value_kind_of(name, nullptr, "")};
+}
+
 Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table,
                                             const Visibility& visibility) {
   if (!visibility.has_table(table)) return unknown_table(database, table, visibility);
@@ -136,11 +140,13 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
   for (const ColumnDefinition& column : definitions) {
     if (visibility.column_access(table, column.name) == ColumnAccess::kAbsent) continue;
     const FieldDescriptor* field = field_of(column.source);
-    columns.push_back({.name = column.name,
-                       .value_kind = value_kind_of(column.name, field, column.type),
-                       .typed = !column.type.empty(),
-                       .key_position = column.key_position,
-                       .enum_type = field == nullptr ? nullptr : field->enum_type()});
+    columns.push_back(
+        {.name = column.name,
+         .value_kind = value_kind_of(column.name, field, column.type),
+         .typed = !column.type.empty(),
+         .key_position = column.key_position,
+         .enum_type = field == nullptr ? nullptr : field->enum_type(),
+         .is_stored = field != nullptr || (!column.source.empty() && column.source.starts_with(table + "."))});
   }
   return columns;
 }

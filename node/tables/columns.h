@@ -20,7 +20,11 @@ struct TableColumn {
   bool typed{};        ///< True if the column has a declared type, to which SQLite converts compared values.
   int key_position{};  ///< The position in the primary key, starting at 1, or 0 if the column is not in the key.
   const google::protobuf::EnumDescriptor* enum_type{};  ///< The enum whose value names the column holds, or null.
+  bool is_stored{};  ///< True if the values come unchanged from a table, and are not computed by a view.
 };
+
+/// Describes a column that has no declared type, as far as its name shows the kind of its values.
+TableColumn computed_column(const std::string& name);
 
 /// Returns the columns of `table` that `visibility` includes. Fails with NOT_FOUND if the table does not exist or is
 /// not visible. The error suggests other tables.

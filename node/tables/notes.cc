@@ -63,6 +63,8 @@ Result<std::vector<Note>> Notes::about(const std::string& about) {
 Result<void> Notes::remove(std::int64_t id) {
   TRY_ASSIGN(auto found, database_.prepare("DELETE FROM notes WHERE id = ? RETURNING id"));
   TRY_ASSIGN(const auto removed, found.bind(0, id).step());
+  // SQLite commits, and reports a full disk, only when the statement has run to its end.
+  if (removed) TRY(found.run());
   return removed ? Result<void>()
                  : fail(Reason::NOT_FOUND, "remove",
                         "the note does not exist. Check the note's id. The note may already have been removed.");

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,6 +15,8 @@
 
 namespace kimberlite::tables {
 
+/// The name of the notes database in a node's data folder.
+inline constexpr std::string_view kNotesFileName = "notes.sqlite";
 /// The maximum number of notes on one certificate or key.
 inline constexpr std::size_t kNotesPerSubjectMax = 100;
 

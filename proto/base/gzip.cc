@@ -19,19 +19,40 @@ void set_zlib_input(z_stream& stream, std::string_view bytes) {
 
 }  // namespace
 
-std::string gzip(std::string_view bytes) {
-  z_stream stream{};
-  KIMBERLITE_ASSERT(deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindowBits, kMemoryLevel,
+GzipStream::GzipStream() : stream_(std::make_unique<z_stream>()) {
+  KIMBERLITE_ASSERT(deflateInit2(stream_.get(), Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindowBits, kMemoryLevel,
                                  Z_DEFAULT_STRATEGY) == Z_OK,
                     "zlib has enough memory to compress");
-  set_zlib_input(stream, bytes);
-  std::string packed(deflateBound(&stream, bytes.size()), '\0');
-  stream.next_out = reinterpret_cast<Bytef*>(packed.data());
-  stream.avail_out = static_cast<uInt>(packed.size());
-  KIMBERLITE_ASSERT(deflate(&stream, Z_FINISH) == Z_STREAM_END, "the compressed data fits within deflateBound");
-  packed.resize(stream.total_out);
-  deflateEnd(&stream);
+}
+
+GzipStream::~GzipStream() {
+  deflateEnd(stream_.get());
+}
+
+std::string GzipStream::add(std::string_view piece) {
+  return deflate_piece(piece, Z_SYNC_FLUSH);
+}
+
+std::string GzipStream::finish(std::string_view piece) {
+  return deflate_piece(piece, Z_FINISH);
+}
+
+std::string GzipStream::deflate_piece(std::string_view piece, int flush) {
+  set_zlib_input(*stream_, piece);
+  std::string packed;
+  do {  // zlib has more output for as long as it fills the buffer.
+    const std::size_t filled = packed.size();
+    packed.resize(filled + kPieceBytes);
+    stream_->next_out = reinterpret_cast<Bytef*>(packed.data() + filled);
+    stream_->avail_out = kPieceBytes;
+    KIMBERLITE_ASSERT(deflate(stream_.get(), flush) != Z_STREAM_ERROR, "the stream is not finished");
+    packed.resize(packed.size() - stream_->avail_out);
+  } while (stream_->avail_out == 0);
   return packed;
+}
+
+std::string gzip(std::string_view bytes) {
+  return GzipStream().finish(bytes);
 }
 
 Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max) {

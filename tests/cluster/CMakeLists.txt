@@ -63,6 +63,11 @@ add_test(NAME confidential_import
 set_tests_properties(confidential_import PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME document_commands COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/documents/commands_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(document_commands PROPERTIES LABELS cluster TIMEOUT 300)
+add_test(NAME card COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/card_test" "${CMAKE_BINARY_DIR}")
+foreach(name IN ITEMS backup reload mirror web_proxy generated_client)
+  add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/operations/${name}_test" "${CMAKE_BINARY_DIR}")
+endforeach()
+set_tests_properties(card backup reload mirror web_proxy generated_client PROPERTIES LABELS cluster TIMEOUT 400)
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 120)
 set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
@@ -95,7 +100,10 @@ kimberlite_share_headers()
 # token_test preloads this library into the command-line client.
 add_library(token_spy MODULE keys/token_spy.cc)
 target_link_libraries(token_spy PRIVATE kimberlite_warnings PkgConfig::p11kit ${CMAKE_DL_LIBS})
-add_dependencies(cluster_tests token_spy)
+# card_test loads this PKCS#11 module.
+add_library(mock_card MODULE keys/mock_card.cc)
+target_link_libraries(mock_card PRIVATE kimberlite_warnings PkgConfig::p11kit PkgConfig::sodium)
+add_dependencies(cluster_tests token_spy mock_card)
 
 add_subdirectory(chaos)
 add_subdirectory(bounds)

@@ -35,6 +35,7 @@ def violations(value, schema, path):
         for index, each in enumerate(value):
             found += violations(each, schema["items"], f"{path}[{index}]")
     if isinstance(value, dict) and "properties" in schema:
+        found += [f"{path}.{name} is missing" for name in schema.get("required", []) if name not in value]
         for name, each in value.items():
             known = schema["properties"].get(name)
             found += violations(each, known, f"{path}.{name}") if known else [f"{path}.{name} is unknown"]
@@ -64,6 +65,27 @@ for path, example in {
 }.items():
     expected = document["paths"][path]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
     found += violations(get(example), expected, example)
+# Every table and kind of record has its own path, and the rows and records that exist match their schemas.
+operations = [operation for path in document["paths"].values() for operation in path.values()]
+if len({operation["operationId"] for operation in operations}) != len(operations):
+    found.append("two operations have the same id")
+for table in get("/v1/")["rows"]:
+    path = "/v1/" + table["table"]
+    operation = document["paths"][path]["get"]
+    page = operation["responses"]["200"]["content"]["application/json"]["schema"]
+    found += sorted(set(re.sub(r"\[\d+\]", "", each) for each in violations(get(path + "?limit=1000"), page, path)))[:3]
+    missing = set(table["columns"].split()) - {parameter["name"] for parameter in operation["parameters"]}
+    found += [f"{path} has no parameter {column}" for column in missing]
+for path, example in {
+    "/v1/trace": "?number=BW-0000001",
+    "/v1/search": "?text=BW-0000001",
+    "/v1/actions": "?record=certificate/BW-0000001",
+    "/v1/record/network": "",
+    "/v1/record/participant/{id}": "BW",
+    "/v1/record/certificate/{id}": "BW-0000001",
+}.items():
+    expected = document["paths"][path]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
+    found += violations(get(path.removesuffix("{id}") + example), expected, path)
 try:
     get("/v1/record/certificate/BW-9999999")
 except urllib.error.HTTPError as refused:

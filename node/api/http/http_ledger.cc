@@ -18,9 +18,9 @@
 #include "node/api/http/http_register.h"
 #include "node/api/http/http_trade_draft.h"
 #include "node/api/http/http_values.h"
-#include "node/api/http/openapi.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/api/ledger_messages.h"
+#include "node/api/openapi/openapi.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
@@ -242,7 +242,7 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
   if (path == kActionsPath) return handle_actions(backend, request);
   if (path == "/v1/code") return handle_qr_code(request);
   if (path == "/v1/schema") return json_response(schema_to_json());
-  if (path == kOpenApiPath) return json_response(openapi_document());
+  if (path == kOpenApiPath) return ApiResponse{200, "application/json", kCacheRevalidate, false, openapi_document()};
   if (path.starts_with(kEnvelopePath)) {
     path.remove_prefix(kEnvelopePath.size());
     if (path.empty() || path.starts_with('/'))

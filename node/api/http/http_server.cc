@@ -30,6 +30,8 @@ class BeastServer final : public HttpServer {
   BeastServer(const BeastServer&) = delete;
   BeastServer& operator=(const BeastServer&) = delete;
 
+  Result<void> reload_certificate() override { return certificate_ ? certificate_->reload() : Result<void>(); }
+
   ~BeastServer() override {
     context_.stop();
     for (std::thread& thread : threads_) thread.join();

@@ -50,6 +50,8 @@ class HttpServer {
                                                    const CertificateFiles& files = {});
   virtual ~HttpServer() = default;
   [[nodiscard]] virtual std::uint16_t port() const = 0;
+  /// Makes new connections use the current contents of the certificate files. Fails like ServerCertificate::reload().
+  virtual Result<void> reload_certificate() = 0;
 };
 
 }  // namespace kimberlite::api

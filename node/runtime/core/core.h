@@ -188,6 +188,8 @@ class Core {
   /// Handles the history of validator sets that ValidatorDiscovery fetched. Checks the disaster recoveries in that
   /// history against the local log, and accepts the newest validators as peers.
   void on_validators_discovered(const EpochSets& epochs);
+  /// Applies the settings `peers` and `peer_keys`.
+  void configure_peers(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> keys);
   /// Returns the current validators and peers. May also be called from another thread before start().
   [[nodiscard]] const Membership& membership() const { return membership_; }
   /// Sends a checkpoint signature to one peer, or to all if `peer` is nullopt.

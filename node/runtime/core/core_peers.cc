@@ -89,7 +89,7 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
 // Reaching f + 1 peers guarantees an honest one, but the node keeps searching until it has a full quorum. A disaster
 // recovery may have replaced all of the reached peers without their knowledge.
 std::vector<std::string> Core::unreachable_addresses() const {
-  std::vector<std::string> addresses;
+  std::vector<std::string> addresses = membership_.addresses_without_key();
   std::size_t reached = 0;
   for (const net::PeerAddress& peer : membership_.peers()) {
     const auto connected = std::ranges::any_of(
@@ -112,6 +112,10 @@ void Core::on_validators_discovered(const EpochSets& epochs) {
     if (const auto certificate = decode_certificate(recovery.certificate))
       static_cast<void>(conflicts_.examine_recovery(*certificate));
   epochs_.admit_later_validators(epochs);
+}
+
+void Core::configure_peers(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> keys) {
+  if (!stopping_) epochs_.configure_peers(std::move(addresses), std::move(keys));
 }
 
 void Core::punish(std::size_t peer, const Error& why) {

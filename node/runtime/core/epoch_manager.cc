@@ -38,6 +38,12 @@ void EpochManager::admit_later_validators(const EpochSets& epochs) {
   register_peers();
 }
 
+void EpochManager::configure_peers(std::map<std::string, std::string> addresses,
+                                   std::map<std::string, PublicKey> keys) {
+  parts_.membership.configure(std::move(addresses), std::move(keys));
+  register_peers();
+}
+
 void EpochManager::register_peers() {
   const auto indices = parts_.connections.network().set_peers(parts_.membership.peers());
   parts_.membership.set_indices(indices);

@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <string>
 #include <utility>
 
 #include "consensus/types.h"
@@ -65,6 +66,9 @@ class EpochManager {
   bool advance();
   /// Accepts the newest validators in `epochs` as peers, if their epoch is later than the current one.
   void admit_later_validators(const EpochSets& epochs);
+
+  /// Applies the settings `peers` and `peer_keys`. An open connection is kept, and the next one uses the new address.
+  void configure_peers(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> keys);
 
   /// Handles a consensus message that the inbox did not verify because it belongs to another epoch. Messages of the
   /// next epoch are buffered until that epoch begins.

@@ -25,8 +25,8 @@ const std::vector<Setting>& settings() {
        "File that contains the node's secret key. Never use the same key on two machines."},
       {"node.data_dir", "`data`",
        "Folder for the ledger, the query tables and the vote journal (the record of this node's consensus votes). "
-       "Never copy it to another machine or restore it "
-       "from a backup."},
+       "Never copy it to another machine, or restore it "
+       "from a copy. Use `kimberlited backup` instead."},
       {"node.genesis_file", "`genesis.json`",
        "File that contains the network's genesis document. It must be identical on all nodes."},
       {"node.viewing_keys_dir", "`viewing-keys`",
@@ -59,12 +59,16 @@ const std::vector<Setting>& settings() {
       {"access.readers", "`[\"local\"]`, or none if `listen.public_address` is set",
        "Client addresses that may read a members-only network without a key, over gRPC and HTTP. Each entry is "
        "`\"local\"` (this machine), an IP address, or a range such as `\"10.2.0.0/16\"`. If a proxy runs on this "
-       "machine, `\"local\"` lets every visitor of the proxy read the ledger."},
+       "machine, `\"local\"` lets every visitor of the proxy read the ledger.",
+       true},
       {"peers.<participant>", "from the log",
-       "Address (host:port) of that participant's node, to use instead of its registered address."},
+       "Address (host:port) of that participant's node, to use instead of its registered address. A new node "
+       "also asks this address for the current validators, even if its log does not name that participant yet.",
+       true},
       {"peer_keys.<participant>", "from the log",
        "Current public key (64 hex digits) of that participant's node. Set it only if that key was registered after "
-       "the end of this node's copy of the log, and this node cannot get the key from its peers."},
+       "the end of this node's copy of the log, and this node cannot get the key from its peers.",
+       true},
       {"mail.sendmail", "none",
        "Program that sends the node's e-mail notifications, such as `\"/usr/sbin/sendmail\"`. If it is not set, the "
        "node sends no e-mail, and discards the messages that are waiting. In the packaged service, the program must "
@@ -85,7 +89,7 @@ const std::vector<Setting>& settings() {
        "SHA-256 digests of files that this node deletes, and neither keeps nor serves, such as `[\"9f86d0...\"]`. "
        "Other "
        "nodes are not affected."},
-      {"log.level", "`info`", "Minimum severity of the messages to log: `debug`, `info`, `warn` or `error`."},
+      {"log.level", "`info`", "Minimum severity of the messages to log: `debug`, `info`, `warn` or `error`.", true},
       {"log.format", "`text`", "Format of log messages: `text`, or `json` for one JSON object per line."},
       {"limits.pool_envelopes_max", "`20000`",
        "Maximum number of envelopes that wait to be included in a block. Further submissions fail with `OVERLOADED`."},
@@ -335,7 +339,27 @@ class SettingsReader {
   std::multimap<std::uint32_t, std::string> faults_;
 };
 
+std::map<std::string, std::string> written_settings(const toml::table& root) {
+  std::map<std::string, std::string> written;
+  for (const Setting& setting : settings())
+    if (const auto value = root.at_path(setting.key))
+      written.emplace(setting.key, (std::ostringstream() << value).str());
+  return written;
+}
+
 }  // namespace
+
+std::vector<std::string> changes_needing_restart(const Configuration& running, const Configuration& wanted) {
+  std::vector<std::string> keys;
+  for (const Setting& setting : settings()) {
+    const auto value_in = [&setting](const Configuration& configuration) {
+      const auto found = configuration.written.find(std::string(setting.key));
+      return found == configuration.written.end() ? std::string() : found->second;
+    };
+    if (!setting.reloadable && value_in(running) != value_in(wanted)) keys.emplace_back(setting.key);
+  }
+  return keys;
+}
 
 std::string format_settings() {
   std::string text;
@@ -346,7 +370,8 @@ std::string format_settings() {
       words.resize(std::max(words.size(), width), ' ');
       return words;
     };
-    text += plain(setting.key, 30) + " " + plain(setting.fallback, 14) + " " + plain(setting.meaning, 0) + "\n";
+    text += plain(setting.key, 30) + " " + plain(setting.fallback, 14) + " " + plain(setting.meaning, 0) +
+            (setting.reloadable ? " A reload applies it.\n" : "\n");
   }
   return text;
 }
@@ -399,6 +424,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.sync_by_snapshot = reader.text("sync.from", {"genesis", "snapshot"}) == "snapshot";
   out.snapshot_every_blocks = reader.number("sync.snapshot_every_blocks", 0, kSnapshotBlocksLimit);
   reader.report_unknown_keys();
+  out.written = written_settings(root);
   if (auto faults = reader.faults(); !faults.empty())
     return fail(Reason::BAD_CONFIGURATION, "configuration", std::move(faults));
   return out;

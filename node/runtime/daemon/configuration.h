@@ -43,6 +43,7 @@ struct Configuration {
   std::size_t snapshot_every_blocks{};  ///< 0 disables snapshots
   mail::Settings mail = {};
   documents::Settings documents = {};
+  std::map<std::string, std::string> written = {};  ///< the settings in the file, each as its key and its TOML value
 };
 
 /// The documentation of one configuration key. Its texts are Markdown, with literal values in backticks.
@@ -50,10 +51,14 @@ struct Setting {
   std::string_view key;
   std::string_view fallback;  ///< the default: a value in backticks, or a description
   std::string_view meaning;
+  bool reloadable{};  ///< true if a running node applies a change on SIGHUP
 };
 const std::vector<Setting>& settings();
 /// Formats all settings, one per line, for `kimberlited settings`.
 std::string format_settings();
+
+/// Returns the keys of the settings that differ between two configurations, and that only a restart applies.
+std::vector<std::string> changes_needing_restart(const Configuration& running, const Configuration& wanted);
 
 /// Parses a configuration, resolving relative paths against `folder`. Fails with BAD_CONFIGURATION. The message has one
 /// line per error, in the form "line N: key: problem".

@@ -29,6 +29,7 @@
 #include "node/runtime/daemon/snapshot_thread.h"
 #include "node/runtime/daemon/start_mailer.h"
 #include "node/runtime/daemon/startup.h"
+#include "node/runtime/daemon/status_metrics.h"
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/documents/document_service.h"
 #include "node/runtime/documents/peer_channel.h"
@@ -184,6 +185,14 @@ class RunningNode final : public Node {
   const std::string& public_address() const override { return configuration_.public_address; }
   const std::string& operator_contact() const override { return configuration_.operator_contact; }
 
+  void reconfigure(const Configuration& configuration) override {
+    read_access_.set_readers(configuration.readers);
+    boost::asio::post(context_, [this, addresses = configuration.peers, keys = configuration.peer_keys] {
+      core().configure_peers(addresses, keys);
+    });
+    read_certificate();
+  }
+
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) override {
     engine_->add_verified_envelope(envelope);
     const auto callback_with_logging = [this, envelope, callback](const SubmitResult& result) {
@@ -250,7 +259,7 @@ class RunningNode final : public Node {
     tables_->report_read_error(why);
     opened_tables_->report_read_error(why);
   }
-  std::filesystem::path notes() const override { return configuration_.data_dir / "notes.sqlite"; }
+  std::filesystem::path notes() const override { return configuration_.data_dir / tables::kNotesFileName; }
   std::filesystem::path office() const override { return configuration_.data_dir / office::kStoreFileName; }
   mail::Mailer* mailer() override { return mailer_.get(); }
   documents::DocumentService& documents() override { return documents_; }
@@ -267,46 +276,10 @@ class RunningNode final : public Node {
   Checkpoints& checkpoints() override { return engine_->checkpoints(); }
 
   std::string metrics() override {
-    const NodeStatus now = status();
-    MetricsSnapshot out{.final_height = now.tip.height.value,
-                        .log_size = now.tip.log_size.value,
-                        .view = now.core.replica.view.value,
-                        .pool_envelopes = now.core.pool_envelopes,
-                        .pool_bytes = now.core.pool_bytes,
-                        .submissions_waiting = now.core.submissions_waiting,
-                        .peer_bytes_sent = now.peer_totals.bytes_sent,
-                        .peer_bytes_received = now.peer_totals.bytes_received,
-                        .peer_frames_received = now.peer_totals.frames_received,
-                        .peer_frames_dropped = now.peer_totals.frames_dropped,
-                        .peer_faults = now.peer_totals.faults,
-                        .synced_writes = now.synced_writes,
-                        .store_bytes = startup_.store->statistics().bytes_on_disk,
-                        .disk_free_bytes = free_bytes(configuration_.data_dir).value_or(0),
-                        .checkpoint_size = now.checkpoint.size.value,
-                        .checkpoint_signatures = now.checkpoint.signatures,
-                        .evidence = now.core.evidence,
-                        .recovery_conflicts = now.core.recovery_conflicts,
-                        .skipped_leaders = now.core.skipped_leaders.size(),
-                        .undecided_blocks = now.core.undecided_blocks,
-                        .undecided_bytes = now.core.undecided_bytes,
-                        .warnings = now.warnings.size(),
-                        .certificate_expiry_s = static_cast<std::uint64_t>(now.certificate_expiry.value) / 1'000,
-                        .progressing = now.core.progressing,
-                        .votes = now.core.votes,
-                        .offline = now.core.offline,
-                        .validators = {}};
-    for (const ValidatorStatus& one : now.core.by_validator)
-      out.validators.push_back({one.participant, one.height.value, static_cast<double>(one.clock_ahead_ms) / 1'000.0});
-    for (const auto& peer : now.peers) out.peers_connected += peer.connected ? 1 : 0;
+    MetricsSnapshot out = metrics_of(status(), mailer_ ? mailer_->counts() : mail::MailCounts{});
+    out.store_bytes = startup_.store->statistics().bytes_on_disk;
+    out.disk_free_bytes = free_bytes(configuration_.data_dir).value_or(0);
     if (network_) out.connections_refused = network_->listener().refused;
-    const mail::MailCounts mails = mailer_ ? mailer_->counts() : mail::MailCounts{};
-    out.mail_sent = mails.sent;
-    out.mail_failures = mails.failures;
-    out.mail_dropped = mails.dropped;
-    out.mail_waiting = mails.waiting;
-    out.documents_stored = now.documents.stored;
-    out.documents_missing = now.documents.missing;
-    out.documents_damaged = now.documents.damaged;
     return engine_->metrics().text(out);
   }
 
@@ -406,13 +379,16 @@ class RunningNode final : public Node {
                   ledger::ledger_time(*now, std::max(now->tip().block_time_ms, wall_now_ms()))});
   }
 
+  void read_certificate() {
+    if (configuration_.tls_certificate_file.empty()) return;
+    const auto end = read_certificate_expiry(configuration_.tls_certificate_file);
+    certificate_expiry_ms_ = end ? end->value : 0;
+  }
+
   // Checks the TLS certificate, the disk and the office's private files, and backs up evidence. Runs on a worker
   // because it does I/O.
   void check_host() {
-    if (!configuration_.tls_certificate_file.empty()) {
-      const auto end = read_certificate_expiry(configuration_.tls_certificate_file);
-      certificate_expiry_ms_ = end ? end->value : 0;
-    }
+    read_certificate();
     copy_evidence(*startup_.store, configuration_.data_dir / "evidence");
     const auto first = snapshot()->record_leaf(Height{1});
     const auto header = first ? decode_block_leaf(*first) : std::unexpected(Error{});
@@ -508,7 +484,7 @@ class RunningNode final : public Node {
   Configuration configuration_;
   std::string software_;
   std::function<void(const Error&)> ended_;
-  const access::ReadAccess read_access_;
+  access::ReadAccess read_access_;
   boost::asio::io_context context_{1};
   boost::asio::thread_pool workers_;  // runs on `worker_threads_`, which have a lowered priority
   std::vector<std::thread> worker_threads_;

@@ -87,6 +87,9 @@ class Node {
   /// Returns the public contact details of the node's operator, or an empty string if none are configured.
   virtual const std::string& operator_contact() const = 0;
 
+  /// Applies the peers and the readers of `configuration`, and ignores its other settings.
+  virtual void reconfigure(const Configuration& configuration) = 0;
+
   /// Submits an envelope. `callback` runs once on the core thread and must not block. If the call queue is full, it
   /// runs immediately on the caller's thread with OVERLOADED. The same holds for find() and status(callback).
   virtual void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) = 0;

@@ -96,6 +96,7 @@ class SnapshotBootstrap {
   // been replaced.
   void discover_peers() {
     std::vector<std::string> addresses;
+    if (connected_.empty()) addresses = membership_.addresses_without_key();
     for (const net::PeerAddress& peer : membership_.peers())
       if (connected_.empty() && !peer.address.empty()) addresses.push_back(peer.address);
     validator_discovery_.poll(addresses);

@@ -11,6 +11,7 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
 #include "node/runtime/core/voting_eligibility.h"
+#include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/machine/log.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/viewing_key.h"
@@ -31,7 +32,7 @@ constexpr std::int64_t kClockBehindMaxMs = 60'000;
 // Number of hex digits of the public key that appear in the journal's file name.
 constexpr std::size_t kJournalNameKeyChars = 16;
 
-Result<std::string> read_file(const std::filesystem::path& file, std::string_view what) {
+Result<std::string> read_configured_file(const std::filesystem::path& file, std::string_view what) {
   std::ifstream stream(file, std::ios::binary);
   if (!stream)
     return fail(
@@ -61,10 +62,16 @@ Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
 // Opens the key's vote journal, or creates it on the key's first use. If a journal that once existed is missing or
 // damaged, the key may have cast votes of which the node has no record. The node then gets no journal, and starts as a
 // follower that does not vote.
-Result<void> open_journal(Startup& out, const std::filesystem::path& folder) {
+Result<void> open_journal(Startup& out, const Configuration& configuration) {
+  const std::filesystem::path& folder = configuration.data_dir;
   const PublicKey& key = out.key.public_key();
   if (out.store->key_retired(key)) {
     out.follower_reason = key_retired_error().to_string();
+    return {};
+  }
+  const auto validator_keys = validator_keys_of(out.genesis, *out.store->snapshot(), configuration.participant);
+  if (const auto allowed = check_restored_key(folder, key, validator_keys); !allowed) {
+    out.follower_reason = allowed.error().to_string();
     return {};
   }
   const auto path = journal_path(folder, key);
@@ -187,10 +194,14 @@ Result<void> check_clock(TimeMs now, TimeMs newest_block) {
   return {};
 }
 
+Result<GenesisDocument> read_genesis(const Configuration& configuration) {
+  TRY_ASSIGN(const auto document, read_configured_file(configuration.genesis_file, "the genesis document"));
+  return parse_genesis_file(document);
+}
+
 Result<Identity> read_identity(const Configuration& configuration) {
   TRY(set_up_signature_checks(configuration));
-  TRY_ASSIGN(auto document, read_file(configuration.genesis_file, "the genesis document"));
-  TRY_ASSIGN(auto genesis, parse_genesis_file(document));
+  TRY_ASSIGN(auto genesis, read_genesis(configuration));
   const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
   if (configuration.production && (replay || genesis.genesis->development())) {
     return fail(
@@ -265,7 +276,7 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
   const auto validators = ledger::voting_set(*store->snapshot()).validators;
   TRY(check_owner(validators, key.public_key(), configuration.participant));
   Startup out{std::move(genesis), std::move(key), std::move(store), nullptr, {}};
-  TRY(open_journal(out, configuration.data_dir));
+  TRY(open_journal(out, configuration));
   return out;
 }
 

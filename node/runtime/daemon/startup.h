@@ -13,6 +13,9 @@
 
 namespace kimberlite::runtime {
 
+/// Reads the file that node.genesis_file names. Fails with BAD_CONFIGURATION, or the errors of parse_genesis.
+Result<GenesisDocument> read_genesis(const Configuration& configuration);
+
 /// The network that a node belongs to, and the node's key.
 struct Identity {
   GenesisDocument genesis;

@@ -158,9 +158,13 @@ std::uint64_t log_lines_dropped() {
   return queue == nullptr ? 0 : queue->dropped();
 }
 
+void set_log_level(const std::string& level) {
+  logger()->set_level(spdlog::level::from_str(level == "error" ? "err" : level));
+}
+
 void configure_log(const std::string& level, const std::string& format) {
   json() = format == "json";
-  logger()->set_level(spdlog::level::from_str(level == "error" ? "err" : level));
+  set_log_level(level);
   auto formatter = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
   formatter->add_flag<Priority>('*').set_pattern(
       std::string(is_journal() ? "%*" : "") +

@@ -34,6 +34,8 @@ using LogFields = std::initializer_list<std::pair<std::string_view, LogValue>>;
 /// Sets the process's log level ("debug", "info", "warn", "error") and format ("text", "json"). Logs go to standard
 /// error.
 void configure_log(const std::string& level, const std::string& format);
+/// Changes only the level. Unlike configure_log(), this is safe while other threads log.
+void set_log_level(const std::string& level);
 /// Makes logging non-blocking. If standard error is a pipe, socket or terminal, log lines pass through a bounded queue,
 /// which is flushed when the process exits or aborts. Fatal messages (proto/base/fatal_message.h) use that queue too,
 /// and have error priority in the systemd journal. Call this once, before other threads start.

@@ -224,6 +224,23 @@ constexpr auto kMetricDefinitions = std::to_array<MetricDefinition>({
      .help = "Number of writes that were flushed to disk, both to the ledger's database and to the journal of this "
              "node's votes.",
      .sample = &MetricsSnapshot::synced_writes},
+    {.name = "kimberlite_build_info",
+     .type = MetricType::kGauge,
+     .label = "version,commit",
+     .help = "Always 1. The labels name the node's release and the Git commit that it was built from."},
+    {.name = "process_cpu_seconds_total",
+     .type = MetricType::kCounter,
+     .help = "Processor time that the node has used, in seconds."},
+    {.name = "process_resident_memory_bytes", .type = MetricType::kGauge, .help = "Memory that the node occupies."},
+    {.name = "process_open_fds",
+     .type = MetricType::kGauge,
+     .help = "Number of open files and connections.",
+     .advice = "If it approaches `process_max_fds`, limit the number of clients at a proxy."},
+    {.name = "process_max_fds", .type = MetricType::kGauge, .help = "Maximum number of open files and connections."},
+    {.name = "process_start_time_seconds",
+     .type = MetricType::kGauge,
+     .help = "Time at which the node started, in seconds since 1970.",
+     .advice = "If it changes although you did not restart the node, look for the cause in the node's log."},
 });
 
 }  // namespace

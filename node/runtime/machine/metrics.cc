@@ -9,9 +9,14 @@
 #include <algorithm>
 #include <map>
 #include <mutex>
+#include <set>
+#include <utility>
 
+#include "node/runtime/machine/clock.h"
 #include "node/runtime/machine/log.h"
+#include "node/runtime/machine/process_usage.h"
 #include "proto/base/assert.h"
+#include "proto/base/release.h"
 
 namespace kimberlite::runtime {
 
@@ -54,7 +59,7 @@ struct Metrics::Impl {
   std::vector<SampledMetric> sampled;
   prometheus::Gauge* progressing{};
   prometheus::Gauge* votes{};
-  std::mutex text_mutex;                              // serialises text(), and guards `offline`
+  std::mutex text_mutex;                              // serialises text(), and guards `offline` and `validators`
   std::map<std::string, prometheus::Gauge*> offline;  // a gauge for each participant that has ever been offline
   prometheus::Family<prometheus::Gauge>* offline_family{};
   prometheus::Family<prometheus::Gauge>* heights{};
@@ -67,6 +72,11 @@ struct Metrics::Impl {
   prometheus::Counter* made{};
   prometheus::Counter* verified{};
   prometheus::Histogram* finality{};
+  prometheus::Counter* cpu{};
+  prometheus::Gauge* memory{};
+  prometheus::Gauge* open_files{};
+  prometheus::Gauge* open_files_max{};
+  std::set<std::string> validators;  // the participants that have gauges in `heights` and `clocks`
 };
 
 Metrics::Metrics() : impl_(std::make_unique<Impl>()) {
@@ -92,6 +102,14 @@ Metrics::Metrics() : impl_(std::make_unique<Impl>()) {
   impl_->finality =
       &register_family(prometheus::BuildHistogram(), "kimberlite_finality_seconds", registry)
            .Add({}, prometheus::Histogram::BucketBoundaries{0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10});
+  gauges("kimberlite_build_info")
+      ->Add({{"version", std::string(release_version())}, {"commit", std::string(source_commit())}})
+      .Set(1);
+  gauges("process_start_time_seconds")->Add({}).Set(static_cast<double>(wall_now_ms().value) / 1'000);
+  impl_->cpu = &counters("process_cpu_seconds_total")->Add({});
+  impl_->memory = &gauges("process_resident_memory_bytes")->Add({});
+  impl_->open_files = &gauges("process_open_fds")->Add({});
+  impl_->open_files_max = &gauges("process_max_fds")->Add({});
 }
 
 Metrics::~Metrics() = default;
@@ -139,11 +157,22 @@ std::string Metrics::text(const MetricsSnapshot& now) {
     impl_->offline.try_emplace(participant, &impl_->offline_family->Add({{"participant", participant}}));
   for (const auto& [participant, gauge] : impl_->offline)
     gauge->Set(std::ranges::find(now.offline, participant) == now.offline.end() ? 0 : 1);
+  std::set<std::string> retired = std::exchange(impl_->validators, {});
   for (const ValidatorMetrics& one : now.validators) {
+    retired.erase(one.participant);
+    impl_->validators.insert(one.participant);
     const prometheus::Labels labels{{"participant", one.participant}};
     impl_->heights->Add(labels).Set(static_cast<double>(one.final_height));
     impl_->clocks->Add(labels).Set(one.clock_ahead_s);
   }
+  // The last values of a retired validator would keep an alert firing.
+  for (const std::string& participant : retired)
+    for (auto* family : {impl_->heights, impl_->clocks}) family->Remove(&family->Add({{"participant", participant}}));
+  const ProcessUsage usage = read_process_usage();
+  impl_->cpu->Increment(usage.cpu_seconds - impl_->cpu->Value());
+  impl_->memory->Set(static_cast<double>(usage.resident_bytes));
+  impl_->open_files->Set(static_cast<double>(usage.open_files));
+  impl_->open_files_max->Set(static_cast<double>(usage.open_files_max));
   return prometheus::TextSerializer().Serialize(impl_->registry.Collect());
 }
 

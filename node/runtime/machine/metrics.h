@@ -62,7 +62,7 @@ enum class MetricType : std::uint8_t { kGauge, kCounter, kHistogram };
 struct MetricDefinition {
   const char* name{};
   MetricType type{};
-  const char* label = "";  ///< the name of the metric's only label; empty if it has none
+  const char* label = "";  ///< the names of the metric's labels, separated by commas
   const char* help{};
   const char* advice = "";                    ///< when and how the operator should act; may be empty
   std::uint64_t MetricsSnapshot::* sample{};  ///< the value's source; null if Metrics computes the value itself

@@ -1,5 +1,6 @@
 #include "node/runtime/machine/service_manager.h"
 
+#include <absl/strings/numbers.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -17,6 +18,13 @@ constexpr const char* kSocket = "NOTIFY_SOCKET";
 
 bool is_supervised() {
   return std::getenv(kSocket) != nullptr;
+}
+
+std::optional<std::chrono::microseconds> watchdog_timeout() {
+  const char* text = std::getenv("WATCHDOG_USEC");
+  std::int64_t microseconds = 0;
+  if (text == nullptr || !absl::SimpleAtoi(text, &microseconds) || microseconds <= 0) return std::nullopt;
+  return std::chrono::microseconds(microseconds);
 }
 
 void notify_service_manager(const std::string& lines) {

@@ -20,7 +20,7 @@ Membership::Membership(const PublicKey& own_key, std::map<std::string, std::stri
                        ValidatorSet previous_validators)
     : own_key_(own_key),
       addresses_(std::move(addresses)),
-      known_keys_(std::move(known_keys)),
+      configured_keys_(std::move(known_keys)),
       set_(std::move(set)),
       previous_validators_(std::move(previous_validators)) {
   list_peers();
@@ -48,12 +48,28 @@ std::optional<std::string> Membership::candidate_participant() const {
 }
 
 bool Membership::update_known_keys(const ValidatorSet& validators_now) {
-  std::map<std::string, PublicKey> keys = known_keys_;
+  std::map<std::string, PublicKey> keys = discovered_keys_;
   for (const Validator& validator : validators_now.all()) keys.insert_or_assign(validator.participant, validator.key);
-  if (keys == known_keys_) return false;
-  known_keys_ = std::move(keys);
+  if (keys == discovered_keys_) return false;
+  discovered_keys_ = std::move(keys);
   list_peers();
   return true;
+}
+
+void Membership::configure(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> known_keys) {
+  addresses_ = std::move(addresses);
+  configured_keys_ = std::move(known_keys);
+  list_peers();
+}
+
+std::vector<std::string> Membership::addresses_without_key() const {
+  std::vector<std::string> unlisted;
+  for (const auto& [participant, address] : addresses_) {
+    const bool is_own = own_index_ && set_.validators[*own_index_].participant == participant;
+    if (!is_own && std::ranges::find(peers_, participant, &net::PeerAddress::participant) == peers_.end())
+      unlisted.push_back(address);
+  }
+  return unlisted;
 }
 
 void Membership::list_peers() {
@@ -98,7 +114,9 @@ void Membership::list_peers() {
 }
 
 void Membership::list_known_keys(net::Initiator initiator) {
-  for (const auto& [participant, key] : known_keys_) {
+  std::map<std::string, PublicKey> known_keys = discovered_keys_;
+  known_keys.insert(configured_keys_.begin(), configured_keys_.end());
+  for (const auto& [participant, key] : known_keys) {
     if (key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end()) continue;
     const auto override = addresses_.find(participant);
     const auto registered = set_.addresses.find(participant);

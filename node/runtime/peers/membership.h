@@ -35,6 +35,13 @@ class Membership {
   /// changed.
   bool update_known_keys(const ValidatorSet& validators_now);
 
+  /// Replaces the addresses and keys from the configuration, which the constructor took as `addresses` and
+  /// `known_keys`.
+  void configure(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> known_keys);
+  /// Returns the configured addresses of participants for which no key is known. A participant that joined after the
+  /// end of this node's log is not among the peers, but its node can supply the current validators.
+  [[nodiscard]] std::vector<std::string> addresses_without_key() const;
+
   /// Sets the registered nodes that are waiting for a validator slot. Returns true if the list changed.
   bool set_candidates(std::vector<ledger::Candidate> candidates);
 
@@ -67,7 +74,8 @@ class Membership {
 
   PublicKey own_key_;
   std::map<std::string, std::string> addresses_;
-  std::map<std::string, PublicKey> known_keys_;
+  std::map<std::string, PublicKey> configured_keys_;
+  std::map<std::string, PublicKey> discovered_keys_;  // these take precedence over `configured_keys_`
   ledger::VotingSet set_;
   ValidatorSet previous_validators_;
   std::map<std::string, std::string> previous_addresses_;  // empty unless this process saw the epoch change

@@ -83,12 +83,12 @@ TEST(PartialFailure, TheGrpcPortRecoversAfterRunningOutOfFileDescriptors) {
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, responds));
 }
 
-TEST(PartialFailure, SighupIsLoggedAndIgnored) {
+TEST(PartialFailure, SighupDoesNotStopTheNode) {
   DaemonNetwork network({});
   network.start("BW");
   ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs, false));
   network.signal("BW", SIGHUP);
-  ASSERT_TRUE(eventually_logs(network, "BW", "sighup_ignored"));
+  ASSERT_TRUE(eventually_logs(network, "BW", "reloaded"));
   EXPECT_TRUE(network.client("BW").status());
   EXPECT_EQ(network.signal("BW", SIGTERM), 0);
 }

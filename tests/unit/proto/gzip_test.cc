@@ -2,7 +2,9 @@
 #include "tests/world/must.h"
 
 #include <gtest/gtest.h>
+
 #include <rapidcheck.h>
+#include "proto/digest.h"
 
 namespace kimberlite {
 namespace {
@@ -15,6 +17,18 @@ TEST(Gzip, RoundTrips) {
   const std::string long_one(kOpenedBytesMax, 'x');
   EXPECT_LT(gzip(long_one).size(), kOpenedBytesMax / 100);
   EXPECT_EQ(gunzip(gzip(long_one), kOpenedBytesMax), long_one);
+}
+
+TEST(Gzip, CompressesAStreamPieceByPiece) {
+  std::string noise;  // Each piece of it overflows the output buffer.
+  for (int round = 0; noise.size() < 200'000; ++round) noise += sha256(std::to_string(round)).view();
+  GzipStream stream;
+  std::string packed = stream.add("first");
+  EXPECT_FALSE(packed.empty());
+  packed += stream.add(noise);
+  EXPECT_FALSE(gunzip(packed, 1'000'000)) << "a stream without its end counts as truncated";
+  packed += stream.finish();
+  EXPECT_EQ(gunzip(packed, 1'000'000).value(), "first" + noise);
 }
 
 TEST(Gzip, ConcatenatesMembers) {

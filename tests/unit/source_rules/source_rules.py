@@ -64,6 +64,7 @@ add_layers(
             "node/office",
         }
     },
+    {"node/runtime/backup": {"storage", "consensus", "node/ledger", "node/tables", "node/office"}},
 )
 MAY_INCLUDE["node/api"] = TEXTS | {
     "storage",
@@ -89,6 +90,7 @@ MAY_INCLUDE["node"] = TEXTS | {
     "node/runtime/machine",
     "node/runtime/mail",
     "node/runtime/daemon",
+    "node/runtime/backup",
 }
 add_layers(
     TEXTS,

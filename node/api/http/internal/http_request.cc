@@ -1,5 +1,6 @@
 #include "node/api/http/internal/http_request.h"
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/numbers.h>
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 #include "node/api/http/http_ledger.h"
 #include "node/tables/query_result.h"
 #include "proto/access_token.h"
+#include "proto/base/encoding.h"
 #include "proto/base/http_url.h"
 #include "proto/document.h"
 
@@ -85,10 +87,36 @@ bool accepts_gzip(const HttpRequest& request) {
   return any;
 }
 
-std::string bearer_token(const HttpRequest& request) {
+std::string access_token_of(const HttpRequest& request) {
   const auto header = request[http::field::authorization];
-  const std::string_view text(header.data(), header.size());
-  return std::string(text.starts_with(kBearer) ? text.substr(kBearer.size()) : "");
+  return std::string(bearer_token({header.data(), header.size()}));
+}
+
+/// Decodes the escapes in the path of an API request, because generated clients escape the ids that they put there. A
+/// character that would change the target's structure, or that is not printable, stays escaped.
+std::string with_decoded_path(const std::string& target) {
+  if (!target.starts_with("/v1/")) return target;
+  constexpr std::size_t kEscapeLength = 3;
+  const std::size_t path_end = std::min(target.find('?'), target.size());
+  std::string decoded;
+  for (std::size_t at = 0; at < path_end;) {
+    const bool is_escape = target[at] == '%' && at + kEscapeLength <= path_end;
+    const auto byte = is_escape ? from_hex(absl::AsciiStrToLower(target.substr(at + 1, 2))) : std::nullopt;
+    const bool decodes = byte && absl::ascii_isgraph(byte->front()) && !std::string_view("%?#").contains(byte->front());
+    decoded += decodes ? byte->front() : target[at];
+    at += decodes ? kEscapeLength : 1;
+  }
+  return decoded.append(target, path_end);
+}
+
+ApiResponse method_not_allowed(std::string_view path) {
+  ApiResponse response = text_response(405,
+                                       "this method is not allowed for this path; use GET or HEAD to read, or POST "
+                                       "/v1/envelope to submit a signed envelope");
+  response.headers.emplace_back("Allow", accepts_post(path)                      ? "GET, HEAD, POST"
+                                         : path.starts_with(kDocumentPathPrefix) ? "GET, HEAD, PUT"
+                                                                                 : "GET, HEAD");
+  return response;
 }
 
 }  // namespace
@@ -102,13 +130,12 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
   if (request.method() == http::verb::unknown) return refuse(501, "unknown HTTP method");
   auto parsed_target = parse_target(request);
   if (!parsed_target) return refuse(400, "the request target must begin with / or http://");
+  parsed_target->path = with_decoded_path(parsed_target->path);
   const std::string_view path = std::string_view(parsed_target->path).substr(0, parsed_target->path.find('?'));
   const bool posts = request.method() == http::verb::post && accepts_post(path);
   const bool puts = request.method() == http::verb::put && path.starts_with(kDocumentPathPrefix);
   if (!posts && !puts && request.method() != http::verb::get && request.method() != http::verb::head)
-    return refuse(405,
-                  "this method is not allowed for this path; use GET or HEAD to read, or POST /v1/envelope to submit a "
-                  "signed envelope");
+    return std::unexpected(method_not_allowed(path));
   const std::string wait_header(tables::kWaitHeader);
   const std::string wait_text(request[wait_header]);
   std::uint32_t wait_ms = 0;
@@ -118,7 +145,7 @@ std::expected<ApiRequest, ApiResponse> parse_request(const HttpRequest& request)
                     .user_agent = std::string(request[http::field::user_agent]),
                     .accepts_gzip = accepts_gzip(request),
                     .caller = {.address = {},
-                               .access_token = bearer_token(request),
+                               .access_token = access_token_of(request),
                                .host = std::move(parsed_target->host),
                                .forwarded = is_forwarded(request),
                                .may_be_relayed = may_be_relayed(request)},

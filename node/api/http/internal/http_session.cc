@@ -91,6 +91,23 @@ bool is_read_only(http::verb method) {
   return method == http::verb::get || method == http::verb::head;
 }
 
+/// Compresses the body with gzip, and any pieces that follow it.
+void compress(ApiResponse& response) {
+  response.encoding = "gzip";
+  response.vary = "Accept-Encoding";
+  if (!response.next_chunk) {
+    response.body = gzip(response.body);
+    return;
+  }
+  auto stream = std::make_shared<GzipStream>();
+  response.body = stream->add(response.body);
+  response.next_chunk = [stream, next = std::move(response.next_chunk)]() mutable -> Result<std::string> {
+    if (!stream) return "";
+    TRY_ASSIGN(const std::string piece, next());
+    return piece.empty() ? std::exchange(stream, nullptr)->finish() : stream->add(piece);
+  };
+}
+
 }  // namespace
 
 HttpSession::HttpSession(boost::asio::ip::tcp::socket socket, std::shared_ptr<boost::asio::ssl::context> certificate,
@@ -243,12 +260,9 @@ void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& requ
   ApiResponse response = handle_request(shared_.backend, api_request);
   const bool is_text = response.content_type.starts_with("text/") || response.content_type == "application/json" ||
                        response.content_type.starts_with("application/atom+xml");
-  if (api_request.accepts_gzip && is_text && response.encoding.empty() && !response.next_chunk &&
-      response.body.size() > kCompressionThresholdBytes) {
-    response.body = gzip(response.body);
-    response.encoding = "gzip";
-    response.vary = "Accept-Encoding";
-  }
+  const bool is_large = response.next_chunk || response.body.size() > kCompressionThresholdBytes;
+  if (api_request.accepts_gzip && is_text && is_large && response.encoding.empty() && !response.streamed_bytes)
+    compress(response);
   const bool sends_body = request.method() != http::verb::head && !response.body.empty();
   if (sends_body && !acquire_body_slots(response))
     response = text_response(503, "the node is sending too many large responses; try again in a moment");
@@ -267,7 +281,6 @@ void HttpSession::start_response(ApiResponse response, const HttpRequest& reques
   if (!response.encoding.empty()) response_.set(http::field::content_encoding, beast_view(response.encoding));
   if (!response.vary.empty()) response_.set(http::field::vary, beast_view(response.vary));
   if (response.status == 401) response_.set(http::field::www_authenticate, "Bearer");
-  if (response.status == 405) response_.set(http::field::allow, "GET, HEAD");
   if (response.status == 503) response_.set(http::field::retry_after, "1");
   for (const auto& [name, value] : response.headers) response_.set(beast_view(name), beast_view(value));
   response_.keep_alive(keep_alive);

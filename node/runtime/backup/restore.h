@@ -1,0 +1,39 @@
+// Restores a node from a verified backup. Not thread-safe.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "node/runtime/backup/backup_folder.h"
+#include "node/runtime/backup/node_files.h"
+#include "node/runtime/daemon/configuration.h"
+#include "proto/base/error.h"
+#include "storage/store.h"
+
+namespace kimberlite::runtime::backup {
+
+/// Returns the configuration that a restore uses: that in `file`, or the backup's if `file` does not exist. Fails with
+/// BAD_CONFIGURATION, or with BAD_REQUEST if the file is for another participant.
+Result<Configuration> configuration_for_restore(const Backup& backup, const std::filesystem::path& file);
+
+struct Restored {
+  SecretKey node_key;
+  std::optional<storage::Tip> tip;          ///< nullopt if the backup has no log
+  std::vector<std::filesystem::path> kept;  ///< existing settings and TLS files that differ from the backup's
+};
+
+/// Restores everything to a machine that has no node, and creates a new node key (restored_key.h). Replaces no file.
+/// If the call is interrupted, it can be repeated. Fails with BAD_REQUEST, before it changes anything, if the machine
+/// has a store, a vote journal, another node key, or other private data. Also fails like seed_store.
+Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
+                              const Configuration& configuration, const NodeFiles& files);
+
+/// Replaces one of kDatabases on a stopped node. Returns the new path of the replaced file, or an empty path if there
+/// was none. Fails with STORE_LOCKED if the node is running, with NOT_FOUND if the backup lacks the database, with
+/// STORE_OTHER_NETWORK or with STORE_IO.
+Result<std::filesystem::path> restore_database(const Backup& backup, std::string_view database,
+                                               const Configuration& configuration, const NodeFiles& files, TimeMs now);
+
+}  // namespace kimberlite::runtime::backup
