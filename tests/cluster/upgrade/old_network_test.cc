@@ -128,7 +128,67 @@ TEST(OldNetwork, AnEmptyNodeFollowsAStoredRecoveryAndProvesAcrossIt) {
   EXPECT_NE(proven_log_root(network, "new.proof", 2), kStoredLogRoot);
 }
 
-INSTANTIATE_TEST_SUITE_P(Released, OldNetworkTest, testing::Values("format-1", "rules-2", "rules-3"),
+TEST(OldNetwork, ABackupOfARecoveredLogSeedsANode) {
+  DaemonNetwork network({.archive = kRecoveredNetwork});
+  const std::string backup = (network.folder() / "backup").string();
+  const auto made = DaemonNetwork::run_daemon({"backup", "--config", network.configuration("BW"), "--out", backup});
+  ASSERT_EQ(made.exit_code, 0) << made.output;
+  std::filesystem::remove_all(network.node_folder("EC") / "data/store");
+  const auto seeded = DaemonNetwork::run_daemon({"seed", backup, "--config", network.configuration("EC")});
+  ASSERT_EQ(seeded.exit_code, 0) << seeded.output;
+  network.start("EC");  // It has no peer, so its log can come only from the backup.
+  ASSERT_TRUE(network.wait_equal(kStoredHeight, kWaitTimeoutMs)) << network.describe();
+  const auto audited =
+      boost::json::parse(run_cli_checked(network, {"--json", "audit", "--http", network.address("EC").http}).output);
+  EXPECT_EQ(audited.at("log_root").as_string(), kStoredLogRoot);
+  EXPECT_EQ(audited.at("state_root").as_string(), kStoredStateRoot);
+}
+
+// Release 0.4.0 wrote rules-4.tgz. It has confidential values, a recorded certificate, a document, office records, and
+// a backup of BW's node in backup/. The roots below are those that the release printed.
+constexpr const char* kConfidentialNetwork = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-4.tgz";
+constexpr const char* kConfidentialLogRoot = "6b347f4ddf1f5681689021cdcb29317c3eafed38c4a0c022d56adf77382fbc84";
+constexpr const char* kConfidentialStateRoot = "9fb20959c53b986377067325fa57e2f6d37c4db2a29b491a0e19581957e8f195";
+constexpr std::uint64_t kConfidentialHeight = 18;
+
+/// Expects everything that BW's node had in the archive, except for the file of the document.
+void expect_confidential_contents(DaemonNetwork& network) {
+  network.start("BW");  // without a quorum, no block is added
+  ASSERT_TRUE(network.wait_equal(kConfidentialHeight, kWaitTimeoutMs)) << network.describe();
+  const auto audited = boost::json::parse(run_cli_checked(network, {"--json", "audit"}).output);
+  EXPECT_EQ(audited.at("log_root").as_string(), kConfidentialLogRoot);
+  EXPECT_EQ(audited.at("state_root").as_string(), kConfidentialStateRoot);
+  const auto office = std::make_shared<const cli::AccessKey>("BW", network.folder() / "keys/BW/body-BW-AUTHORITY.key",
+                                                             network.genesis().chain_id);
+  cli::HttpGet http(network.address("BW").http, kHttpMs, office);
+  for (const auto& [path, text] :
+       {std::pair("/v1/opening/BW-0000001", R"("usd":"1200.00")"),
+        std::pair("/v1/record/certificate/AO-0000123-BW", R"("vouched_by":"importer_only")"),
+        std::pair("/v1/office-notes?about=BW-0000001", "The seal was checked at the counter."),
+        std::pair("/v1/office/companies", "Kalahari Rough")}) {
+    const auto response = http.get(path);
+    EXPECT_TRUE(response && response->contains(text)) << (response ? *response : response.error().to_string());
+  }
+}
+
+TEST(OldNetwork, AConfidentialLogKeepsItsRootsValuesAndDocuments) {
+  DaemonNetwork network({.archive = kConfidentialNetwork});
+  expect_confidential_contents(network);
+  run_cli_checked(network, {"audit", "--documents"});
+  run_cli_checked(network, {"verify", (network.folder() / "proofs/BW-0000002.proof").string()});
+}
+
+TEST(OldNetwork, AStoredBackupIsRestored) {
+  DaemonNetwork network({.archive = kConfidentialNetwork});
+  for (const char* lost : {"data", "node.key", "viewing-keys"})
+    std::filesystem::remove_all(network.node_folder("BW") / lost);
+  const auto restored = DaemonNetwork::run_daemon(
+      {"restore", (network.folder() / "backup").string(), "--config", network.configuration("BW")});
+  ASSERT_EQ(restored.exit_code, 0) << restored.output;
+  expect_confidential_contents(network);
+}
+
+INSTANTIATE_TEST_SUITE_P(Released, OldNetworkTest, testing::Values("format-1", "rules-2", "rules-3", "rules-4"),
                          [](const auto& row) {
                            std::string name = row.param;
                            std::erase(name, '-');

@@ -98,6 +98,38 @@ TEST(RulesFeatures, Version3IsFrozen) {
   EXPECT_THAT(features_added_by(3), testing::UnorderedElementsAreArray(released));
 }
 
+TEST(RulesFeatures, Version4IsFrozen) {
+  const std::vector<std::string_view> released{"meeting_notice",
+                                               "reserved_matters",
+                                               "motion_duration_limit",
+                                               "motions_lapse",
+                                               "votes_of_members_only",
+                                               "parameter_changes_by_date",
+                                               "motions_cannot_be_preempted",
+                                               "ids_name_only_their_party",
+                                               "review_rounds",
+                                               "delegates_do_clerical_work",
+                                               "every_key_proves_possession",
+                                               "recovery_key_ends_with_its_key",
+                                               "recovery_keys_per_party",
+                                               "every_recovery_key_is_delayed",
+                                               "delayed_withdrawal",
+                                               "recovery_undoes_recent_acts",
+                                               "signer_checked_for_each_event",
+                                               "quota_spares_remedies",
+                                               "offices_manage_traders",
+                                               "only_members_accuse",
+                                               "answered_duplicate_is_warning",
+                                               "late_entries_checked_on_their_day",
+                                               "ship_and_receipt_days",
+                                               "restated_acknowledgements",
+                                               "nothing_before_genesis_time",
+                                               "unconnected_participants",
+                                               "origin_sets",
+                                               "note_weight_limit"};
+  EXPECT_THAT(features_added_by(4), testing::UnorderedElementsAreArray(released));
+}
+
 TEST(RulesFeatures, NewestSupportedVersionHasAll) {
   for (const RulesFeatureRow& row : kRulesFeatures)
     EXPECT_TRUE(has_feature(newest_supported_rules_version(), row.feature)) << row.name;

@@ -17,6 +17,7 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/tables/rows.h"
 #include "proto/rules_features.h"
+#include "tests/unit/ledger/frozen_rules.h"
 #include "tests/unit/ledger/scenario_runner.h"
 #include "tests/unit/tables/year_tables.h"
 #include "tests/world/temporary_folder.h"
@@ -107,6 +108,7 @@ TEST(PartialYear, GivesTheFoundersTheTradeAndOriginsOfTheFullYear) {
   EXPECT_EQ(accepted["cert.amend_record"], 6);
   EXPECT_EQ(accepted["receipt.record"], 350);
   EXPECT_EQ(accepted["participant.add_unconnected"], 3);
+  expect_frozen_year("year of four governments", partial);
 
   const MemoryState& state = partial.world().state();
   EXPECT_EQ(
@@ -173,6 +175,10 @@ TEST_F(FifthParticipant, ReceivesAndDeliversWhatWasUnderWay) {
   EXPECT_EQ(receipts["RU to IL"], "RU-0002487-IL ");
   EXPECT_EQ(receipts["IL to EC"], "IL-0003263-EC IL-0003266-EC ");
   EXPECT_EQ(receipts["IL to IN"], "IL-0003265-IN ");
+}
+
+TEST_F(FifthParticipant, EndsInTheFrozenState) {
+  expect_frozen_year("year with a fifth government", played().runner);
 }
 
 TEST_F(FifthParticipant, ReexportsItsOpeningStock) {

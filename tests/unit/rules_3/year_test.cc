@@ -8,6 +8,7 @@
 
 #include "node/guidance/completion.h"
 #include "proto/rules_features.h"
+#include "tests/unit/ledger/frozen_rules.h"
 #include "tests/unit/ledger/scenario_runner.h"
 
 namespace kimberlite::test {
@@ -24,6 +25,7 @@ void expect_verdicts_of_year(std::uint32_t rules, std::vector<ScenarioLine>& lin
     EXPECT_EQ(runner.play(line), line.expected)
         << "line " << line.sequence << ": " << line.action << " at " << format_time(line.time);
   }
+  expect_frozen_year("trading year", runner);
 }
 
 TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
@@ -34,14 +36,16 @@ TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
 
 // These are the lines of `deploy/quickstart/run --year`: 8,619 of trade, 125 of peer reviews, and three that the
 // conversion adds.
-TEST(TradingYear, GetsItsVerdictsWithItsReviewsUnderTheNewestVersion) {
-  auto lines =
-      converted_scenario(
-          "./merge data/scenario-2007.ndjson data/peers-2007.ndjson data/peers-in-trade-2007.ndjson | ./for-rules " +
-          std::to_string(kNewestRulesVersion) + " /dev/stdin")
-          .lines;
-  EXPECT_EQ(lines.size(), 8747U);
-  expect_verdicts_of_year(kNewestRulesVersion, lines);
+TEST(TradingYear, GetsItsVerdictsWithItsReviewsFromVersion4On) {
+  for (std::uint32_t rules = 4; rules <= kNewestRulesVersion; ++rules) {
+    auto lines =
+        converted_scenario(
+            "./merge data/scenario-2007.ndjson data/peers-2007.ndjson data/peers-in-trade-2007.ndjson | ./for-rules " +
+            std::to_string(rules) + " /dev/stdin")
+            .lines;
+    EXPECT_EQ(lines.size(), 8747U);
+    expect_verdicts_of_year(rules, lines);
+  }
 }
 
 }  // namespace
