@@ -24,9 +24,11 @@ add_custom_command(OUTPUT "${texts}/changelog.gz"
 # The package lays out its documents differently from the source tree, so package/documents rewrites their links. Each
 # entry is SOURCE=INSTALLED.
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS manual/*.md manual/pictures/*)
-set(examples alerts.yml nginx.conf kimberlited.toml kimberlite-due.service kimberlite-due.timer kimberlite-mirror.service
-  kimberlite-mirror.timer network.toml)
-file(GLOB clients RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS connect/*)
+set(examples alerts.yml grafana-dashboard.json nginx.conf kimberlited.toml network.toml)
+foreach(unit IN ITEMS backup due mirror)
+  list(APPEND examples kimberlite-${unit}.service kimberlite-${unit}.timer)
+endforeach()
+file(GLOB clients RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS compose/* connect/*)
 file(GLOB schemas RELATIVE "${CMAKE_SOURCE_DIR}" CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto")
 set(documents proto/README.md=PROTOCOL.md node/custody/README.md=CUSTODY.md deploy/package/changelog=changelog.gz)
 foreach(file IN LISTS pages clients)
@@ -58,7 +60,9 @@ install(FILES "${texts}/kimberlite.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/f
 install(FILES "${texts}/_kimberlite" DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions")
 install(FILES package/kimberlited.service DESTINATION lib/systemd/system)
 install(FILES package/copyright "${texts}/changelog.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
-install(DIRECTORY connect DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+# deploy/package/build writes this file, because it comes from Debian's packages.
+install(FILES "${texts}/THIRD-PARTY-NOTICES.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}" OPTIONAL)
+install(DIRECTORY compose connect DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 install(DIRECTORY manual/pictures DESTINATION "${CMAKE_INSTALL_DOCDIR}/manual")
 install(DIRECTORY "${texts}/documents/" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 install(DIRECTORY "${CMAKE_SOURCE_DIR}/proto/kimberlite" DESTINATION "${CMAKE_INSTALL_DATADIR}/kimberlite/proto"

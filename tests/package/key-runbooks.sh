@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Runs the runbooks keys.md, viewing-keys.md, lost-keys.md, recover.md and disaster-recovery.md on the four founders'
+# Runs the runbooks keys.md, viewing-keys.md, lost-keys.md, backup.md, recover.md and disaster-recovery.md on the four founders'
 # machines. Sourced by ministries, which defines $folder and the functions that act on a machine.
 # shellcheck disable=SC2154
 
@@ -55,11 +55,16 @@ replace_node_key() {
   wait_until_all_vote
 }
 
-# start_with_new_node_key CODE: runs "Replace a lost machine" for a node that is not running.
+# start_with_new_node_key CODE: gives a new key to a node that is not running, and starts it.
 start_with_new_node_key() {
-  local epoch
-  run_step "$1" recover.md "Replace a lost machine" 1
+  run_step "$1" recover.md "Without a backup" 1
   register_node_offline "$1"
+  run_step "$1" recover.md "Without a backup" 2
+  start_registered_node "$1"
+}
+
+start_registered_node() {
+  local epoch
   epoch=$(at BW <<<"kimberlite status" | grep -oP 'epoch \K\d+(?=, rules)')
   run_step "$1" recover.md "Replace a lost machine" 2
   # On an idle network, a node that has reached the current epoch can miss that epoch's blocks. The runbook advises a
@@ -86,7 +91,7 @@ test_viewing_keys() {
     --parcels 1 --hs 710231:8.00:1200.00 --exporter-trader BW-TRADER-01 --importer-trader IN-TRADER-01"
   run_step_privately BW $page "Rotate the key"
   run_step BW $page "With an offline root key"
-  run_step BW keys.md "Sign with an offline root key" 2
+  run_step BW keys.md "Sign with an offline root key" 2 "s/accepted node.register/accepted key.viewing/"
   install_viewing_keys BW
   for step in 1 2; do run_step BW $page "Export values" "$step"; done
   rm "$folder/BW/root/BW.registration"
@@ -164,33 +169,52 @@ test_node_keys() {
   wait_until_all_vote
 }
 
-test_single_node_recovery() {
-  local step code
-  heading "Single nodes are repaired"
-  for code in AE IN; do
-    run_step_privately "$code" recover.md "Back up a node"
-    wait_ready "$code"
-  done
+# as_office CODE PATH [JSON]: sends a request to that ministry's node, with its office's key.
+as_office() {
+  ip netns exec "$1" "$KIMBERLITE_ROOT/tests/cluster/operations/office_request.py" http://127.0.0.1:7300 \
+    "$folder/$1/root/keys/$1/body-$1-AUTHORITY.key" "${@:2}"
+}
 
+# Loses AE's machine. Only its backup and its signing keys survive, but not the viewing keys in its home folder.
+test_restore() {
+  heading "A machine is lost, and is restored from its backup"
+  install_viewing_keys AE
+  register_trader AE 01
+  at BW <<<"kimberlite issue BW-0002602 --importer AE --basis production --origin BW --carats 3.00 --usd 4321.00 \
+    --parcels 1 --hs 710231:3.00:4321.00 --exporter-trader BW-TRADER-01 --importer-trader AE-TRADER-01"
+  as_office AE /v1/office-notes '{"about": "BW-0002602", "text": "Expected on the evening flight."}'
+  as_office AE /v1/office/companies '{"trader": "AE-TRADER-01", "name": "Creek Diamonds", "address": "Dubai"}'
+  run_step_privately AE backup.md "Make a backup"
+  run_step AE backup.md "Verify a backup"
+  register_trader EC 02
+
+  crash_node AE
+  rm -r "$folder"/AE/var/lib/kimberlite "$folder"/AE/etc/kimberlite/{*.*,viewing-keys/*} "$folder"/AE/root/viewing-keys
+  run_step_privately AE recover.md "Replace a lost machine" 1
+  register_node_offline AE
+  start_registered_node AE
+  wait_for_output AE "kimberlite show BW-0002602" '^usd +4321\.00'
+  as_office AE '/v1/office-notes?about=BW-0002602' | grep "evening flight" || die "the note was not restored"
+  as_office AE /v1/office/companies | grep "Creek Diamonds" || die "the company was not restored"
+  run_step_privately AE recover.md "Restore the notes" 1
+  # The exit status of doctor also depends on the host's clock and disk, so check only its output.
+  run_step_privately AE recover.md "Restore the notes" 2 's/^kimberlited doctor.*/& || true/'
+  wait_until_all_vote
+}
+
+test_single_node_recovery() {
+  local step
+  heading "Single nodes are repaired"
+  run_step_privately EC backup.md "Make a backup"
   at EC <<<"systemctl stop kimberlited; printf damaged >/var/lib/kimberlite/store/CURRENT"
   wait_for_output EC "timeout 10 runuser -u kimberlite -- kimberlited run --config /etc/kimberlite/kimberlited.toml" \
     STORE_CORRUPT
-  for step in 1 2 3; do run_step_privately EC recover.md "Rebuild the store" "$step"; done
+  for step in 1 2 3 4 5; do run_step_privately EC recover.md "Rebuild the store" "$step"; done
   wait_until_all_vote
 
   at IN <<<"systemctl stop kimberlited; rm /var/lib/kimberlite/votes-*.journal; systemctl start kimberlited"
   run_step IN recover.md "Fix a journal error"
   replace_node_key IN
-
-  crash_node AE
-  rm -r "$folder"/AE/var/lib/kimberlite/* "$folder"/AE/etc/kimberlite/*
-  start_with_new_node_key AE
-  install_viewing_keys AE
-  run_step_privately AE recover.md "Restore the notes" 1
-  # The exit status of doctor also depends on the host's clock and disk, so check only its output.
-  run_step_privately AE recover.md "Restore the notes" 2 's/^kimberlited doctor.*/& || true/'
-  wait_until_all_vote
-  register_trader AE 01
 }
 
 readonly DISASTER=disaster-recovery.md STATEMENT="1. Make a statement on each surviving node"
@@ -246,6 +270,7 @@ test_disaster_recovery() {
   run_step BW $DISASTER "6. Start the new nodes" 2
   at IN <<<"systemctl start kimberlited"
   wait_until_all_vote
+  at BW <<<"kimberlite prove BW-0002601 --out after-recovery.proof && kimberlite verify after-recovery.proof" >/dev/null
   register_trader AE 02
   register_trader IN 02
   remove_recovery_files
@@ -287,8 +312,6 @@ test_conflicting_recovery() {
 
 run_key_runbooks() {
   local closes
-  at BW <<<"find /optional -name '*.deb' ! -name 'nginx*' -exec dpkg --install {} +" >"$folder/output" 2>&1 ||
-    die "curl could not be installed" "$(cat "$folder/output")"
   test_viewing_keys
   test_office_and_root_keys
   # The motion's deadline passes during the next tests.
@@ -296,6 +319,7 @@ run_key_runbooks() {
   propose_root_key "$closes"
   test_node_keys
   test_single_node_recovery
+  test_restore
   until [[ $(date --utc +%FT%TZ) > $closes ]]; do sleep 0.3; done
   run_step IN lost-keys.md "Both keys" 4
   test_drill

@@ -22,10 +22,29 @@ make_machine() {
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends /kimberlite.deb" \
     --customize-hook="mkdir -p \"\$1/optional/partial\"" \
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends --download-only \
-      --option Dir::Cache::archives=/optional nginx curl ca-certificates" \
+      --option Dir::Cache::archives=/optional nginx curl ca-certificates exim4-daemon-light tinyproxy-bin" \
     bookworm "$1" "${sources[@]}" >"$log" 2>&1 ||
     { tail -n 20 "$log" >&2 && die "the package could not be installed" "see the output of apt above"; }
   [ -z "$cache" ] || cp -aT "$1" "$cache"
+}
+
+# make_debian_13 FOLDER: creates a minimal Debian 13.
+make_debian_13() {
+  local log="$KIMBERLITE_ROOT/build/debian-13.log"
+  mmdebstrap --quiet --variant=minbase trixie "$1" >"$log" 2>&1 ||
+    { tail -n 20 "$log" >&2 && die "Debian 13 could not be installed" "see the output of mmdebstrap above"; }
+  cp /etc/hosts /etc/resolv.conf "$1/etc/"
+}
+
+# in_chroot FOLDER COMMANDS: runs the commands in /root of that system. Its mounts and processes end with them.
+in_chroot() {
+  # shellcheck disable=SC2016 # The inner shell expands the arguments.
+  unshare --mount --pid --fork --kill-child bash -euc '
+    mount --bind "$1" "$1"
+    mount -t proc proc "$1/proc"
+    for shared in dev sys; do mount --rbind "/$shared" "$1/$shared"; done
+    cd "$1" && mount --move . /
+    chroot . env -i HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin bash -euc "cd /root; $2"' - "$@"
 }
 
 readonly RUNBOOKS="$KIMBERLITE_ROOT/deploy/manual/operations" RETRY_SECONDS_MAX=60
@@ -74,18 +93,25 @@ run_step() {
 }
 
 # The sections of the runbooks that bare-machine runs, because they need systemd, apt or a network on rules version 2.
-# Each line is a regular expression for PAGE, a tab and HEADING. ministries runs all other sections.
+# Each line is a regular expression for PAGE, a tab and HEADING. artifacts runs the page on the tarball, and ministries
+# runs all other sections.
 readonly BARE_MACHINE_SECTIONS=$'^install.md\t
 ^upgrade.md\t
 ^keys.md\tEncrypt the node key\t
-^monitor.md\t(Check your node|Set up health checks and alerts|Read the log)\t'
+^backup.md\t(Back up every day|Mirror the log every hour)\t
+^monitor.md\t(Check your node|Set up health checks and alerts|Email overdue tasks|Read the log)\t'
+readonly ARTIFACTS_SECTIONS=$'^tarball-and-image.md\t'
 
-# require_all_steps_run bare-machine|ministries: fails if that test has not run every step that it is responsible for.
+# require_all_steps_run bare-machine|artifacts|ministries: fails if that test has not run every step that it is responsible for.
 require_all_steps_run() {
-  local page missed selection=(--extended-regexp)
-  [ "$1" = bare-machine ] || selection+=(--invert-match)
+  local page missed selection
+  case $1 in
+    bare-machine) selection=(-e "$BARE_MACHINE_SECTIONS") ;;
+    artifacts) selection=(-e "$ARTIFACTS_SECTIONS") ;;
+    *) selection=(--invert-match -e "$BARE_MACHINE_SECTIONS" -e "$ARTIFACTS_SECTIONS") ;;
+  esac
   for page in "$RUNBOOKS"/*.md; do manual steps "$page" | sed "s/^/${page##*/}\t/"; done >"$folder/steps"
-  grep "${selection[@]}" -e "$BARE_MACHINE_SECTIONS" "$folder/steps" | sort >"$folder/steps-required"
+  grep --extended-regexp "${selection[@]}" "$folder/steps" | sort >"$folder/steps-required"
   missed=$(sort --unique "$folder/steps-run" | comm -23 "$folder/steps-required" -)
   [ -z "$missed" ] || die "$1 did not run these steps of the runbooks (page, heading, number):"$'\n'"$missed" \
     "run each with run_step, or add its section to BARE_MACHINE_SECTIONS in machine.sh and run it in bare-machine"
