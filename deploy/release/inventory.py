@@ -136,7 +136,7 @@ def bill(version: str, commit: str, folder: Path, programs: list[str]) -> dict[s
         for kind, file in files.items()
     ]
     made = datetime.datetime.fromtimestamp(int(os.environ["SOURCE_DATE_EPOCH"]), datetime.timezone.utc)
-    product = {"type": "application", "bom-ref": "kimberlite", "name": "kimberlite", "version": version}
+    product: dict[str, object] = {"type": "application", "bom-ref": "kimberlite", "name": "kimberlite", "version": version}
     return {
         "bomFormat": "CycloneDX",
         "specVersion": "1.5",

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "cli/home/access_key.h"
+#include "proto/confidential/genesis_setting.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/rules_upgrade.h"
@@ -28,6 +29,13 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
   }
 
   void commit(const std::string& through, std::uint64_t number) {
+    if (has_confidential_values(network_.genesis())) {
+      std::vector<std::string> command = issue_command();  // The client encrypts the price.
+      command.at(1) = "BW-000" + std::to_string(number);
+      command.insert(command.begin(), {"--node", network_.address(through).grpc});
+      run_cli_checked(network_, command);
+      return;
+    }
     const auto response =
         test::must(network_.client(through).submit(network_.issue("BW", "EC", number), kWaitTimeoutMs));
     ASSERT_EQ(response->outcome(), v1::OUTCOME_FINAL) << response->refusal().message() << network_.describe();
