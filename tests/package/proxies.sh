@@ -12,7 +12,7 @@ grpc() {
 
 # One stream with 3,000 invalid envelopes of 1,000 bytes is three times as large as nginx's default limit.
 for ((count = 0; count < 3000; count++)); do printf '\0\0\0\3\356\12\353\7\12\350\7%1000s' ''; done >requests
-[ "$(grpc kimberlite.v1.Ledger/SubmitMany <requests | grep --text --only-matching MALFORMED | wc -l)" = 3000 ]
+[ "$(grpc kimberlite.v1.Ledger/SubmitMany <requests | grep --text --only-matching MISSING_FIELD | wc -l)" = 3000 ]
 # An empty request gets the status SERVING, which is the last byte of the response.
 [ "$(printf '\0\0\0\0\0' | grpc grpc.health.v1.Health/Check | od -An -tu1 | xargs)" = "0 0 0 0 2 8 1" ]
 printf '\0\0\0\0\2\72\0' | grpc grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo | grep --text kimberlite.v1.Ledger >/dev/null
