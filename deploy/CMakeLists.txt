@@ -2,20 +2,22 @@
 # deploy/package/build puts them into a Debian package.
 include(GNUInstallDirs)
 
-# The man pages and shell completions are generated from the programs' own output.
+# The man pages and shell completions are generated from the programs' own output. A pipe into gzip would hide errors.
 set(texts "${CMAKE_CURRENT_BINARY_DIR}/texts")
 set(page "${CMAKE_CURRENT_SOURCE_DIR}/package/manual-page")
 file(MAKE_DIRECTORY "${texts}")
 add_custom_command(OUTPUT "${texts}/kimberlite.1.gz" "${texts}/kimberlite.bash" "${texts}/kimberlite.fish" "${texts}/_kimberlite"
   COMMAND "${page}" $<TARGET_FILE:kimberlite> 1 "EXIT STATUS=help exit-codes" "REASONS=help reasons"
-    | gzip -9n > "${texts}/kimberlite.1.gz"
+    > "${texts}/kimberlite.1"
+  COMMAND gzip -9nf "${texts}/kimberlite.1"
   COMMAND kimberlite completion bash > "${texts}/kimberlite.bash"
   COMMAND kimberlite completion fish > "${texts}/kimberlite.fish"
   COMMAND kimberlite completion zsh > "${texts}/_kimberlite"
   DEPENDS kimberlite "${page}" lib/help_text.py VERBATIM)
 add_custom_command(OUTPUT "${texts}/kimberlited.8.gz"
   COMMAND "${page}" $<TARGET_FILE:kimberlited> 8 "SETTINGS=settings" "EXIT STATUS=help exit-statuses"
-    "SIGNALS=help signals" "FILES=help files" | gzip -9n > "${texts}/kimberlited.8.gz"
+    "SIGNALS=help signals" "FILES=help files" > "${texts}/kimberlited.8"
+  COMMAND gzip -9nf "${texts}/kimberlited.8"
   DEPENDS kimberlited "${page}" lib/help_text.py VERBATIM)
 add_custom_command(OUTPUT "${texts}/changelog.gz"
   COMMAND gzip -9nc "${CMAKE_CURRENT_SOURCE_DIR}/package/changelog" > "${texts}/changelog.gz"

@@ -58,6 +58,12 @@ class HelpFormat : public CLI::Formatter {
     label("SUBCOMMAND", "COMMAND");
   }
 
+  /// Joins the parts itself, because the versions of CLI11 differ in the blank line before the footer.
+  std::string make_help(const CLI::App* command, std::string name, CLI::AppFormatMode mode) const override {
+    return make_description(command) + make_usage(command, std::move(name)) + make_positionals(command) +
+           make_groups(command, mode) + make_subcommands(command, mode) + "\n" + make_footer(command);
+  }
+
   std::string make_description(const CLI::App* command) const override {
     return wrap_help(command->get_description() + "\n", 0, 0);
   }
@@ -74,7 +80,8 @@ class HelpFormat : public CLI::Formatter {
   }
 
   std::string make_footer(const CLI::App* command) const override {
-    return wrap_help(CLI::Formatter::make_footer(command), 0, 0);
+    const std::string footer = command->get_footer();
+    return footer.empty() ? "" : wrap_help(footer + "\n", 0, 0);
   }
 
  private:
