@@ -69,7 +69,7 @@ std::optional<WebProxy> parse_web_proxy(std::string_view text) {
   if (text.ends_with('/')) text.remove_suffix(1);
   const std::size_t host_begin = text.rfind('@') + 1;  // 0 if there are no credentials
   auto server = parse_http_authority(text.substr(host_begin));
-  if (!server || text.contains("://")) return std::nullopt;
+  if (!server || server->host.empty() || text.contains("://")) return std::nullopt;
   if (server->port.empty()) server->port = kDefaultProxyPort;
   if (host_begin == 0) return WebProxy{*server, ""};
   return WebProxy{*server, "Basic " + to_base64(percent_decoded(text.substr(0, host_begin - 1)))};
