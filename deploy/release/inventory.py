@@ -136,14 +136,20 @@ def bill(version: str, commit: str, folder: Path, programs: list[str]) -> dict[s
         for kind, file in files.items()
     ]
     made = datetime.datetime.fromtimestamp(int(os.environ["SOURCE_DATE_EPOCH"]), datetime.timezone.utc)
-    product: dict[str, object] = {"type": "application", "bom-ref": "kimberlite", "name": "kimberlite", "version": version}
+    product = {
+        "type": "application",
+        "bom-ref": "kimberlite",
+        "name": "kimberlite",
+        "version": version,
+        "properties": [{"name": "commit", "value": commit}],
+    }
     return {
         "bomFormat": "CycloneDX",
         "specVersion": "1.5",
         "version": 1,
         "metadata": {
             "timestamp": made.strftime("%Y-%m-%dT%H:%M:%SZ"),
-            "component": {**product, "properties": [{"name": "commit", "value": commit}]},
+            "component": product,
             "properties": [{"name": "compiler", "value": package_of("/usr/bin/c++").purl}],
         },
         "components": artifacts + [component_of(package) for package in sorted(packages["image"])],
