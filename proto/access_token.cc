@@ -1,6 +1,6 @@
 #include "proto/access_token.h"
 
-#include <strings.h>
+#include <absl/strings/match.h>
 
 #include "kimberlite/v1/access.pb.h"
 #include "proto/base/encoding.h"
@@ -53,7 +53,7 @@ Result<AccessToken> open_access_token(std::string_view text, const Digest& chain
 
 std::string_view bearer_token(std::string_view authorization) {
   const bool is_bearer =
-      authorization.size() >= kBearer.size() && strncasecmp(authorization.data(), kBearer.data(), kBearer.size()) == 0;
+      absl::StartsWithIgnoreCase({authorization.data(), authorization.size()}, {kBearer.data(), kBearer.size()});
   return is_bearer ? authorization.substr(kBearer.size()) : std::string_view();
 }
 

@@ -86,6 +86,7 @@ std::vector<CK_SLOT_ID> slots_with_token(CK_FUNCTION_LIST* module) {
 Result<TokenUri> TokenUri::parse(std::string_view text) {
   TokenUri uri;
   const SecretText terminated{std::string(text)};
+  // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the view covers a whole std::string.
   if (p11_kit_uri_parse(terminated.view().data(), P11_KIT_URI_FOR_ANY, uri.parsed_.get()) != P11_KIT_URI_OK)
     return fail(Reason::BAD_REQUEST, "URI",
                 "this is not a valid PKCS#11 URI. Use a URI such as \"pkcs11:token=Ministry;object=root\".");

@@ -41,8 +41,8 @@ json::object column_schema(const TableColumn& column) {
       names.emplace_back(value_name(*column.enum_type->value(index)));
     return {{"type", "string"}, {"enum", std::move(names)}};
   }
-  const json::object integer{{"type", "integer"}, {"format", "int64"}};
-  const json::object text{{"type", "string"}};
+  json::object integer{{"type", "integer"}, {"format", "int64"}};
+  json::object text{{"type", "string"}};
   if (column.value_kind == TableColumn::ValueKind::kNumbers) return integer;
   if (column.value_kind != TableColumn::ValueKind::kTexts || column.is_stored) return text;
   // SQLite does not declare the type of a column that a view computes.
