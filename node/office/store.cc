@@ -59,7 +59,7 @@ void create_private_file(const std::filesystem::path& file) {
 
 Result<void> check_all_pages(const std::filesystem::path& file) {
   TRY_ASSIGN(auto store, Store::open(file));
-  TRY_ASSIGN(const auto is_intact, store.number("SELECT quick_check = 'ok' FROM pragma_quick_check(1)"));
+  TRY_ASSIGN(const auto is_intact, store.number("SELECT quick_check = 'ok' FROM pragma_quick_check LIMIT 1"));
   if (is_intact == 0) return fail(Reason::STORE_CORRUPT, file.string(), "the file is damaged");
   return store.execute("SELECT 1 FROM companies LIMIT 1");
 }
