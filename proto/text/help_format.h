@@ -123,6 +123,12 @@ inline std::string describe_parse_error(const CLI::Error& error) {
   if (error.get_name() == "ExcludesError") replace(" excludes ", " cannot be combined with ");
   if (error.get_name() == "ValidationError") {
     replace(" not in {", " is not one of {");
+    // CLI11 2.4 writes a range as "[1 - 9]", and earlier versions as "1 to 9".
+    if (text.contains(" not in range [")) {
+      replace(" not in range [", " not in range ");
+      replace(" - ", " to ");
+      replace("]", "");
+    }
     replace(" not in range ", " is not in the range ");
   }
   return text;
