@@ -14,6 +14,7 @@
 
 #include "cli/nodes/node_connection.h"
 #include "proto/base/encoding.h"
+#include "proto/base/percent_encoding.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -41,18 +42,6 @@ std::string_view first_variable(std::initializer_list<const char*> names) {
   for (const char* name : names)
     if (const char* value = std::getenv(name); value != nullptr && *value != '\0') return value;
   return {};
-}
-
-std::string percent_decoded(std::string_view text) {
-  constexpr std::size_t kEscapeLength = 3;
-  std::string decoded;
-  while (!text.empty()) {
-    const bool is_escape = text.starts_with('%') && text.size() >= kEscapeLength;
-    const auto byte = is_escape ? from_hex(absl::AsciiStrToLower(std::string(text.substr(1, 2)))) : std::nullopt;
-    decoded += byte ? byte->front() : text.front();
-    text.remove_prefix(byte ? kEscapeLength : 1);
-  }
-  return decoded;
 }
 
 Route probe_route(const HttpAuthority& server, const WebProxy& proxy) {

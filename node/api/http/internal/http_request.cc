@@ -15,8 +15,8 @@
 #include "node/api/http/http_ledger.h"
 #include "node/tables/query_result.h"
 #include "proto/access_token.h"
-#include "proto/base/encoding.h"
 #include "proto/base/http_url.h"
+#include "proto/base/percent_encoding.h"
 #include "proto/document.h"
 
 namespace kimberlite::api {
@@ -96,17 +96,9 @@ std::string access_token_of(const HttpRequest& request) {
 /// character that would change the target's structure, or that is not printable, stays escaped.
 std::string with_decoded_path(const std::string& target) {
   if (!target.starts_with("/v1/")) return target;
-  constexpr std::size_t kEscapeLength = 3;
   const std::size_t path_end = std::min(target.find('?'), target.size());
-  std::string decoded;
-  for (std::size_t at = 0; at < path_end;) {
-    const bool is_escape = target[at] == '%' && at + kEscapeLength <= path_end;
-    const auto byte = is_escape ? from_hex(absl::AsciiStrToLower(target.substr(at + 1, 2))) : std::nullopt;
-    const bool decodes = byte && absl::ascii_isgraph(byte->front()) && !std::string_view("%?#").contains(byte->front());
-    decoded += decodes ? byte->front() : target[at];
-    at += decodes ? kEscapeLength : 1;
-  }
-  return decoded.append(target, path_end);
+  const auto is_plain = [](char byte) { return absl::ascii_isgraph(byte) && !std::string_view("%?#").contains(byte); };
+  return percent_decoded(std::string_view(target).substr(0, path_end), is_plain).append(target, path_end);
 }
 
 ApiResponse method_not_allowed(std::string_view path) {
