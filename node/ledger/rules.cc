@@ -71,6 +71,19 @@ Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& chang
   return {};
 }
 
+/// Rejects a number that is longer than the rules version allows. The extra characters are most likely a typing error,
+/// so the reason is a malformed number rather than a missing feature.
+Result<void> check_number_length(std::string_view long_number, std::uint32_t version) {
+  if (is_recorded_id(long_number) && !has_feature(version, RulesFeature::kUnconnectedParticipants))
+    return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_number));
+  if (long_number.empty() || has_feature(version, RulesFeature::kPrefixDigits)) return {};
+  const std::string message = invalid_number_message(long_number);
+  return fail(Reason::MALFORMED_NUMBER, "number",
+              concat({message, message.ends_with('?') ? "" : ".",
+                      " If the printed number has eight digits, do not shorten it. Such numbers require rules version ",
+                      std::to_string(first_version_with(RulesFeature::kPrefixDigits)), "."}));
+}
+
 /// Checks that the rules version in force has this event and its fields, and allows the characters in its text. The
 /// envelope caches the outcome of both checks for its events as a whole. A single event is therefore inspected only if
 /// the envelope fails a check.
@@ -78,14 +91,12 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
                                       std::uint32_t version) {
   const std::uint32_t needed =
       envelope.required_rules_version() > version ? required_rules_version(event) : kFirstRulesVersion;
-  // If this rules version does not allow 8-digit certificate numbers, the extra digit is most likely a typing error.
-  // Report a malformed number rather than a missing feature.
-  if (needed > version && !long_certificate_number(event).empty())
-    return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_certificate_number(event)));
-  if (needed > version)
+  if (needed > version) {
+    TRY(check_number_length(long_certificate_number(event), version));
     return fail(Reason::NOT_YET_IN_FORCE, "",
                 concat({event.kind->name, ", or a value that you gave in this event, requires rules version ",
                         std::to_string(needed), ", but the network uses version ", std::to_string(version)}));
+  }
   if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
   return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)
                                                               : check_printable(*event.message);

@@ -39,6 +39,18 @@ TEST(CertificateNumbers, EightDigitsAreTypingErrorBeforeVersion3) {
   ASSERT_TRUE(outcome.refusal);
   EXPECT_EQ(outcome.refusal->reason, Reason::MALFORMED_NUMBER);
   EXPECT_NE(outcome.refusal->message.find("did you mean BW-0000001?"), std::string::npos) << outcome.refusal->message;
+  EXPECT_TRUE(outcome.refusal->message.contains("do not shorten it. Such numbers require rules version 3."))
+      << outcome.refusal->message;
+}
+
+TEST(CertificateNumbers, EightDigitsDoNotHideThatAnEventNeedsVersion4) {
+  World world = rules_3_world();
+  const auto close = [](const char* number) {
+    return json_event({{"action", "receipt.close_dispute"}, {"number", number}, {"cause", "weighed again"}});
+  };
+  expect_refused(world, office_key("EC"), close("BW-0000001"), Reason::NOT_YET_IN_FORCE);
+  expect_refused(world, office_key("EC"), close("BW-00000001"), Reason::NOT_YET_IN_FORCE);
+  expect_refused(world, office_key("EC"), close("BW-0000001-EC"), Reason::MALFORMED_NUMBER);
 }
 
 TEST(CertificateNumbers, CannotEqualLotName) {
