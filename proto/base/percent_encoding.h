@@ -1,8 +1,6 @@
 // Decodes the escapes of URIs, such as "%40". Thread-safe.
 #pragma once
 
-#include <absl/strings/ascii.h>
-
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -19,7 +17,7 @@ inline std::string percent_decoded(std::string_view text, bool (*is_wanted)(char
   std::string decoded;
   while (!text.empty()) {
     const bool is_escape = text.starts_with('%') && text.size() >= kEscapeLength;
-    const auto byte = is_escape ? from_hex(absl::AsciiStrToLower(std::string(text.substr(1, 2)))) : std::nullopt;
+    const auto byte = is_escape ? from_hex(text.substr(1, 2)) : std::nullopt;
     const bool decodes = byte && (is_wanted == nullptr || is_wanted(byte->front()));
     decoded += decodes ? byte->front() : text.front();
     text.remove_prefix(decodes ? kEscapeLength : 1);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "node/registers/workbook.h"
+#include "proto/base/percent_encoding.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -49,16 +50,7 @@ constexpr XML_Memory_Handling_Suite kParserMemory{allocate_for_parser, resize_fo
 /// Returns the form in which the names of parts are compared.
 std::string normalized_part_name(std::string_view name) {
   std::string normalized;
-  for (std::size_t at = 0; at < name.size(); ++at) {
-    char sign = name[at];
-    if (sign == '%' && at + 2 < name.size()) {
-      unsigned char code = 0;
-      const char* digits = name.data() + at + 1;
-      if (std::from_chars(digits, digits + 2, code, 16).ptr == digits + 2) {
-        sign = static_cast<char>(code);
-        at += 2;
-      }
-    }
+  for (char sign : percent_decoded(name)) {
     if (sign == '\\') sign = '/';
     if (sign >= 'A' && sign <= 'Z') sign = static_cast<char>(sign - 'A' + 'a');
     if (sign != '/' || (!normalized.empty() && !normalized.ends_with('/'))) normalized += sign;
