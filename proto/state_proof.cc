@@ -2,6 +2,7 @@
 
 #include <google/protobuf/io/coded_stream.h>
 
+#include <algorithm>
 #include <limits>
 #include <span>
 #include <utility>
@@ -9,6 +10,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
+#include "proto/base/printable.h"
 #include "proto/block.h"
 #include "proto/epoch_chain.h"
 #include "proto/forms.h"
@@ -21,7 +23,8 @@ namespace kimberlite {
 namespace {
 
 constexpr std::uint32_t kFormat = 1;
-constexpr StrictLimits kProofLimits{.text_bytes_max = kNoteBytesMax, .repeated_max = kEpochLinksMax};
+constexpr StrictLimits kProofLimits{.text_bytes_max = kNoteBytesMax,
+                                    .repeated_max = std::max<std::size_t>(kEpochLinksMax, kRelatedRecordsMax)};
 
 void append_likely_cause(Error& error, std::string_view cause) {
   error.message.append(error.message.ends_with('.') ? " " : ". ").append("Likely cause: ").append(cause);
@@ -69,6 +72,9 @@ Result<void> parse_proof_file(std::string_view file, v1::StateProof& proof) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "format",
                 "this release supports only format 1 of proof files. Use a release that supports this file's format, "
                 "or fetch the proof again.");
+  if (std::cmp_greater(proof.related_size(), kRelatedRecordsMax))
+    return fail(Reason::FIELD_OUT_OF_RANGE, "related",
+                "a proof may have at most " + std::to_string(kRelatedRecordsMax) + " related records");
   return check_forms(proof);
 }
 
@@ -210,6 +216,18 @@ Result<void> verify_map_proof(const Digest& state_root, std::string_view key, st
   return {};
 }
 
+Result<void> append_proven_record(const ProvenState& proven, const v1::ProvenRecord& record, ProvenValues& values) {
+  const std::string& key = record.key();
+  const auto invalid = [&](const char* problem) { return fail(Reason::PROOF_INVALID, printable(key), problem); };
+  if (!record.has_map()) return invalid("this record has no proof");
+  if (!verify_map_proof(proven.state_root, key, record.value(), record.map()))
+    return invalid("this record or its proof was altered, so it does not match the signed ledger");
+  if (key == proven.key || proven.related.contains(key) || (!values.empty() && key <= values.rbegin()->first))
+    return invalid("this record is repeated or out of order");
+  values.emplace_hint(values.end(), key, record.value().empty() ? std::nullopt : std::optional(record.value()));
+  return {};
+}
+
 // Verifies from the signatures down to the value. Each step is checked against what the previous step proved, so the
 // first step that fails is the faulty one.
 Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocument& genesis) {
@@ -231,6 +249,9 @@ Result<ProvenState> verify_state_proof(std::string_view file, const GenesisDocum
   proven.epoch = Epoch{known.sets.size()};
   proven.validators = std::move(known.sets.back());
   proven.recoveries = std::move(known.recoveries);
+  for (const v1::ProvenRecord& record : proof.related())
+    if (Result<void> added = append_proven_record(proven, record, proven.related); !added)
+      return step_error("related", std::move(added.error()), "the file was edited, or was damaged in transit");
   return proven;
 }
 
