@@ -63,6 +63,20 @@ std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer
   return warnings ? *std::move(warnings) : std::vector<guidance::EventWarning>();
 }
 
+Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& signer, const v1::Event& event) {
+  const auto usual = [&](const std::string& exporter) {
+    const auto [known, is_new] = usual_.try_emplace(exporter.empty() ? signer.party : exporter);
+    if (is_new) known->second = usual_of_(known->first);
+    return known->second.transform([](const tables::UsualFigures& figures) {
+      return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
+    });
+  };
+  const auto assess = [&](const StateReader& state) {
+    return guidance::advise({.state = state, .signer = signer, .usual = usual, .audience = audience_}, event);
+  };
+  return read(signer.party, assess, can_have_prices(event));
+}
+
 Result<v1::ReceiptPolicy> EventCompletion::receipt_policy(const std::string& party, TimeMs ledger_time) {
   return read(party,
               [&](const StateReader& state) { return guidance::receipt_policy_in_force(state, party, ledger_time); });

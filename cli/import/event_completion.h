@@ -18,7 +18,7 @@
 #include "cli/nodes/submitter.h"
 #include "cli/nodes/usual_figures.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/warnings.h"
+#include "node/guidance/concerns/advice.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
@@ -40,6 +40,8 @@ class EventCompletion {
   void assume_offline() { is_offline_ = true; }
   /// Makes all later reads return certificates with the prices that `open` reveals. The other prices are 0.
   void reveal_with(ValueOpener open) { open_ = std::move(open); }
+  /// Sets the reader for whom advise() assesses certificates. The default reads no traders' messages.
+  void set_audience(guidance::Audience audience) { audience_ = std::move(audience); }
 
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
@@ -49,6 +51,8 @@ class EventCompletion {
   /// Returns warnings about the event that complete() has just returned. Returns none if the necessary records cannot
   /// be read.
   std::vector<guidance::EventWarning> warnings_about(const Signer& signer, const v1::Event& event);
+  /// Returns the warnings and concerns about a completed event. Fails with the errors of the nodes.
+  Result<guidance::Advice> advise(const guidance::SigningParty& signer, const v1::Event& event);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
   /// Returns the rules version for the next block. Fails with the errors of the nodes.
@@ -98,6 +102,7 @@ class EventCompletion {
   bool is_offline_ = false;
   RemoteState state_;
   ValueOpener open_;  ///< empty on a network with plaintext values
+  guidance::Audience audience_;
   UsualFiguresLookup usual_of_;
   /// cache of each exporter's typical weight and price
   std::map<std::string, std::optional<tables::UsualFigures>> usual_;
