@@ -126,7 +126,7 @@ async function showDuties(ledger: Ledger): Promise<void> {
 async function start(): Promise<void> {
   const signal = navigationSignal();
   shownLedger = undefined;
-  const page = await beginPage('public', 'evidence', 'console', 'schema');
+  const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
   const title = h('h1', {}, chosen?.title ? translate(chosen.title) : subject);

@@ -2,6 +2,12 @@
 import {VerifierView} from './evidence/verifier_view';
 import {h, replace} from './ui/dom';
 import {icon} from './ui/icons';
+import concernsAr from './words/concerns/ar.json';
+import concernsEn from './words/concerns/en.json';
+import concernsFr from './words/concerns/fr.json';
+import concernsPt from './words/concerns/pt.json';
+import concernsRu from './words/concerns/ru.json';
+import concernsZh from './words/concerns/zh.json';
 import {custodyTexts} from './words/en/custody';
 import {evidenceTexts} from './words/en/evidence';
 import {publicEnglish} from './words/en/public';
@@ -18,11 +24,11 @@ import * as publicZh from './words/public/zh.json';
 import {language, languageChoices, selectLanguage, translate, useEnglish, useTranslations, Words} from './words/words';
 
 const translations: Record<string, Partial<Words>> = {
-  ar: {...publicAr, ...evidenceAr},
-  fr: {...publicFr, ...evidenceFr},
-  pt: {...publicPt, ...evidencePt},
-  ru: {...publicRu, ...evidenceRu},
-  zh: {...publicZh, ...evidenceZh},
+  ar: {...publicAr, ...evidenceAr, ...concernsAr},
+  fr: {...publicFr, ...evidenceFr, ...concernsFr},
+  pt: {...publicPt, ...evidencePt, ...concernsPt},
+  ru: {...publicRu, ...evidenceRu, ...concernsRu},
+  zh: {...publicZh, ...evidenceZh, ...concernsZh},
 };
 
 const view = new VerifierView();
@@ -44,7 +50,7 @@ function changeLanguage(): void {
   draw();
 }
 
-useEnglish({...publicEnglish, ...custodyTexts, ...evidenceTexts});
+useEnglish({...publicEnglish, ...custodyTexts, ...evidenceTexts, ...concernsEn});
 const logo = h('span', {class: 'logo'}, icon('logo'), 'Kimberlite');
 replace(
     document.body,

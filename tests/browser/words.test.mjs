@@ -60,7 +60,10 @@ const folderOf = {
   'evidence.ts': 'evidence/'
 };
 /// The keys that belong in each folder's translation files. A page that loads only some files needs them there.
-const keysByFolder = {};
+const concernKeys = Object.keys(read('concerns/en.json'));
+const keysByFolder = {
+  'concerns/': concernKeys
+};
 for (const file of englishFiles) (keysByFolder[folderOf[file] ?? ''] ??= []).push(...keysIn(file));
 
 const translations = readdirSync(folder).filter((name) => /^[a-z]{2}\.json$/.test(name));
@@ -175,7 +178,9 @@ test('the public bundle includes every text that it uses', () => {
       {encoding: 'utf8'});
   const asked = new Set(bundle.match(/"\w+"/g).map((text) => text.slice(1, -1)));
   assert.ok(asked.has('check_title'));
-  const missing = Object.keys(english).filter((text) => asked.has(text) && !(text in publicEnglish));
+  // The page loads the texts of concerns when it needs them.
+  const available = [...Object.keys(publicEnglish), ...concernKeys];
+  const missing = Object.keys(english).filter((text) => asked.has(text) && !available.includes(text));
   assert.deepEqual(missing, []);
 });
 
@@ -185,7 +190,7 @@ test('English texts keep country names outside sentences, and no button reads li
 });
 
 test('no two files define the same text', () => {
-  assert.deepEqual(englishFiles.flatMap(keysIn).sort(), Object.keys(english).sort());
+  assert.deepEqual([...englishFiles.flatMap(keysIn), ...concernKeys].sort(), Object.keys(english).sort());
 });
 
 test('every reason code has an advice text', () => {

@@ -86,7 +86,7 @@ async function prepare(ledger: Ledger, schema: Schema, typed: Fields[]): Promise
       event,
       signed,
       shown: {...plain, ...text?.fields},
-      warnings: completed.warnings,
+      warnings: completed.warnings.map(({text}) => text),
       text
     };
   }));

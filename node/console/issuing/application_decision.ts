@@ -57,7 +57,7 @@ export async function checkApplication(context: FormContext, application: Applic
   return {
     event: completed?.event ?? event,
     problem: completed?.refusal && fieldErrorOf(refusalFrom(completed.refusal), {}),
-    warnings: [...ownerWarnings(context, event), ...completed?.warnings ?? []]
+    warnings: [...ownerWarnings(context, event), ...completed?.warnings.map(({text}) => text) ?? []]
   };
 }
 

@@ -37,7 +37,7 @@ async function describe({ledger, countries, stock}: FormContext, outline: Outlin
   const list = originsText(derived, (code) => territoryName(code, countries));
   return [
     derived.codes.length > 0 || derived.hasUnknown ? alertBox('progress', translate('origin_derived', {list})) : null,
-    completed.warnings.map((warning) => alertBox('attention', warning))
+    completed.warnings.map(({text}) => alertBox('attention', text))
   ];
 }
 

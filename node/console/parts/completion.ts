@@ -1,6 +1,7 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
 import {nowMs} from '../api/clock';
 import {Ledger, Refusal, RefusalJson} from '../api/ledger';
+import {Assessment, assessmentIn} from '../concerns/concern';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {amount, translate, translateMessage} from '../words/words';
@@ -8,17 +9,26 @@ import {amount, translate, translateMessage} from '../words/words';
 import {isConfidential, maySendPrices} from './confidentiality';
 import {localConsoleHeaders} from './local_console';
 
-interface Warning {
+interface WarningJson {
   doubt: string;
   values: Record<string, string>;  ///< the text's placeholders: amounts in carats or dollars, or text
+  text: string;
+  level?: string;  ///< set if the entry only repeats a concern, for programs that do not know concerns
+}
+
+/// A warning about an event. Programs decide by its `code`, and people read its localised `text`.
+export interface Warning {
+  code: string;
   text: string;
 }
 
 export interface Completed {
   typed: Fields;
-  event: Fields;       ///< the event in plaintext, including the fields that the node filled in
-  filled: string[];    ///< JSON names of the filled-in fields
-  warnings: string[];  ///< localised warnings
+  event: Fields;     ///< the event in plaintext, including the fields that the node filled in
+  filled: string[];  ///< JSON names of the filled-in fields
+  warnings: Warning[];
+  assessment: Assessment;  ///< of the certificate that the event creates or acts on; empty for other events
+  stops: string[];         ///< the codes of the concerns that keep the event out of a batch
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
   /// instead. It is also set without a dry run if the event's price cannot be encrypted.
   refusal?: RefusalJson|undefined;
@@ -26,13 +36,14 @@ export interface Completed {
   encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see encryption.ts
 }
 /// One event in the node's JSON response.
-interface CompletedJson {
+interface CompletedJson extends Partial<Assessment> {
   event?: Fields;
   plaintext?: Fields;
   seed?: string;
   dropped?: string;
   filled?: string[];
-  doubts?: Warning[];
+  doubts?: WarningJson[];
+  stops?: string[];
   refusal?: RefusalJson;
   on_ledger?: boolean;
 }
@@ -40,7 +51,7 @@ interface CompletedJson {
 /// The warnings whose values are text, and not amounts.
 const textWarnings = ['ambiguous', 'banned', 'held', 'presented'];
 
-function localizeWarning({doubt: code, values, text}: Warning): string {
+function localizeWarning({doubt: code, values, text}: WarningJson): string {
   if (textWarnings.includes(code)) return translateMessage('doubt', code, text, values);
   const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
   const placeholders = Object.fromEntries(amounts);
@@ -55,14 +66,16 @@ function today(): string {
 }
 
 function completedFrom(typed: Fields, response: CompletedJson): Completed {
-  const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], refusal} = response;
+  const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
-  const warnings = doubts.map(localizeWarning);
+  const warnings = doubts.filter(({level}) => !level).map((one) => ({code: one.doubt, text: localizeWarning(one)}));
   return {
     typed,
     event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},
     filled,
-    warnings: dropped ? [...warnings, translate('price_dropped')] : warnings,
+    warnings: dropped ? [...warnings, {code: 'price_dropped', text: translate('price_dropped')}] : warnings,
+    assessment: assessmentIn(response),
+    stops,
     refusal,
     onLedger: response.on_ledger ?? false,
     encrypted: value && seed ? {value, seed} : undefined,

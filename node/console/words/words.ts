@@ -56,8 +56,15 @@ export async function loadTranslations(...files: WordsFile[]): Promise<void> {
       language === 'en' ? [] : files.map((file) => wordsPath(file, language)).filter((path) => !loaded.has(path));
   await Promise.allSettled(missing.map(async (path) => loaded.set(path, await fetchWords(path))));
   const textsOf = (file: WordsFile) => loaded.get(wordsPath(file, language)) ?? {};
-  words = {...textsOf('public'), ...textsOf('evidence'), ...textsOf('console')};
+  words = {...textsOf('public'), ...textsOf('evidence'), ...textsOf('console'), ...textsOf('concerns')};
   schemaWords = textsOf('schema');
+}
+
+/// Loads the texts of concerns, which are too long for the public page's bundle. Never throws: without them, concerns
+/// appear in the node's English.
+export async function loadConcernTexts(): Promise<void> {
+  const loadEnglish = async () => english = {...english, ...await fetchWords(wordsPath('concerns', 'en'))};
+  await Promise.allSettled(['concerns' in english || loadEnglish(), loadTranslations('concerns')]);
 }
 
 /// Advice on how to fix each refusal, keyed by reason code.
@@ -88,8 +95,8 @@ export function translate(text: TextKey, values: Record<string, string|number> =
 }
 
 /// Like translate(), for a key that is computed. Returns undefined if there is no such text.
-export function optionalText(key: string): string|undefined {
-  return key in english ? translate(key as TextKey) : undefined;
+export function optionalText(key: string, values?: Record<string, string|number>): string|undefined {
+  return key in english ? translate(key as TextKey, values) : undefined;
 }
 
 /// Like translate(), with `counted` as the placeholder {count}. If it is 1, uses the key with the suffix "_one".

@@ -1,9 +1,11 @@
 // Assembles all English texts of the web console from the files in en/.
+import concernKindTexts from './concerns/en.json';
 import {actionTexts} from './en/actions';
 import {anomalyTexts} from './en/anomalies';
 import {auditTexts} from './en/audit';
 import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
+import {concernTexts} from './en/concerns';
 import {confidentialityTexts} from './en/confidentiality';
 import {contactsTexts} from './en/contacts';
 import {custodyTexts} from './en/custody';
@@ -41,6 +43,8 @@ export const english = {
   ...dutyTexts,
   ...anomalyTexts,
   ...warningTexts,
+  ...concernKindTexts,
+  ...concernTexts,
   ...registerTexts,
   ...printingTexts,
   ...keyTexts,

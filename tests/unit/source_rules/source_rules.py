@@ -112,28 +112,29 @@ add_layers(
 PROGRAM_FOLDERS = {"node", "cli"}
 # The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
-SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "parts", "forms", "documents"}
+SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "concerns", "parts", "forms", "documents"}
 TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "library", "queue", "trader"}
 FEATURES = {"bulk", "charts", "confidential", "custody", "evidence"}
 MAY_IMPORT = {
-    "words": {"words/en"},
+    "words": {"words/en", "words/concerns"},
     "proof": set(),
     "ui": {"words"},
     "formats": {"words", "proof"},
     "keys": {"words", "proof"},
     "api": {"words", "proof", "keys"},
+    "concerns": {"words", "ui", "api"},
     "parts": SHARED_LAYERS,
     "forms": SHARED_LAYERS,
     "documents": SHARED_LAYERS - {"forms"},
     "printing": {"words", "formats", "ui", "api", "parts"},
-    "bulk": {"words", "proof", "formats", "ui", "api", "parts", "forms"},
+    "bulk": {"words", "proof", "formats", "ui", "api", "concerns", "parts", "forms"},
     "charts": {"words", "formats", "ui", "api", "parts"},
     "confidential": {"words", "proof", "ui", "api", "parts"},
-    "custody": {"words", "proof", "formats", "ui", "api", "parts"},
-    "evidence": {"words", "proof", "ui", "api", "parts", "custody"},
+    "custody": {"words", "proof", "formats", "ui", "api", "concerns", "parts"},
+    "evidence": {"words", "proof", "ui", "api", "concerns", "parts", "custody"},
     "front": {"words", "formats", "ui", "api", "parts"},
     **{folder: SHARED_LAYERS | FEATURES for folder in TASK_FOLDERS},
-    "pages": {"words", "proof", "ui", "api", "parts", "printing", "front"} | FEATURES | TASK_FOLDERS,
+    "pages": {"words", "proof", "ui", "api", "concerns", "parts", "printing", "front"} | FEATURES | TASK_FOLDERS,
 }
 # The modules that may include the generated gRPC stubs.
 RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}

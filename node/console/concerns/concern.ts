@@ -1,0 +1,70 @@
+// The concerns of a certificate or a lot, and their texts. The node finds them (node/guidance/concerns/), and the
+// console only displays them. This module, panel.ts and chips.ts make no requests.
+import {amount, count, day, optionalText, translate} from '../words/words';
+
+/// "stop": do not release, confirm or re-export the goods. "check": look before you sign. "note": worth knowing.
+export type Level = 'stop'|'check'|'note';
+
+export interface Concern {
+  code: string;
+  level: Level;
+  title: string;                          ///< in English; shown only if the console does not know the code
+  text: string;                           ///< likewise
+  values: Record<string, string|number>;  ///< carats are decimal strings, and counts are numbers
+  party?: string;                         ///< the party whose act caused it
+  at?: string;
+  source?: string;     ///< the import or lot from which a re-export inherits it
+  withheld?: boolean;  ///< true if the reader may not read the details
+}
+
+export interface Assessment {
+  concerns: Concern[];  ///< worst first
+  unchecked: string[];  ///< the groups of facts that the node did not check, or that the reader may not read
+  failed?: boolean;     ///< true if the node gave no assessment, so nothing is known
+}
+
+/// The names of participants and companies, by code.
+export type Names = ReadonlyMap<string, string>;
+
+export const notChecked: Assessment = {
+  concerns: [],
+  unchecked: [],
+  failed: true
+};
+
+/// Returns the assessment in a response of the node. A node of an older release sends none, which is `notChecked`.
+export function assessmentIn({concerns, unchecked = []}: Partial<Assessment>): Assessment {
+  return concerns ? {concerns, unchecked} : notChecked;
+}
+
+export const hasStop = ({concerns}: Assessment) => concerns.some(({level}) => level === 'stop');
+
+/// Returns true if the assessment ran and found no stop and no check. Only then may a page say "Ready".
+export function isClear({concerns, failed}: Assessment): boolean {
+  return !failed && concerns.every(({level}) => level === 'note');
+}
+
+export function concernTitle({code, title, source}: Concern): string {
+  const own = optionalText(`concern_title_${code}`) ?? title;
+  return source ? translate('concern_from_source', {title: own, source}) : own;
+}
+
+/// The values that users typed, which must appear unchanged.
+const typedValues = ['cause', 'found', 'message', 'instrument', 'zone', 'licence', 'measure'];
+
+function formatted(name: string, value: string|number, names: Names): string {
+  if (typeof value === 'number') return count(value);
+  if (typedValues.includes(name)) return value;
+  if (name === 'expiry_date') return day(value);
+  return /^\d+\.\d\d$/.test(value) ? amount(value.replace('.', '')) : names.get(value) ?? value;
+}
+
+/// Returns the concern's sentences in the user's language.
+export function concernText({code, text, values, withheld}: Concern, names: Names): string {
+  if (withheld) return optionalText('concern_withheld') ?? '';
+  const shown = Object.fromEntries(Object.entries(values).map(([name, one]) => [name, formatted(name, one, names)]));
+  // In the console's texts {importer} is always a country, so the importing trader's figure is called {reported}.
+  const own = optionalText(`concern_text_${code}`, {...shown, reported: shown['importer'] ?? ''});
+  const {cause} = shown;
+  return own && cause ? translate('concern_with_cause', {text: own, cause}) : own ?? text;
+}
