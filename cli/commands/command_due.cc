@@ -15,6 +15,7 @@
 #include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
+#include "proto/base/formats.h"
 
 namespace kimberlite::cli {
 
@@ -56,7 +57,7 @@ Result<std::vector<Row>> overdue_duties(const Context& context, const std::strin
 std::string report_kind(const Row& duty) {
   if (!duty.at("record").empty()) return duty.at("record");
   const std::string& event = duty.at("event");
-  if (duty.at("duty").starts_with("report of ")) return event;
+  if (!is_certificate_id(duty.at("about"))) return event;
   return event == "cert.arrive" || event == "receipt.confirm" || event == "receipt.record" ? "receipt" : "certificate";
 }
 

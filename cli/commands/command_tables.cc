@@ -190,14 +190,17 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
 }
 
 /// Removes the columns that only trade with unconnected participants or confidential values fill, if they are empty in
-/// all rows.
+/// all rows. Also removes the page of a duty, which serves programs, and the id beside its name.
 QueryResult without_unused_columns(QueryResult result) {
   constexpr std::string_view kRareSuffixes[] = {"coverage",      "on_behalf_of", "printed_number",  "computed_by",
                                                 "ed_part_cents", "ed_periods",   "recorded_imports"};
+  const bool lists_open_duties = std::ranges::count(result.columns, "about") > 0;
   for (std::size_t column = result.columns.size(); column-- > 0;) {
     const std::string& name = result.columns[column];
-    if (std::ranges::none_of(kRareSuffixes, [&](std::string_view suffix) { return name.ends_with(suffix); })) continue;
-    if (std::ranges::any_of(result.rows, [&](const auto& row) { return !row[column].is_null; })) continue;
+    const bool is_unused =
+        std::ranges::any_of(kRareSuffixes, [&](std::string_view suffix) { return name.ends_with(suffix); }) &&
+        std::ranges::all_of(result.rows, [&](const auto& row) { return row[column].is_null; });
+    if (!is_unused && !(lists_open_duties && (name == "duty_id" || name == "page"))) continue;
     const auto offset = static_cast<std::ptrdiff_t>(column);
     for (auto& row : result.rows) row.erase(row.begin() + offset);
     result.columns.erase(result.columns.begin() + offset);

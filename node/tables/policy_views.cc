@@ -17,7 +17,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"tables", kSchemeParties, "version chain_id height log_size clock clock_ms replay"},
 
     // Views.
-    {"certificate_duties", kDerivedView, "participant duty about due partner remarks"},
+    {"certificate_duties", kDerivedView, "participant duty about due partner remarks duty_id"},
     {"citations", kCitations,
      "digest action field record participant year party at public_key envelope_id log_index position"},
     {"counted", kDerivedView, "number entry what participant partner period kind centicarats", "cents"},
@@ -28,7 +28,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"diggings", kDerivedView, "number depth note kind centicarats mined licence holder area"},
     {"dollars", kDollarTotals, "participant flow quarter certificates cents first_quarter"},
     {"draws", kDerivedView, "number source centicarats"},
-    {"duties", kPublic, "duty event next state side"},
+    {"duties", kPublic, "duty event next state side duty_id"},
     {"exports", kDerivedView,
      "number exporter importer origin basis at quarter weight_centicarats state unconfirmed days_since origins "
      "vouched_by days_awaited",
@@ -68,11 +68,11 @@ constexpr TablePolicy kViewPolicies[] = {
      "year participant mined_centicarats mined_cents exports exported_centicarats exported_cents imports "
      "imported_centicarats imported_cents periods mined_status exported_status imported_status exported_part_cents "
      "imported_part_cents exported_periods imported_periods recorded_imports"},
-    {"report_duties", kGovernmentView, "participant duty about due remarks"},
+    {"report_duties", kGovernmentView, "participant duty about due remarks duty_id"},
     {"reported", kDerivedView, "participant period what reported ledger version status"},
     {"review_terms", kPublic, "kind report_days comment_days"},
     {"root_key_uses", kDerivedView, "participant at action public_key envelope_id"},
-    {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks"},
+    {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks duty_id"},
     {"stock", kDerivedView, "participant source partner origin since left_centicarats origins vouched_by frozen owner"},
     {"summary", kDerivedView,
      "year participant mined_centicarats exports exported_centicarats imports imported_centicarats incomplete coverage",
@@ -81,7 +81,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "cents unknown_values known_cents"},
     {"supplements", kDerivedView, "number at weight_centicarats", "value_cents"},
     {"supports", kGovernmentView, "id given needed"},
-    {"today", kToday, "participant duty about due partner record event days_late next remarks"},
+    {"today", kToday, "participant duty about due partner record event days_late next remarks duty_id page"},
     {"totals", kGovernmentView,
      "participant flow year quarter certificates centicarats status from_quarter to_quarter recorded_entries "
      "omitted_entries coverage",
@@ -100,7 +100,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "participant duty about due partner record event days_late next remarks number state exporter importer "
      "exporter_trader importer_trader weight_centicarats parcels seals origin basis issuing_body issued expiry_date "
      "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
-     "printed_number arrived acknowledgement_weight_centicarats "
+     "printed_number arrived acknowledgement_weight_centicarats duty_id page "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed",
      "value_cents received_value_cents"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},

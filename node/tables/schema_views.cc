@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <google/protobuf/descriptor.h>
 
 #include <initializer_list>
@@ -23,65 +24,67 @@ namespace {
 
 using google::protobuf::EnumDescriptor;
 
-/// The duties that do not follow from a certificate's state alone, each with the event that ends it.
+/// The ids of the duties that do not follow from a certificate's state alone, each with the event that ends it. An id
+/// never changes.
 constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
-    {"waits for an expert", "cert.coapprove"},
-    {"to void", "cert.void"},
-    {"to expire", "cert.expire"},
-    {"to close", "cert.close"},
-    {"report of trade", "stats.trade"},
-    {"report of production", "stats.production"},
-    {"report of year", "report.annual"},
+    {"waits_for_an_expert", "cert.coapprove"},
+    {"to_void", "cert.void"},
+    {"to_expire", "cert.expire"},
+    {"to_close", "cert.close"},
+    {"report_of_trade", "stats.trade"},
+    {"report_of_production", "stats.production"},
+    {"report_of_year", "report.annual"},
     {"motion", "motion.support"},
-    {"motion to close", "motion.close"},
+    {"motion_to_close", "motion.close"},
     {"recommendation", "recommendation.progress"},
-    {"recommendation to verify", "recommendation.progress"},
-    {"mission to answer", "review.answer"},
-    {"team to name", "review.team"},
-    {"review report", "review.report"},
-    {"report to sign", "review.sign"},
-    {"report to comment on", "review.comment"},
-    {"report to publish", "review.publish"},
-    {"indication to weigh", "indication.weigh"},
-    {"indication to answer", "indication.note"},
-    {"plan to agree", "plan.agree"},
-    {"plan step", "plan.progress"},
-    {"step to verify", "plan.progress"},
-    {"question on statistics", "stats.answer"},
-    {"incident to answer", "cert.close_incident"},
-    {"incident to close", "cert.close_incident"},
+    {"recommendation_to_verify", "recommendation.progress"},
+    {"mission_to_answer", "review.answer"},
+    {"team_to_name", "review.team"},
+    {"review_report", "review.report"},
+    {"report_to_sign", "review.sign"},
+    {"report_to_comment_on", "review.comment"},
+    {"report_to_publish", "review.publish"},
+    {"indication_to_weigh", "indication.weigh"},
+    {"indication_to_answer", "indication.note"},
+    {"plan_to_agree", "plan.agree"},
+    {"plan_step", "plan.progress"},
+    {"step_to_verify", "plan.progress"},
+    {"question_on_statistics", "stats.answer"},
+    {"incident_to_answer", "cert.close_incident"},
+    {"incident_to_close", "cert.close_incident"},
     {"measure", "measure.renew"},
-    {"application to assess", "roll.assess"},
-    {"offer to accept", "assistance.accept"},
-    {"merger to agree", "participant.merge"},
-    {"key to renew", "key.register"},
-    {"key to approve", "key.approve"},
+    {"application_to_assess", "roll.assess"},
+    {"offer_to_accept", "assistance.accept"},
+    {"merger_to_agree", "participant.merge"},
+    {"key_to_renew", "key.register"},
+    {"key_to_approve", "key.approve"},
     {"meeting", "meeting.sign_in"},
     {"handover", "chair.handover"},
-    {"review to confirm", "review.confirm"},
-    {"to replace", "cert.replace"},
+    {"review_to_confirm", "review.confirm"},
+    {"to_replace", "cert.replace"},
     {"discrepancy", "receipt.confirm"},
     {"dispute", "receipt.close_dispute"},
-    {"confirmation to request", "receipt.record"},
-    {"contest to answer", "cert.answer_contest"},
-    {"to attest", "cert.attest"},
-    {"viewing key to register", "key.viewing"},
-    {"viewing key to renew", "key.viewing"},
-    {"exports to prove", "stats.prove"},
-    {"imports to prove", "stats.prove"},
+    {"confirmation_to_request", "receipt.record"},
+    {"contest_to_answer", "cert.answer_contest"},
+    {"to_attest", "cert.attest"},
+    {"viewing_key_to_register", "key.viewing"},
+    {"viewing_key_to_renew", "key.viewing"},
+    {"exports_to_prove", "stats.prove"},
+    {"imports_to_prove", "stats.prove"},
 };
 
 /// The duties and notices that no fixed event ends, each with advice on what to do.
 constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = {
-    {"decision to carry out", "Send the event that the motion allows"},
-    {"motion about you", "Read the motion. If you disagree, object or ask another participant to object"},
-    {"decision about you", "Read the adopted motion, which can now be carried out"},
-    {"key assigned", "If the new key is not yours, revoke it with your recovery key before it takes effect"},
+    {"decision_to_carry_out", "Send the event that the motion allows"},
+    {"motion_about_you", "Read the motion. If you disagree, object or ask another participant to object"},
+    {"decision_about_you", "Read the adopted motion, which can now be carried out"},
+    {"key_assigned", "If the new key is not yours, revoke it with your recovery key before it takes effect"},
     {"withdrawal", "If you did not sign the withdrawal, replace your root key with your recovery key"},
-    {"recovery key change", "If you did not sign this change, have your root key replaced before it takes effect"},
-    {"presented twice", "Ask the exporter which certificate is genuine"},
-    {"value does not open", "Hold the goods and ask for a correction, or confirm the value on the printed certificate"},
-    {"write quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
+    {"recovery_key_change", "If you did not sign this change, have your root key replaced before it takes effect"},
+    {"duplicate_reported", "Check the certificate before you release any goods with this number"},
+    {"presented_twice", "Ask the exporter which certificate is genuine"},
+    {"value_does_not_open", "Hold the goods and ask for a correction, or confirm the value on the printed certificate"},
+    {"write_quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 
 /// Returns `text` as an SQL string literal, or NULL if it is empty.
@@ -126,10 +129,13 @@ std::string duties() {
   for (int index = 0; index < states.value_count(); ++index)
     for (const v1::NextStep& next : states.value(index)->options().GetExtension(v1::means).next())
       if (!next.duty().empty())
-        add(next.duty(), next.event(), value_name(*states.value(index)), side_of(event_named(next.event())));
+        add(absl::StrReplaceAll(next.duty(), {{" ", "_"}}), next.event(), value_name(*states.value(index)),
+            side_of(event_named(next.event())));
   for (const auto& [duty, event] : kOtherDuties) add(duty, event, "", "");
   for (const auto& [duty, advice] : kDutiesWithoutEvent) add_row({duty, "", advice, "", ""});
-  return "CREATE VIEW duties(duty, event, next, state, side) AS VALUES" + rows + ";";
+  return "CREATE VIEW duties(duty, event, next, state, side, duty_id) AS\n"
+         "SELECT replace(column1, '_', ' '), column2, column3, column4, column5, column1 FROM (VALUES" +
+         rows + ");";
 }
 
 std::string review_terms() {

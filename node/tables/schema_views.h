@@ -11,7 +11,8 @@ namespace kimberlite::tables {
 ///   set the parameter, so the rules' default applies.
 /// - `duties`: every duty that `today` can list, with the `event` that ends it and that event's description in `next`.
 ///   Notices and the duty to carry out a decision have no fixed event. Certificate duties also have the `state` that
-///   causes them, and the `side` that must act: exporter, importer or expert.
+///   causes them, and the `side` that must act: exporter, importer or expert. Code identifies a duty by `duty_id`. The
+///   column `duty` is for people, and is the id with spaces for underscores.
 /// - `review_terms`: for each `kind` of review, the days allowed for the report, and for signatures and comments.
 /// - `rules_features`: one row with a column for each feature, which is true if the network's rules version has it.
 /// - `rule_constants`: one row with the defaults of the parameters that the views need.

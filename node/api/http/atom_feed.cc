@@ -36,15 +36,6 @@ std::string feed_link(const std::string& relation, tables::Query query) {
                       xml_text(tables::to_target(query)), "\"/>");
 }
 
-/// Returns the path of the web console's page on which the duty is done, as node/console/queue/tasks.ts does.
-std::string console_page_of(const FeedDuty& duty) {
-  std::string form = "/events/" + duty.event;
-  if (duty.duty == "handover" || duty.event == "key.viewing") return form;
-  if (duty.event == "stats.prove") return "/events/stats.trade/" + duty.about.substr(duty.about.rfind('-') + 1);
-  if (duty.duty.starts_with("report of ") || duty.event == "participant.merge") return form + "/" + duty.about;
-  return duty.record.empty() ? "/certificate/" + duty.about : absl::StrCat("/record/", duty.record, "/", duty.about);
-}
-
 /// Returns the duties in their given order, with one for each entry id.
 std::vector<FeedDuty> without_repeated_entries(std::vector<FeedDuty> duties) {
   std::map<std::tuple<std::string, std::string, std::string>, std::size_t> places;
@@ -87,8 +78,7 @@ std::string feed_entry(const std::string& network, const FeedDuty& duty) {
   const std::string partner = duty.partner.empty() ? "" : absl::StrCat(" Other party: ", duty.partner, ".");
   return absl::StrCat("<entry>", atom_id(absl::StrCat(network, duty.participant, duty.duty, duty.about)),
                       xml_element("title", absl::StrCat(duty.participant, " ", duty.duty, ": ", duty.about, due)),
-                      xml_element("updated", format_time(duty.updated)), "<link href=\"",
-                      xml_text(console_page_of(duty)), "\"/>",
+                      xml_element("updated", format_time(duty.updated)), "<link href=\"", xml_text(duty.page), "\"/>",
                       xml_element("summary", absl::StrCat(duty.next, ".", partner)), "</entry>\n");
 }
 

@@ -26,7 +26,7 @@ struct FeedDuty {
   std::string due;
   std::string partner;
   std::string record;
-  std::string event;
+  std::string page;
   std::string next;
   TimeMs updated;  ///< When the duty arose, or when its subject last changed.
 };

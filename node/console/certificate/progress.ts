@@ -57,13 +57,14 @@ function deadline(duty: Row|undefined): Child {
 }
 
 function nextSteps({key}: Ledger, {actions, duties, participants, certificate}: Contents): Child {
-  const line = ({participant, duty}: Contents['actions']['next'][number]) => {
+  const line = ({participant, duty, event}: Contents['actions']['next'][number]) => {
     const isOwn = participant === key?.party && key.kind !== 'trader';
     const what = dutyInstruction(duty);
     const text = isOwn ? translate('next_own', {what}) :
                          translate('next_other', {who: participants.get(participant) ?? participant, what});
     return h(
-        'p', {class: 'next'}, h('b', {}, text), isOwn ? deadline(duties.find((row) => row['duty'] === duty)) : null);
+        'p', {class: 'next'}, h('b', {}, text),
+        isOwn ? deadline(duties.find((row) => row['event'] === event && row['due'])) : null);
   };
   return [
     actions.next.filter(({duty}) => duty).map(line),

@@ -2,7 +2,7 @@
 import {Row} from '../api/ledger';
 import {certificateLink} from '../parts/certificate_link';
 import {Child, h} from '../ui/dom';
-import {actionLabel, capitalized, carats, optionalText, periodName, translate} from '../words/words';
+import {actionLabel, capitalized, carats, dutyHeading, optionalText, periodName, translate} from '../words/words';
 
 import {choiceColumn, column, countColumn, dayColumn, deadline, endColumn, labelOf, ListColumn, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
 import {Context} from './context';
@@ -12,13 +12,13 @@ import {recommendations, reviews} from './review_lists';
 
 /// The event that fulfils each duty in the view `report_duties`.
 const reportEvents: Record<string, string> = {
-  'report of trade': 'stats.trade',
-  'report of production': 'stats.production',
-  'report of year': 'report.annual',
+  report_of_trade: 'stats.trade',
+  report_of_production: 'stats.production',
+  report_of_year: 'report.annual',
 };
 
-function submitButton({duty, about}: Row, context: Context): Child {
-  const kind = context.signer.signable(reportEvents[String(duty)] ?? '');
+function submitButton({duty_id: id, about}: Row, context: Context): Child {
+  const kind = context.signer.signable(reportEvents[String(id)] ?? '');
   if (!kind) return null;
   const click = () => void openFormAbout(context, kind, String(about));
   const name = `${actionLabel(kind.name)}: ${periodName(String(about))}`;
@@ -31,8 +31,8 @@ const reportsDue: List = {
   query: {order: 'due'},
   partyColumn: 'participant',
   columns: [
-    column('duty', 'report', (duty) => optionalText(duty.replace(/ /g, '_')) ?? capitalized(duty)),
-    periodColumn('about'), partyColumn('participant'), column('due', 'due_date', deadline),
+    column('duty_id', 'report', (id) => optionalText(id) ?? capitalized(dutyHeading(id))), periodColumn('about'),
+    partyColumn('participant'), column('due', 'due_date', deadline),
     (context) => ({
       label: labelOf('action'),
       header: h('span', {class: 'sr'}, labelOf('action')),

@@ -33,15 +33,19 @@ export function missingIn(ledger: Ledger, name: string, {columns}: Table): Missi
 }
 
 /// Returns the columns in which some row has a value other than zero, or an explanation from `missing`. Omits the
-/// column "key" if a column "number", "code" or "id" has the same information.
+/// column "key" if a column "number", "code" or "id" has the same information, and the columns of a duty that
+/// serve programs.
 export function shownColumns({columns}: Table, rows: Row[], missing: Missing|undefined): string[] {
   // With plaintext values, no figure is proven, so the status beside each figure would add nothing.
   const nonEmpty = columns.filter((column) => missing || column === 'status' || !isStatusColumn(column))
                        .filter(
                            (column) => rows.some(
                                (row) => (row[column] !== undefined && row[column] !== 0) || missing?.(row, column)));
-  return nonEmpty.filter(
-      (column) => column !== 'key' || !nonEmpty.some((other) => ['number', 'code', 'id'].includes(other)));
+  const omitted = [
+    ...nonEmpty.some((other) => ['number', 'code', 'id'].includes(other)) ? ['key'] : [],
+    ...columns.includes('duty') ? ['duty_id', 'page'] : []
+  ];
+  return nonEmpty.filter((column) => !omitted.includes(column));
 }
 
 /// The columns in which 1 is shown as "yes", and 0 as an empty cell.

@@ -66,7 +66,7 @@ function dueColumn(today: string, label: TextKey = 'list_due'): Column<Task> {
 
 function arrivalCell({duty, date}: Task): Child {
   if (duty === 'held') return tag('attention', translateName('held'));
-  return duty === 'to arrive' ? h('span', {class: 'soft whole'}, translate('queue_in_transit')) : whole(day(date));
+  return duty === 'to_arrive' ? h('span', {class: 'soft whole'}, translate('queue_in_transit')) : whole(day(date));
 }
 
 function receiptCell({receipt}: Task): Child {
@@ -95,10 +95,10 @@ export const layouts: Record<ListName, ListLayout> = {
     actions: [
       {
         event: 'receipt.confirm',
-        duties: ['to arrive', 'to confirm'],
+        duties: ['to_arrive', 'to_confirm'],
         label: (rows) => translateCount('queue_enter_weights', rows)
       },
-      {event: 'cert.arrive', duties: ['to arrive'], label: (rows) => translateCount('queue_record_arrivals', rows)}
+      {event: 'cert.arrive', duties: ['to_arrive'], label: (rows) => translateCount('queue_record_arrivals', rows)}
     ],
     columns: ({today}) =>
         [subjectColumn('list_certificate', 'queue_from'), companyColumn('list_importer'), weightColumn('list_declared'),
@@ -109,7 +109,7 @@ export const layouts: Record<ListName, ListLayout> = {
     title: 'queue_to_ship',
     empty: 'queue_no_shipments',
     allCountries: 'list_all_importing_countries',
-    actions: [{event: 'cert.ship', duties: ['to ship'], label: (rows) => translateCount('queue_enter_seals', rows)}],
+    actions: [{event: 'cert.ship', duties: ['to_ship'], label: (rows) => translateCount('queue_enter_seals', rows)}],
     columns: ({today}) =>
         [subjectColumn('list_certificate', 'queue_to'), companyColumn('list_exporter'), weightColumn('list_weight'),
          parcelsColumn(), dateColumn('list_issued'), dueColumn(today, 'list_ship_by')]

@@ -17,7 +17,7 @@ export interface Task {
   id: string;  ///< unique within its list
   subject: string;
   address?: string;  ///< the page on which the user does the task
-  duty?: string;     ///< the duty's name in the view `today`
+  duty?: string;     ///< the `duty_id` in the view `today`
   what?: string;
   country?: string;  ///< the other party
   company?: string;
@@ -43,50 +43,42 @@ const countryOf = (code: unknown, {countries}: Names) =>
 
 /// The explanation of each duty whose name does not tell the user what to do.
 const advice: Partial<Record<string, TextKey>> = {
-  'confirmation to request': 'advice_confirmation_to_request',
-  'contest to answer': 'advice_contest_to_answer',
-  'exports to prove': 'advice_to_prove',
-  'imports to prove': 'advice_to_prove',
-  'key assigned': 'advice_key_assigned',
-  'presented twice': 'advice_presented_twice',
-  'recovery key change': 'advice_recovery_key_change',
-  'to attest': 'advice_to_attest',
-  'value does not open': 'advice_value_does_not_open',
-  'viewing key to register': 'advice_viewing_key_to_register',
-  'viewing key to renew': 'advice_viewing_key_to_renew',
-  'withdrawal': 'advice_withdrawal',
-  'write quota': 'advice_write_quota',
+  confirmation_to_request: 'advice_confirmation_to_request',
+  contest_to_answer: 'advice_contest_to_answer',
+  duplicate_reported: 'advice_duplicate_reported',
+  exports_to_prove: 'advice_to_prove',
+  imports_to_prove: 'advice_to_prove',
+  incident_to_answer: 'advice_incident_to_answer',
+  key_assigned: 'advice_key_assigned',
+  presented_twice: 'advice_presented_twice',
+  recovery_key_change: 'advice_recovery_key_change',
+  to_attest: 'advice_to_attest',
+  value_does_not_open: 'advice_value_does_not_open',
+  viewing_key_to_register: 'advice_viewing_key_to_register',
+  viewing_key_to_renew: 'advice_viewing_key_to_renew',
+  withdrawal: 'advice_withdrawal',
+  write_quota: 'advice_write_quota',
 };
 /// The duties whose remarks quote a party. The node writes all other remarks in English, so they are not shown.
-const quotingDuties = ['contest to answer', 'motion about you', 'decision about you', 'withdrawal'];
+const quotingDuties = ['contest_to_answer', 'motion_about_you', 'decision_about_you', 'withdrawal'];
 
-/// Returns the subject of a duty, and its page: a record, a certificate, or the form for filing a report.
-function subjectOf(duty: Row, names: Names): Pick<Task, 'subject'|'address'> {
+/// Returns what a duty is about: a country, a period, a key's holder, or the id of a record or certificate.
+function subjectOf(duty: Row, names: Names): string {
   const [about, event, record] = [textOf(duty['about']), textOf(duty['event']), textOf(duty['record'])];
-  if (duty['duty'] === 'handover' || event === 'key.viewing')
-    return {subject: countryOf(about, names), address: `/events/${event}`};
-  // The key of a merger's record depends on the rules version under which the merger was proposed.
-  if (event === 'participant.merge') return {subject: countryOf(about, names), address: `/events/${event}/${about}`};
-  if (event === 'stats.prove') {
-    const quarter = about.split('-').pop() ?? '';  // the subject is a total, such as BW-export-2007Q2
-    return {subject: periodName(quarter), address: `/events/stats.trade/${quarter}`};
-  }
-  if (record) {
-    const holder = event === 'key.approve' || event === 'key.register' ? names.companies.ofTrader(duty['remarks']) : '';
-    return {subject: holder || about, address: `/record/${record}/${about}`};
-  }
-  if (textOf(duty['duty']).startsWith('report of '))
-    return {subject: periodName(about), address: `/events/${event}/${about}`};
-  return isCertificateId(about) ? {subject: about, address: `/certificate/${about}`} : {subject: about};
+  if (['chair.handover', 'key.viewing', 'participant.merge'].includes(event)) return countryOf(about, names);
+  if (record === 'encrypted-total') return periodName(about.split('-').pop() ?? '');  // such as BW-export-2007Q2
+  if (event === 'key.approve' || event === 'key.register') return names.companies.ofTrader(duty['remarks']) || about;
+  return record || isCertificateId(about) ? about : periodName(about);
 }
 
 function dutyTask(duty: Row, work: Work, names: Names): Task {
-  const name = textOf(duty['duty']);
+  const name = textOf(duty['duty_id']);
   const explanation = advice[name];
   const task: Task = {
     // A shipment keeps its id when it arrives, so that it stays selected.
     id: textOf(duty['about']),
-    ...subjectOf(duty, names),
+    subject: subjectOf(duty, names),
+    address: textOf(duty['page']),
     duty: name,
     what: capitalized(dutyHeading(name)),
     country: countryOf(duty['partner'], names),
@@ -123,8 +115,8 @@ function findings(certificate: Row): string[] {
 
 export function discrepancyTask(
     {number, certificate, duties, remarks}: Discrepancy, party: string, names: Names): Task {
-  const dispute = duties.find(({duty}) => duty === 'dispute');
-  const hasFindings = duties.some(({duty}) => duty === 'discrepancy');
+  const dispute = duties.find(({duty_id: id}) => id === 'dispute');
+  const hasFindings = duties.some(({duty_id: id}) => id === 'discrepancy');
   const times = [
     hasFindings ? certificate?.['acknowledgement_at'] : '', dispute ? certificate?.['dispute_at'] : '',
     ...remarks.map(({at}) => at)

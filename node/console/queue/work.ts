@@ -2,6 +2,7 @@
 // ledger. Applications, enrolments, remarks and drafts are private records of the participant's own node.
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {Application, applications, Invitation, invitations, isOwnOfficer, Remark, remarks} from '../api/office';
+import {isCertificateId} from '../formats/codes';
 import {forEachConcurrently} from '../parts/batches';
 import {Draft, sharedDrafts} from '../parts/drafts';
 
@@ -42,22 +43,32 @@ export interface Work extends Omit<OfficeRecords, 'remarks'> {
 
 /// The duties that have a list of their own.
 const listOfDuty: Partial<Record<string, ListName>> = {
-  'to arrive': 'arrivals',
-  'to confirm': 'arrivals',
-  'held': 'arrivals',
-  'to ship': 'to_ship',
-  'discrepancy': 'discrepancies',
-  'dispute': 'discrepancies',
+  to_arrive: 'arrivals',
+  to_confirm: 'arrivals',
+  held: 'arrivals',
+  to_ship: 'to_ship',
+  discrepancy: 'discrepancies',
+  dispute: 'discrepancies',
 };
 
 /// At most this many certificates with a discrepancy are requested. The others are listed without their details.
 const lookupsMax = 100;
+
+/// The local console may relay to a node of release 0.4.0, whose duties have no id and no page. Such a duty links to
+/// its record or certificate, or else to the form of its event.
+function withIdAndPage(row: Row): Row {
+  if (row['duty_id']) return row;
+  const {duty, record, about, event} = row;
+  const folder = record ? `record/${record}` : isCertificateId(String(about)) ? 'certificate' : `events/${event}`;
+  return {...row, duty_id: String(duty).replace(/ /g, '_'), page: `/${folder}/${about}`};
+}
 
 /// Loads the duties of the signed-in key, earliest due first. An office gets only its own, unless `isWholeParticipant`.
 export async function loadDuties(ledger: Ledger, isWholeParticipant = false): Promise<Duties> {
   const {party = '', kind, holder = ''} = ledger.key ?? {};
   const load = (view: string, office?: string) =>
       ledger.query(view, {participant: party, ...office ? {office} : {}, order: 'due'})
+          .then((rows) => rows.map(withIdAndPage))
           .then((rows): Duties => office ? {rows, office} : {rows});
   const orElse = (reasons: string[], next: () => Promise<Duties>) => (error: unknown) => {
     if (error instanceof Refusal && reasons.includes(error.reason)) return next();
@@ -101,7 +112,7 @@ function concernsOffice({number, certificate}: Discrepancy, party: string, {rows
 }
 
 async function discrepanciesOf(ledger: Ledger, duties: Duties, remarked: Remark[]): Promise<Discrepancy[]> {
-  const reported = duties.rows.filter(({duty}) => listOfDuty[String(duty)] === 'discrepancies');
+  const reported = duties.rows.filter(({duty_id: id}) => listOfDuty[String(id)] === 'discrepancies');
   const numbers = [...new Set([...reported.map(({about}) => String(about)), ...remarked.map(({number}) => number)])];
   const certificates = new Map<string, Row|undefined>();
   await forEachConcurrently(numbers.slice(0, lookupsMax), async (number) => {
@@ -122,9 +133,10 @@ const loaded = new WeakMap<Ledger, Work>();
 /// Loads the private records, and sorts them and `duties` into lists.
 export async function loadWork(ledger: Ledger, duties: Duties): Promise<Work> {
   const {remarks: remarked, ...records} = await loadOfficeRecords(ledger, duties.office);
-  const listed = (name: ListName) => duties.rows.filter(({duty}) => (listOfDuty[String(duty)] ?? 'other') === name);
-  const isEnrolment = ({duty, about}: Row) =>
-      duty === 'key to approve' && records.enrolments.some(({public_key: key}) => key === about);
+  const listed = (name: ListName) =>
+      duties.rows.filter(({duty_id: id}) => (listOfDuty[String(id)] ?? 'other') === name);
+  const isEnrolment = ({duty_id: id, about}: Row) =>
+      id === 'key_to_approve' && records.enrolments.some(({public_key: key}) => key === about);
   const work = {
     ...records,
     duties,

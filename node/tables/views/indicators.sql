@@ -68,7 +68,7 @@ FROM (VALUES
  NULL),
 ('A31', 'all offers for a need for assistance have expired', 'offers', 1, 2, NULL, '',
  'the donor is waiting for a response', NULL),
-('A32', 'the importing trader reports broken seals', 'certificates', 1, 1, NULL, '', 'customs opened the parcel', NULL),
+('A32', 'the importing trader did not confirm intact seals', 'certificates', 1, 1, NULL, '', 'customs opened the parcel, or the trader omitted the answer', NULL),
 ('A33', 'the importing trader reports a weight that differs from the declared or the confirmed one', '%', 0, 5, NULL, '',
  'a typing error, or parcels that arrived later', NULL),
 ('A34', 'the exporter contests a recorded certificate', 'carats', 0, 0, NULL, '', 'a typing error in the record', NULL),

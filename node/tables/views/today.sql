@@ -31,7 +31,8 @@ WHERE ended <= clock AND ended > (SELECT began FROM ledger);
 -- The reports that participants owe. A notice that a participant is unable to report does not end the duty.
 CREATE VIEW report_duties AS
 SELECT p.code AS participant, 'report of ' || r.kind AS duty, r.period AS about, r.due,
-       iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks
+       iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks,
+       'report_of_' || r.kind AS duty_id
 FROM participants p JOIN periods r ON r.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
 LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
 WHERE p.key IN connected_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
@@ -46,8 +47,8 @@ CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
 ), steps AS (
-  SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner, duty,
-         event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
+  SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
+         duty_id, event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
          CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held')
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
@@ -57,47 +58,52 @@ WITH now AS (
     AND (event <> 'cert.correct' OR EXISTS (
            SELECT 1 FROM certificates o WHERE o.key = c.key AND basis = 'production'
              AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = o.key AND h.event = 'cert.correct')))
-), open(party, duty, about, due, partner, remarks) AS (
-  SELECT iif(unconnected, partner, party), iif(unconnected AND is_receipt, 'confirmation to request', duty), steps.key, due,
-         iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
+), open(party, duty_id, about, due, partner, remarks) AS (
+  SELECT iif(unconnected, partner, party), iif(unconnected AND is_receipt, 'confirmation_to_request', duty_id), steps.key,
+         due, iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
   FROM steps LEFT JOIN participants p ON p.key = party
   UNION ALL
-  SELECT a.value, duty, c.key, expiry_date, exporter, NULL
+  SELECT a.value, duty_id, c.key, expiry_date, exporter, NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   JOIN certificates_approvers a ON a.key = c.key
   WHERE side = 'expert' AND expiry_date >= day
   UNION ALL
-  SELECT exporter, CASE WHEN expiry_date < day THEN 'to expire' WHEN key IN (SELECT key FROM certificates_approvers)
-                        THEN 'waits for an expert' ELSE 'to void' END, key, expiry_date, importer, NULL
+  SELECT exporter, CASE WHEN expiry_date < day THEN 'to_expire' WHEN key IN (SELECT key FROM certificates_approvers)
+                        THEN 'waits_for_an_expert' ELSE 'to_void' END, key, expiry_date, importer, NULL
   FROM now, certificates INDEXED BY certificates_by_state
   WHERE state IN ('pending_coapproval', 'issued') AND (state <> 'issued' OR expiry_date < day)
   UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
-  SELECT iif(k.value = exporter, importer, exporter), 'to close', c.key, NULL, k.value, NULL
+  SELECT iif(k.value = exporter, importer, exporter), 'to_close', c.key, NULL, k.value, NULL
   FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key WHERE state IN ('refused', 'seized', 'lost')
   UNION ALL
-  SELECT exporter, 'to replace', key, NULL, importer, NULL FROM certificates INDEXED BY certificates_by_state
+  SELECT exporter, 'to_replace', key, NULL, importer, NULL FROM certificates INDEXED BY certificates_by_state
   WHERE state = 'lost' AND key NOT IN (SELECT key FROM certificates_closing)
   UNION ALL  -- The office must look into the importing trader's report before it confirms the receipt.
   SELECT importer, 'discrepancy', number, NULL, exporter,
-         iif(seals_broken, 'seals broken', '') || iif(seals_broken AND off_declared, '; ', '') ||
-           iif(off_declared, printf('importer %.2f ct, declared %.2f ct', reported / 100.0, declared / 100.0), '')
+         substr(iif(seals_unconfirmed, '; did not confirm intact seals', '') ||
+                iif(off_declared, printf('; importer %.2f ct, declared %.2f ct', reported / 100.0, declared / 100.0), '') ||
+                iif(off_parcels, printf('; parcels: importer %d, declared %d', reported_parcels, declared_parcels), ''), 3)
   FROM importer_reports
   WHERE (state IN ('shipped', 'arrived', 'held') OR (unchecked AND state IN ('confirmed', 'confirmed_short')))
-    AND (seals_broken OR off_declared)
+    AND (seals_unconfirmed OR off_declared OR off_parcels)
+  UNION ALL  -- The exporter's duty is `incident_to_answer`.
+  SELECT importer, 'duplicate_reported', c.key, NULL, exporter, NULL
+  FROM incidents i CROSS JOIN certificates c ON c.key = i.key
+  WHERE i.closed IS NULL AND second_papers > 0 AND +state IN ('shipped', 'arrived', 'held')
   UNION ALL
   SELECT importer, 'dispute', key, NULL, exporter, dispute_cause FROM certificates INDEXED BY certificates_in_dispute
   WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL AND state <> 'voided'
   UNION ALL
-  SELECT importer, 'contest to answer', key, NULL, exporter, contest_cause FROM contested_certificates
+  SELECT importer, 'contest_to_answer', key, NULL, exporter, contest_cause FROM contested_certificates
   WHERE contest_responded IS NULL
   UNION ALL
-  SELECT exporter, 'to attest', c.key, NULL, importer, 'optional'
+  SELECT exporter, 'to_attest', c.key, NULL, importer, 'optional'
   FROM partial_coverage CROSS JOIN certificates c INDEXED BY certificates_to_attest ON exporter = code
   WHERE connected IS NOT NULL AND vouched_by = 'importer_only' AND contest_at IS NULL AND state <> 'voided'
   -- Only a file with the participant's viewing key has these rows. A declared value matters until the receipt is
   -- confirmed. No event of the exporter corrects a received value, so that row lapses.
   UNION ALL
-  SELECT DISTINCT invalid_for, 'value does not open', c.key, NULL, iif(invalid_for = exporter, importer, exporter),
+  SELECT DISTINCT invalid_for, 'value_does_not_open', c.key, NULL, iif(invalid_for = exporter, importer, exporter),
          role || ' value'
   FROM now, certificates_values v CROSS JOIN certificates c ON c.key = v.key
   WHERE invalid_for IS NOT NULL
@@ -106,7 +112,7 @@ WITH now AS (
   -- Each importer is told of a duplicate while any of the shipments is undecided, and at least for as long as it would
   -- have to confirm the latest one.
   UNION ALL
-  SELECT importer, 'presented twice', key, NULL, exporter, 'also presented as ' || others
+  SELECT importer, 'presented_twice', key, NULL, exporter, 'also presented as ' || others
   FROM now, (SELECT *, group_concat(key, ', ') OVER others_of_number AS others, max(issued) OVER same AS latest,
                     max(state IN ('pending_coapproval', 'issued', 'shipped', 'arrived', 'held')) OVER same AS is_undecided
              FROM duplicate_certificates
@@ -115,7 +121,7 @@ WITH now AS (
                                          EXCLUDE CURRENT ROW))
   WHERE is_undecided OR date(latest, time) >= day
 )
-SELECT coalesce(acting, party) AS participant, duty, about, due, partner, remarks
+SELECT coalesce(acting, party) AS participant, replace(duty_id, '_', ' ') AS duty, about, due, partner, remarks, duty_id
 FROM open LEFT JOIN acting_participants ON code = party
 WHERE party NOT IN (SELECT code FROM partial_coverage WHERE unconnected);
 
@@ -125,23 +131,33 @@ WHERE party NOT IN (SELECT code FROM partial_coverage WHERE unconnected);
 -- - `record`: the kind of record concerned, or NULL for certificates and periodic reports.
 -- - `event`: the event to sign, or NULL for a notice and for a decision to carry out.
 -- - `next`: a description of what to do or, for a late report, the escalation step.
+-- - `duty_id`: the duty's stable id. Code reads this column, and people read `duty`.
+-- - `page`: the path of the web console's page on which the duty is done.
 --
 -- A duty is omitted if no party may perform it, such as a decision about the Chair when there is no Vice-Chair.
 CREATE VIEW today AS
 WITH open AS (
-  SELECT participant, duty, about, due, partner, NULL AS record, remarks FROM certificate_duties
-  UNION ALL SELECT participant, duty, about, due, NULL, NULL, remarks FROM report_duties
+  SELECT participant, duty_id, about, due, partner, NULL AS record, remarks, 0 AS is_report FROM certificate_duties
+  UNION ALL SELECT participant, duty_id, about, due, NULL, NULL, remarks, 1 FROM report_duties
   -- A successor is told of a merged participant's other duties too, but is not bound by their deadlines.
-  UNION ALL SELECT coalesce(acting, participant), duty, about, iif(acting <> participant, NULL, due), partner, record, remarks
+  UNION ALL SELECT coalesce(acting, participant), duty_id, about, iif(acting <> participant, NULL, due), partner, record,
+                   remarks, 0
   FROM scheme_duties LEFT JOIN acting_participants ON code = participant
 ), dated AS (
   SELECT open.*, max(0, CAST(julianday(substr(clock, 1, 10)) - julianday(due) AS INTEGER)) AS days_late FROM open, tables
 )
 SELECT participant, duty, about, due, partner, record, event, days_late,
-       CASE WHEN duty NOT LIKE 'report of %' OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
+       CASE WHEN NOT is_report OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
             WHEN days_late > 30 THEN 'second reminder' ELSE 'reminder' END AS next,
-       remarks
-FROM dated JOIN (SELECT DISTINCT duty, event, next FROM duties) USING (duty)
+       remarks, duty_id,
+       CASE WHEN event IN ('chair.handover', 'key.viewing') THEN '/events/' || event
+            -- A total, such as BW-export-2007Q2, is proven with the trade report of its quarter.
+            WHEN record = 'encrypted-total' THEN '/events/stats.trade/' || substr(about, -6)
+            -- The key of a merger's record depends on the rules version under which the merger was proposed.
+            WHEN is_report OR event = 'participant.merge' THEN '/events/' || event || '/' || about
+            WHEN record IS NULL THEN '/certificate/' || about
+            ELSE '/record/' || record || '/' || about END AS page
+FROM dated JOIN (SELECT DISTINCT duty_id, duty, event, next FROM duties) USING (duty_id)
 WHERE participant IS NOT NULL;
 
 -- The offices that have a valid key, with the roles of their valid keys.
@@ -152,25 +168,29 @@ GROUP BY party, holder;
 
 -- The rows of `today` that are the work of each office. A query of `today` with the condition `office` reads this view.
 -- A duty about a certificate falls to the offices with the right role that issued or handled the certificate. If none
--- of the current offices has done so, it falls to all offices with that role.
+-- of the current offices has done so, it falls to all offices with that role. Only the root key can answer the report
+-- of a duplicate, but the exporter's office has the facts, so it gets that duty too.
 CREATE VIEW office_today AS
 WITH offices AS MATERIALIZED (SELECT * FROM current_offices)
 SELECT o.office, t.* FROM today t JOIN offices o ON o.party = t.participant
-LEFT JOIN certificates c ON t.record IS NULL AND c.key = t.about
+LEFT JOIN certificates c ON c.key = t.about AND (t.record IS NULL OR (duty_id = 'incident_to_answer' AND second_papers > 0))
 WHERE CASE
-  WHEN c.key IS NULL THEN duty IN ('key to approve', 'write quota') OR (duty = 'key to renew' AND remarks = o.office)
-  WHEN duty = 'to approve' OR NOT iif(partner = c.importer, o.exporting, o.importing) THEN 0
+  WHEN c.key IS NULL THEN duty_id IN ('key_to_approve', 'write_quota') OR (duty_id = 'key_to_renew' AND remarks = o.office)
+  WHEN duty_id = 'to_approve' OR NOT iif(t.record IS NOT NULL OR partner = c.importer, o.exporting, o.importing) THEN 0
   ELSE coalesce((SELECT max(h.holder = o.office) FROM certificates_history h
                  JOIN offices other ON other.party = o.party AND other.party = h."by" AND other.office = h.holder
-                 WHERE h.key = c.key AND iif(partner = c.importer, other.exporting, other.importing)), 1) END;
+                 WHERE h.key = c.key
+                   AND iif(t.record IS NOT NULL OR partner = c.importer, other.exporting, other.importing)), 1) END;
 
 -- The rows of `today`, with the details of the certificate if the duty is about one.
 CREATE VIEW work_queue AS
-SELECT t.*, p.* FROM today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;
+SELECT participant, duty, about, due, partner, record, event, days_late, next, remarks, p.*, duty_id, page
+FROM today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;
 
 -- The same for `office_today`. A query of `work_queue` with the condition `office` reads this view.
 CREATE VIEW office_work_queue AS
-SELECT t.*, p.* FROM office_today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;
+SELECT office, participant, duty, about, due, partner, record, event, days_late, next, remarks, p.*, duty_id, page
+FROM office_today t LEFT JOIN parcels p ON t.record IS NULL AND p.number = t.about;
 
 -- The times at which the duties about a record arise or change, with `record` and `about` as in `today`. The Atom feed
 -- dates a duty by the latest of these times that has passed. No time follows the clock, so that a feed reader does not

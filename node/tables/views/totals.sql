@@ -78,8 +78,8 @@ SELECT year, participant, flow, status, iif(status IN ('proven', 'reported'), ce
 FROM years;
 
 -- A participant needs a viewing key to issue or receive certificates, and should replace it every year.
-CREATE VIEW duty_register_viewing_key(participant, duty, about, due, partner, record, remarks) AS
-SELECT p.key, iif(v.key IS NULL, 'viewing key to register', 'viewing key to renew'), p.key, NULL, NULL, 'viewing-key',
+CREATE VIEW duty_register_viewing_key(participant, duty_id, about, due, partner, record, remarks) AS
+SELECT p.key, iif(v.key IS NULL, 'viewing_key_to_register', 'viewing_key_to_renew'), p.key, NULL, NULL, 'viewing-key',
        'registered on ' || substr(v."from", 1, 10)
 FROM value_privacy, tables, connected_participants p LEFT JOIN viewing_keys v ON v.key = p.key
 WHERE is_confidential AND (v.key IS NULL OR date(v."from", '1 year') <= clock);
@@ -87,7 +87,7 @@ WHERE is_confidential AND (v.key IS NULL OR date(v."from", '1 year') <= clock);
 -- A participant is reminded of the span that ends with its latest closed quarter, once that span has three certificates
 -- besides those with the largest partner. As in node/guidance/trade_draft.h, a span starts after the last proven
 -- quarter, and a quarter with reported dollars is a span of its own.
-CREATE VIEW duty_prove_total(participant, duty, about, due, partner, record, remarks) AS
+CREATE VIEW duty_prove_total(participant, duty_id, about, due, partner, record, remarks) AS
 WITH unproven AS (
   SELECT participant, flow, period, max(period) OVER (PARTITION BY participant, flow) AS last
   FROM encrypted_totals t, tables, parameters_now, rule_constants
@@ -106,6 +106,6 @@ WITH unproven AS (
   FROM spans CROSS JOIN sums s ON what = flow AND s.participant = spans.participant AND period BETWEEN first AND last
   GROUP BY spans.participant, flow, partner
 )
-SELECT participant, flow || 's to prove', participant || '-' || flow || '-' || last, NULL, NULL, 'encrypted-total',
+SELECT participant, flow || 's_to_prove', participant || '-' || flow || '-' || last, NULL, NULL, 'encrypted-total',
        iif(first = last, last, first || ' to ' || last)
 FROM by_partner GROUP BY participant, flow HAVING sum(certificates) - max(certificates) >= 3;

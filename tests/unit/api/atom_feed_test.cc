@@ -14,7 +14,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 FeedDuty shipping_duty(const std::string& number, std::int64_t second) {
-  return {"BW", "to ship", number, "2026-12-31", "IN", "", "cert.ship", "Ship it", TimeMs{second * 1000}};
+  return {"BW", "to ship", number, "2026-12-31", "IN", "", "/certificate/" + number, "Ship it", TimeMs{second * 1000}};
 }
 
 FeedPage feed_page(const std::string& parameters, std::vector<FeedDuty> duties, const std::string& genesis = "one") {
@@ -30,21 +30,6 @@ std::vector<std::string> texts_between(const std::string& xml, const std::string
     texts.push_back(xml.substr(at, xml.find(after, at) - at));
   }
   return texts;
-}
-
-TEST(AtomFeed, LinksEveryKindOfDutyToItsPage) {
-  const auto page_of = [](const char* name, const char* about, const char* record, const char* event) {
-    const FeedDuty duty{"BW", name, about, "", "", record, event, "", {}};
-    return texts_between(feed_page("format=atom", {duty}).xml, "<link href=\"", "\"").at(0);
-  };
-  EXPECT_EQ(page_of("to ship", "BW-0000001", "", "cert.ship"), "/certificate/BW-0000001");
-  EXPECT_EQ(page_of("motion", "MO-1", "motion", "motion.support"), "/record/motion/MO-1");
-  EXPECT_EQ(page_of("report of trade", "2027Q1", "", "stats.trade"), "/events/stats.trade/2027Q1");
-  EXPECT_EQ(page_of("handover", "IN", "participant", "chair.handover"), "/events/chair.handover");
-  EXPECT_EQ(page_of("viewing key to register", "BW", "viewing-key", "key.viewing"), "/events/key.viewing");
-  EXPECT_EQ(page_of("merger to agree", "IN", "merger", "participant.merge"), "/events/participant.merge/IN");
-  EXPECT_EQ(page_of("exports to prove", "BW-export-2027Q2", "encrypted-total", "stats.prove"),
-            "/events/stats.trade/2027Q2");
 }
 
 TEST(AtomFeed, ListsNewestFirstUnlessTheQueryHasAnOrder) {

@@ -1,12 +1,10 @@
-// Tests the duties in the view `today` against the real ledger rules: which event starts and ends each duty, and which
-// party has the duty if the usual party may not act.
+// Tests the duties in the view `today` against the real ledger rules: which event starts and ends each duty, on which
+// page it is done, and which party has the duty if the usual party may not act.
+#include <absl/strings/str_cat.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
 #include <functional>
-#include <iterator>
 #include <map>
 #include <string>
 #include <utility>
@@ -364,6 +362,15 @@ std::string due(LedgerWithTables& played, const DutyScenario& play, const std::s
   return rows.empty() ? "none" : rows.front();
 }
 
+/// Returns the page on which the duty of a scenario is done. `record` is the kind of record that the duty is about.
+std::string expected_page(const std::string& duty, const std::string& event, const std::string& record,
+                          const std::string& about) {
+  if (duty == "handover" || duty.starts_with("viewing key")) return "/events/" + event;
+  if (duty.ends_with(" to prove")) return "/events/stats.trade/" + about.substr(about.rfind('-') + 1);
+  if (duty.starts_with("report of ") || duty == "merger to agree") return absl::StrCat("/events/", event, "/", about);
+  return record.empty() ? "/certificate/" + about : absl::StrCat("/record/", record, "/", about);
+}
+
 TEST(Duties, StartAndEndWithTheDeclaredEvents) {
   std::map<std::string, std::string> ends;
   for (const std::string& row : LedgerWithTables(genesis()).rows("SELECT DISTINCT event, duty FROM duties")) {
@@ -391,6 +398,9 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
       if (until != "none" || due(played, play, duty) == "none") continue;
       until = due(played, play, duty);
       EXPECT_EQ(last, play.begins);
+      const std::string row = absl::StrCat(" FROM today WHERE duty = '", duty, "' AND about = '", play.about, "'");
+      EXPECT_EQ(played.rows("SELECT page" + row).at(0),
+                expected_page(duty, event, played.rows("SELECT record" + row).at(0), play.about));
     }
     EXPECT_NE(until, "none") << "the duty was never assigned";
     EXPECT_NE(due(played, play, duty), until) << "the duty did not end";
@@ -580,20 +590,6 @@ TEST(Duties, ReadOnlyTheIndexOfCertificates) {
     ++read;
   }
   EXPECT_GT(read, 0U);
-}
-
-TEST(Duties, HaveTextsInTheWebConsole) {
-  std::string words;
-  for (const auto& entry :
-       std::filesystem::directory_iterator(std::string(KIMBERLITE_SOURCE_DIR) + "/node/console/words/en")) {
-    std::ifstream file(entry.path());
-    words.append(std::istreambuf_iterator<char>(file), {});
-  }
-  for (std::string duty : LedgerWithTables(genesis()).rows("SELECT DISTINCT duty FROM duties")) {
-    std::ranges::replace(duty, ' ', '_');
-    const bool known = words.contains("  duty_" + duty + ":") || words.contains("  name_" + duty + ":");
-    EXPECT_TRUE(known) << duty;
-  }
 }
 
 }  // namespace

@@ -2,6 +2,9 @@
 // ledger rules.
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -142,6 +145,34 @@ TEST_F(TodayTest, WorkQueueAddsTheCertificateToEachDuty) {
   EXPECT_EQ(played_.rows("SELECT count(*) FROM work_queue"), played_.rows("SELECT count(*) FROM today"));
 }
 
+TEST_F(TodayTest, AMissingParcelIsADiscrepancy) {
+  const std::string query =
+      "SELECT duty, remarks, page FROM office_today WHERE office = 'EC-IMPORT' AND duty_id = 'discrepancy'";
+  accept(world_, office_key("BW"), with(production(world_, kNumber, "EC"), {{"parcels", 2}}), ship(kNumber));
+  accept(world_, trader("EC"), with(acknowledge(kNumber, kWeight), {{"parcels", 1}}));
+  EXPECT_EQ(played_.rows(query),
+            Lines{"discrepancy parcels: importer 1, declared 2 /certificate/" + std::string(kNumber)});
+  accept(world_, trader("EC"), with(acknowledge(kNumber, kWeight), {{"parcels", 2}}));
+  EXPECT_EQ(played_.rows(query), Lines{});
+}
+
+TEST_F(TodayTest, AReportedDuplicateIsATaskOfBothOffices) {
+  const auto offices = [&] {
+    return played_.rows(
+        "SELECT office, duty_id FROM office_today "
+        "WHERE duty_id IN ('duplicate_reported', 'incident_to_answer') ORDER BY 1");
+  };
+  accept(world_, office_key("BW"), production(world_, kNumber, "EC"), ship(kNumber));
+  accept(world_, office_key("EC", "EC-IMPORT"), arrive(kNumber));
+  accept(world_, root("IN"), with(R"({"action":"cert.second_paper","found":"at the airport"})", {{"number", kNumber}}));
+  EXPECT_EQ(offices(), (Lines{"BW-AUTHORITY incident_to_answer", "EC-IMPORT duplicate_reported"}));
+  accept(world_, root("BW"),
+         with(R"({"action":"cert.close_incident","text":"ours is genuine"})", {{"number", kNumber}}));
+  EXPECT_EQ(offices(), Lines{"EC-IMPORT duplicate_reported"}) << "the goods are still under way";
+  accept(world_, office_key("EC", "EC-IMPORT"), with(confirm(kNumber, "EC"), {{"body", "EC-IMPORT"}}));
+  EXPECT_EQ(offices(), Lines{});
+}
+
 TEST(Today, GivesTheImportersFiguresUnderEveryRulesVersion) {
   for (std::uint32_t rules = kFirstRulesVersion; rules <= kNewestRulesVersion; ++rules) {
     LedgerWithTables played(small_genesis(rules));
@@ -149,9 +180,24 @@ TEST(Today, GivesTheImportersFiguresUnderEveryRulesVersion) {
     // In AE, the trader's acknowledgement confirms the receipt before an office has checked it.
     accept(played.world, office_key("BW"), production(played.world, kNumber, "AE"), ship(kNumber));
     accept(played.world, trader("AE"), with(acknowledge(kNumber, 80'00), {{"seals_intact", false}}));
-    EXPECT_EQ(played.rows(query), std::vector<std::string>{"AE seals broken; importer 80.00 ct, declared 10000.00 ct"});
+    EXPECT_EQ(played.rows(query),
+              std::vector<std::string>{"AE did not confirm intact seals; importer 80.00 ct, declared 10000.00 ct"});
     accept(played.world, office_key("AE"), confirm(kNumber, "AE", 80'00));
     EXPECT_EQ(played.rows(query), std::vector<std::string>{}) << rules;
+  }
+}
+
+TEST(Duties, HaveTextsInTheWebConsole) {
+  std::string words;
+  for (const auto& entry :
+       std::filesystem::directory_iterator(std::string(KIMBERLITE_SOURCE_DIR) + "/node/console/words/en")) {
+    std::ifstream file(entry.path());
+    words.append(std::istreambuf_iterator<char>(file), {});
+  }
+  for (const std::string& duty :
+       LedgerWithTables(small_genesis(kNewestRulesVersion)).rows("SELECT DISTINCT duty_id FROM duties")) {
+    const bool known = words.contains("  duty_" + duty + ":") || words.contains("  name_" + duty + ":");
+    EXPECT_TRUE(known) << duty;
   }
 }
 

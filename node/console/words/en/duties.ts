@@ -6,6 +6,11 @@ export const dutyTexts = {
   advice_contest_to_answer:
       'The exporting country has objected to a certificate that you recorded. Check the certificate, then ' +
       'respond.',
+  advice_duplicate_reported:
+      'A second printed certificate with this number was reported. Open the certificate before you release any goods.',
+  advice_incident_to_answer:
+      'A false or duplicate certificate was reported in your country’s name. Check the report against your files. ' +
+      'Your authority signs the response with its root key (its main key).',
   advice_presented_twice:
       'Two or more certificates have the same number. Ask the exporting country which one is genuine.',
   advice_to_attest:
@@ -91,5 +96,6 @@ export const dutyTexts = {
   duty_viewing_key_to_renew: 'price decryption key to renew',
   duty_exports_to_prove: 'quarterly export totals to publish',
   duty_imports_to_prove: 'quarterly import totals to publish',
+  duty_duplicate_reported: 'incoming shipments with a reported duplicate',
   duty_presented_twice: 'certificate numbers presented twice',
 };
