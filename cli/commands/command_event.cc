@@ -50,8 +50,8 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
                         {"number", submission.number()},
                         {"envelope_id", verdict.id.hex()},
                         {"node", verdict.node},
-                        {"event", event_to_json(submission.event())},
-                        {"doubts", guidance::warnings_to_json(submission.event_warnings())}};
+                        {"event", event_to_json(submission.event())}};
+    guidance::add_to_json(submission.advice(), object);
     if (submission.plaintext()) object["plaintext"] = event_to_json(*submission.plaintext());
     if (const auto& warnings = submission.safety_warnings(); !warnings.empty())
       object["warnings"] = json::array(warnings.begin(), warnings.end());

@@ -8,8 +8,10 @@
 #include <string_view>
 #include <utility>
 
+#include "cli/terminal/colour.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/event.pb.h"
+#include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
 
@@ -62,8 +64,23 @@ std::string effect_for_signer(const std::string& party, const v1::Event& event, 
   return effect == std::end(kEffects) ? "" : absl::StrReplaceAll(std::string(effect->second), {{"{party}", party}});
 }
 
-bool confirm_sending(const Context& context) {
-  return prompt_yes_no(context, "Accepted events stay on the ledger permanently. Send now?");
+void print_advice(const Context& context, const guidance::Advice& advice) {
+  const std::vector<guidance::Concern>& concerns = advice.concerns.list;
+  const std::vector<std::string> lines = guidance::concern_lines(advice.concerns);
+  for (std::size_t index = 0; index < lines.size(); ++index) {
+    const std::string line = printable(lines[index]);
+    const bool is_stop = index < concerns.size() && concerns[index].level == guidance::ConcernLevel::kStop;
+    context.err << (is_stop ? coloured(line, Colour::kBad, context.err) : line) << '\n';
+  }
+  if (!advice.stops.empty())
+    context.err << "warning: This event moves the goods on despite a stop. The ledger may accept it all the same.\n";
+  for (const guidance::EventWarning& warning : advice.warnings)
+    context.err << "warning: " << printable(warning.text) << '\n';
+}
+
+bool confirm_sending(const Context& context, const guidance::Advice& advice) {
+  return prompt_yes_no(context, std::string("Accepted events stay on the ledger permanently. ") +
+                                    (advice.stops.empty() ? "Send now?" : "Send despite the stop?"));
 }
 
 bool prompt_yes_no(const Context& context, const std::string& prompt) {

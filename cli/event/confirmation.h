@@ -6,6 +6,7 @@
 
 #include "cli/event/referenced_records.h"
 #include "cli/terminal/context.h"
+#include "node/guidance/concerns/advice.h"
 
 namespace kimberlite {
 namespace v1 {
@@ -25,11 +26,15 @@ void print_for_signer(const Context& context, const std::string& party, const v1
 /// `acts_for` is the side that is not connected and whose event `party` signs, or empty.
 std::string effect_for_signer(const std::string& party, const v1::Event& event, const std::string& acts_for);
 
+/// Prints the concerns, worst first, and then the warnings, on standard error.
+void print_advice(const Context& context, const guidance::Advice& advice);
+
 /// Asks a yes-or-no question on the terminal. Returns true only for an explicit yes.
 bool prompt_yes_no(const Context& context, const std::string& prompt);
 
-/// Asks on the terminal whether to send. Returns true only for an explicit yes.
-bool confirm_sending(const Context& context);
+/// Asks on the terminal whether to send. The question mentions it if `advice` has a stop that the event would override.
+/// Returns true only for an explicit yes.
+bool confirm_sending(const Context& context, const guidance::Advice& advice = {});
 
 }  // namespace cli
 }  // namespace kimberlite

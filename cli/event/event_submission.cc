@@ -18,13 +18,14 @@
 #include "cli/event/review_texts.h"
 #include "cli/event/slow_response_notice.h"
 #include "cli/event/trader_names.h"
+#include "cli/home/access_key.h"
 #include "cli/home/files.h"
 #include "cli/home/signing.h"
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/line_completion.h"
-#include "cli/import/validator_change.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
+#include "cli/nodes/trader_messages.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
@@ -33,7 +34,6 @@
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
-#include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/genesis_copy.h"
 #include "proto/rules_features.h"
@@ -251,8 +251,12 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   TRY_ASSIGN(auto completed, status_ ? completion_.complete(*signer, ledger_time_, event, typed)
                                      : complete_offline(genesis_, *signer, ledger_time_, event, typed));
   event = std::move(completed);
-  if (status_) event_warnings_ = completion_.warnings_about(*signer, event);
   party_ = party;
+  // A trader's messages are for the officers of its government.
+  if (event_kind_named(event_name(event))->option->signed_by() != v1::EventOption::TRADER)
+    completion_.set_audience(office_audience(config_, context_.timeout_ms(),
+                                             std::make_shared<AccessKey>(party, *signer->key, genesis_.chain_id)));
+  fetch_advice(event);
   signing_key_ = signer->key->public_key().view();
   action_ = event_name(event);
   number_ = event_certificate_number(event);
@@ -300,41 +304,6 @@ Result<v1::Event> EventSubmission::encrypt(v1::Event& event) {
   return std::move(encrypted.event);
 }
 
-void EventSubmission::warn(std::string text) {
-  context_.err << "warning: " << printable(text) << '\n';
-  safety_warnings_.push_back(std::move(text));
-}
-
-void EventSubmission::show_to_signer(const std::string& party, const v1::Event& event) {
-  if (context_.options.json || (!prompts_user_ && is_routine_event(event))) return;
-  const auto referenced =
-      records_referenced_by(event, [&](const std::string& key) -> Result<std::optional<std::string>> {
-        if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responded");
-        return submitter_.record(key, party);
-      });
-  if (referenced && values_)
-    for (const ReferencedRecord& other : *referenced)
-      if (auto* certificate = dynamic_cast<v1::CertificateRecord*>(other.record.get())) values_->reveal(*certificate);
-  if (!referenced) {
-    print_for_signer(context_, party, event, {}, values_.has_value());
-    warn("the record that this event refers to cannot be shown: " + referenced.error().to_string());
-  } else if (prompts_user_ || from_motion_or_offer_ || !referenced->empty()) {
-    print_for_signer(context_, party, event, *referenced, values_.has_value());
-  }
-}
-
-void EventSubmission::warn_about_quorum(const std::string& party, const SignedBytes& envelope) {
-  if (quorum_checked_ || !status_) return;
-  const auto change = predict_validator_change(envelope, genesis_.chain_id, ledger_time_,
-                                               [&](const std::string& key) { return submitter_.record(key, party); });
-  // Do not warn if the signer is denied read access. That happens to observers and applicants, whose events never
-  // change the validator set.
-  if (!change && change.error().reason != Reason::NOT_A_PARTICIPANT)
-    warn("could not check whether this event stops the network: " + change.error().to_string());
-  if (!change || !*change) return;
-  if (auto warning = quorum_warning(**change, *status_)) warn(*std::move(warning));
-}
-
 Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v1::Event& event,
                                                const SignedBytes& envelope) {
   if (attachments_.needs_no_event() && save_.empty()) return repair_document(envelope);
@@ -343,9 +312,8 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (prompts_user_)
     if (const std::string effect = effect_for_signer(party, event, acts_for_); !effect.empty())
       context_.err << effect << '\n';
-  if (!context_.options.json)
-    for (const guidance::EventWarning& event_warning : event_warnings_)
-      context_.err << "warning: " << event_warning.text << '\n';
+  // Saving prints no JSON.
+  if (!context_.options.json || !save_.empty()) print_advice(context_, advice_);
   if (!is_routine_event(event)) warn_about_quorum(party, envelope);
   if (dry_run_) return run_dry_run(envelope);
   if (!save_.empty()) {
@@ -361,7 +329,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   // A refused publication would still have shown the findings to a node, and a refused document its file.
   if (((values_ && action_ == "review.publish") || !attachments_.empty()) && !pending_.find_equivalent(envelope))
     if (auto verdict = run_dry_run(envelope); !verdict || verdict->refusal) return verdict;
-  declined_ = prompts_user_ && !confirm_sending(context_);
+  declined_ = prompts_user_ && !confirm_sending(context_, advice_);
   if (declined_)
     return fail(
         Reason::BAD_REQUEST, "",

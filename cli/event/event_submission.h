@@ -25,7 +25,7 @@
 #include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/warnings.h"
+#include "node/guidance/concerns/advice.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -82,8 +82,8 @@ class EventSubmission {
   [[nodiscard]] const v1::Event& event() const { return event_; }
   /// If the event has an encrypted value, returns the event with its dollars instead.
   [[nodiscard]] const std::optional<v1::Event>& plaintext() const { return plaintext_; }
-  /// Returns the warnings about unusual values in the event.
-  [[nodiscard]] const std::vector<guidance::EventWarning>& event_warnings() const { return event_warnings_; }
+  /// Returns the warnings about the event, and the concerns of its certificate.
+  [[nodiscard]] const guidance::Advice& advice() const { return advice_; }
   /// Returns the printed warnings that are not about unusual values, such as a warning that the event would halt the
   /// network.
   [[nodiscard]] const std::vector<std::string>& safety_warnings() const { return safety_warnings_; }
@@ -129,6 +129,8 @@ class EventSubmission {
   /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
+  /// Sets `advice_` for a completed event that `party_` signs.
+  void fetch_advice(const v1::Event& event);
   /// On a network with confidential values, lets completion read the signer's prices, and replaces unpublished text in
   /// `event` with its digest.
   Result<void> prepare_confidential_event(const std::string& party, v1::Event& event);
@@ -169,7 +171,7 @@ class EventSubmission {
   std::string number_;
   v1::Event event_;
   std::optional<v1::Event> plaintext_;
-  std::vector<guidance::EventWarning> event_warnings_;
+  guidance::Advice advice_;
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;

@@ -2,6 +2,7 @@
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
 #include "cli/home/files.h"
+#include "cli/nodes/trader_messages.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/binary_file.h"
 #include "proto/envelope.h"
@@ -40,9 +41,13 @@ Result<Verdict> EventSubmission::submit_file(const EventArguments& arguments) {
   number_ = event_certificate_number(event_);
   const SignedBytes envelope{opened->signed_bytes(), opened->id()};
   for (const v1::Event& event : opened->envelope().events()) show_to_signer(party_, event);
+  // Concerns may have arisen since the file was signed. Any further events only add documents.
+  completion_.set_audience(office_audience(config_, context_.timeout_ms()));
+  fetch_advice(event_);
+  if (!context_.options.json) print_advice(context_, advice_);
   if (!is_routine_event(event_)) warn_about_quorum(party_, envelope);
   if (dry_run_) return run_dry_run(envelope);
-  declined_ = prompts_user_ && !confirm_sending(context_);
+  declined_ = prompts_user_ && !confirm_sending(context_, advice_);
   if (declined_) return fail(Reason::BAD_REQUEST, "", "the file was not sent, because you did not confirm it.");
   return submit_and_wait(envelope, party_);
 }

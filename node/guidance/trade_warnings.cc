@@ -15,9 +15,7 @@
 #include "node/guidance/source_origins.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/concat.h"
-#include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/origin_set.h"
-#include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/values/totals.h"
@@ -28,17 +26,6 @@ namespace kimberlite::guidance {
 namespace {
 
 using ledger::concat;
-
-void warn_of_ban(const ledger::Context& context, const v1::CertificateRecord& certificate,
-                 std::vector<EventWarning>& warnings) {
-  const std::string importer = ledger::acting_participant(context, certificate.importer());
-  const auto found = ledger::find_import_ban(context.transaction, context.rules_version, importer, certificate);
-  if (!found) return;
-  warnings.push_back(
-      {"banned",
-       {{"importer", importer}, {"origin", found->ban.origin()}, {"instrument", found->ban.instrument()}},
-       concat({found->description, ". The import cannot be confirmed, so check the goods and the destination."})});
-}
 
 void warn_of_unknown_origin(const v1::CertificateRecord& certificate, std::vector<EventWarning>& warnings) {
   if (!certificate.unknown_origin()) return;
@@ -69,12 +56,9 @@ void warn_before_issue(const StateReader& state, const ledger::Context& context,
                        std::vector<EventWarning>& warnings) {
   v1::CertificateRecord certificate;
   certificate.set_exporter(context.signer.party());
-  certificate.set_importer(issue.importer());
   certificate.set_origin(issue.origin());
-  *certificate.mutable_hs_lines() = issue.hs_lines();
   if (context.has(RulesFeature::kOriginSets) && issue.origin().empty())
     ledger::set_origins(certificate, origins_of_sources(state, issue).value_or(ledger::listed_origins(issue)));
-  warn_of_ban(context, certificate, warnings);
   warn_of_unknown_origin(certificate, warnings);
   // Only an exporter that connected later can find one of its numbers recorded.
   const auto exporter = context.transaction.find<v1::ParticipantRecord>(certificate.exporter());
@@ -143,14 +127,11 @@ void add_trade_warnings(const StateReader& state, const v1::Event& event, const 
   v1::CertificateAmendRecord amendment;
   const bool is_record = event.other().UnpackTo(&record);
   const bool is_amendment = event.other().UnpackTo(&amendment);
-  if (!is_record && !is_amendment && !event.has_certificate_issue() && !event.has_certificate_ship()) return;
+  if (!is_record && !is_amendment && !event.has_certificate_issue()) return;
   RulesView rules(state, signer.ledger_time, importing_office(signer.party, record.body()));
   ledger::Context& context = rules.context();
   context.event_name = event_name(event);
   if (event.has_certificate_issue()) warn_before_issue(state, context, event.certificate_issue(), warnings);
-  if (event.has_certificate_ship())
-    if (const auto certificate = context.transaction.find<v1::CertificateRecord>(event.certificate_ship().number()))
-      warn_of_ban(context, *certificate, warnings);
   if (!context.has(RulesFeature::kUnconnectedParticipants)) return;
   // The handlers assume that the fields have their declared formats.
   if (is_record && check_forms(record)) warn_before_record(context, record, warnings);

@@ -1,4 +1,4 @@
-// The warnings of warnings.h that depend on the signer: bans, unknown origins, recorded certificates and unproven
+// The warnings of warnings.h that depend on the signer: unknown origins, recorded certificates and unproven
 // totals. Thread-safe if the state reader is.
 #pragma once
 

@@ -90,25 +90,18 @@ void add_differences(const StateReader& state, const Receipt& receipt, std::vect
                      "The weight differs, but the received value still equals the declared value of US$ ", "."));
 }
 
-/// Adds warnings if the importing trader has reported broken seals, or a weight that differs from the one that the
-/// office is confirming or from the declared one.
+/// Adds a warning if the importing trader has reported another weight than the one that the office is confirming.
 void add_importers_report(const StateReader& state, const v1::ReceiptConfirm& receipt,
                           std::vector<EventWarning>& warnings) {
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
   if (!certificate || !certificate->has_acknowledgement()) return;
   const v1::Acknowledgement& report = certificate->acknowledgement();
-  if (!report.seals_intact())
-    warnings.push_back(make_warning("seals", {}, "The importing trader reports that the seals were not intact."));
   const std::int32_t tolerance = parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points();
   const std::int64_t reported = report.weight_centicarats();
   if (weights_differ(reported, receipt.weight_centicarats(), tolerance))
     warnings.push_back(make_warning("importer_differs",
                                     {{"importer", reported}, {"carats", receipt.weight_centicarats()}},
                                     "The importing trader reports ", " ct, but you are confirming ", " ct."));
-  else if (weights_differ(reported, certificate->weight_centicarats(), tolerance))
-    warnings.push_back(make_warning("importer_declared",
-                                    {{"importer", reported}, {"declared", certificate->weight_centicarats()}},
-                                    "The importing trader reports ", " ct, but ", " ct were declared."));
 }
 
 }  // namespace

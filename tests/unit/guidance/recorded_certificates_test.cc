@@ -10,10 +10,10 @@
 #include "node/guidance/actions.h"
 #include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion.h"
+#include "node/guidance/concerns/advice.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/printed_certificate.h"
 #include "node/guidance/vouching.h"
-#include "node/guidance/warnings.h"
 #include "node/guidance/weight_history.h"
 #include "proto/event.h"
 #include "proto/text/event_json.h"
@@ -53,13 +53,16 @@ class RecordedTrade : public testing::Test {
     return resolve_number(world_.state(), kPrinted, party);
   }
 
+  Advice advised(const std::string& party, const AnyEvent& input, std::optional<Usual> usual_of_ao = {}) {
+    const auto usual = [&](const std::string& exporter) { return exporter == "AO" ? usual_of_ao : std::nullopt; };
+    return advise({.state = world_.state(), .signer = {party, world_.now()}, .usual = usual},
+                  completed(party, input).event);
+  }
   /// Returns the texts of the warnings, by name.
   std::map<std::string, std::string> warned(const std::string& party, const AnyEvent& input,
                                             std::optional<Usual> usual_of_ao = {}) {
-    const auto usual = [&](const std::string& exporter) { return exporter == "AO" ? usual_of_ao : std::nullopt; };
     std::map<std::string, std::string> texts;
-    for (const EventWarning& warning :
-         warnings_about(world_.state(), completed(party, input).event, usual, SigningParty{party, world_.now()}))
+    for (const EventWarning& warning : advised(party, input, usual_of_ao).warnings)
       texts.emplace(warning.name, warning.text);
     return texts;
   }
@@ -270,18 +273,22 @@ TEST_F(RecordedTrade, ARepeatedEventIsRecognized) {
 }
 
 TEST_F(RecordedTrade, TheExporterIsWarnedOfABan) {
+  const auto ban = [&](const std::string& party, const AnyEvent& input) {
+    const Advice advice = advised(party, input);
+    const Concern* concern = advice.concerns.find("banned");
+    return concern == nullptr ? "" : describe(*concern);
+  };
   const v1::CertificateIssue issue = production(world_, kNumber, "EC");
-  EXPECT_THAT(warned("BW", issue), IsEmpty());
+  EXPECT_EQ(ban("BW", issue), "");
   accept(world_, root("EC"), R"({"action":"ban.impose","origin":"BW","instrument":"Law 1"})",
          R"({"action":"ban.impose","origin":"RU","instrument":"Law 2"})");
-  EXPECT_THAT(warned("BW", issue), ElementsAre(warning("banned", "EC bans imports of diamonds from BW")));
-  EXPECT_THAT(warned("BW", production(world_, kNumber, "IN")), IsEmpty());
+  EXPECT_THAT(ban("BW", issue), testing::HasSubstr("EC bans imports of these goods (ban on BW"));
+  EXPECT_EQ(ban("BW", production(world_, kNumber, "IN")), "");
   accept(world_, office_key("BW"), issue);
-  EXPECT_THAT(warned("BW", ship(kNumber)), ElementsAre(warning("banned", "Law 1")));
+  EXPECT_THAT(ban("BW", ship(kNumber)), testing::HasSubstr("Law 1"));
 
   record_and_confirm(kPrinted, {{"origins", "AO,RU"}});
-  EXPECT_THAT(warned("IN", reexport(world_, "IN-0000001", "EC", {{kPrinted, 100}})),
-              ElementsAre(warning("banned", "Law 2")));
+  EXPECT_THAT(ban("IN", reexport(world_, "IN-0000001", "EC", {{kPrinted, 100}})), testing::HasSubstr("Law 2"));
 }
 
 TEST_F(RecordedTrade, TheRecorderIsWarnedOfAHoldAndOfUnusualFigures) {

@@ -65,10 +65,10 @@ TEST(Warnings, TellTheOfficeWhatTheImporterReported) {
   const v1::Event opened = test::with(test::acknowledge(test::kNumber), {{"seals_intact", false}});
   const v1::Event light = test::acknowledge(test::kNumber, 80'00);
   EXPECT_EQ(names(before_confirming(test::acknowledge(test::kNumber, test::kWeight - 1), test::kWeight)), "");
-  EXPECT_EQ(names(before_confirming(opened, test::kWeight)), "seals");
+  EXPECT_EQ(names(before_confirming(opened, test::kWeight)), "") << "the seals are a concern of the certificate";
   EXPECT_EQ(before_confirming(light, test::kWeight).at(0).text,
             "The importing trader reports 80.00 ct, but you are confirming 10000.00 ct.");
-  EXPECT_EQ(names(before_confirming(light, 80'00)), "importer_declared less value");
+  EXPECT_EQ(names(before_confirming(light, 80'00)), "less value");
 }
 
 TEST(Warnings, AddSupplementToEarlierReceipt) {
