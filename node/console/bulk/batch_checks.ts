@@ -72,7 +72,9 @@ function refusalOf(entry: Entry, row: Row, tolerance: number): Omission|undefine
 
 /// Returns a row's warnings. The node also warns about the small differences between any two scales. Those would bury
 /// the real warnings, and the table shows them anyway.
-function warningsOf(entry: Entry, {warnings, event}: Row, tolerance: number): string[] {
+function warningsOf(entry: Entry, row: Row, tolerance: number): string[] {
+  const {event} = row;
+  const warnings = row.warnings.map(({text}) => text);
   const reason = event['cause'] ? [translate('batch_reason_given', {reason: String(event['cause'])})] : [];
   if (differenceOf(entry) === 0 || differenceBasisPoints(entry) > tolerance) return [...warnings, ...reason];
   const difference = amount(Math.abs(differenceOf(entry)));

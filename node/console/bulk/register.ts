@@ -16,7 +16,7 @@ import {answered, storedLayouts, storeLayout} from './register_corrections';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Layout, Reading, Register, Request, SavedFile} from './register_reading';
 import {CheckedRegister, fileSummary, reviewRegister, signingResult} from './register_review';
-import {dryRunRows, Row} from './register_rows';
+import {dryRunRegister, Row} from './register_rows';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
 
@@ -88,7 +88,7 @@ class RegisterImport {
         return this.show(reading, fields, undefined, isAdjusting);
       const onProgress =
           showProgress(progress, translate('register_judging', {count: count(lines.length)}), lines.length);
-      const rows = await dryRunRows(this.ledger, lines, onProgress);
+      const rows = await dryRunRegister(this.ledger, lines, onProgress);
       if (isCurrent()) this.show(reading, fields, rows, isAdjusting);
     } catch (error) {
       if (isCurrent()) this.element.prepend(faultOf(error));

@@ -1,5 +1,7 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
-import {Ledger, RefusalJson} from '../api/ledger';
+import {Ledger} from '../api/ledger';
+import {RowDetails} from '../parts/completion';
+import {isConfidential} from '../parts/confidentiality';
 import {localConsoleHeaders} from '../parts/local_console';
 import {Fields} from '../proof/wire';
 
@@ -25,15 +27,11 @@ export interface Answer {
   value: string;
 }
 
-export interface Line {
+export interface Line extends RowDetails {
   line: number;  ///< line number in the file
   event: Fields;
   actor?: string;  ///< the party or office that must sign; absent if the current user signs
   fault?: {reason: string, field: string, text?: string, message: string};
-  /// In a register of imports, the event that records the row's printed certificate, or else why the row cannot give
-  /// one. Both apply only if the ledger lacks the certificate.
-  record?: Fields;
-  record_fault?: RefusalJson;
 }
 
 export interface Reading {
@@ -100,9 +98,9 @@ export class Register {
 
   private post(request: Record<string, unknown>): Promise<unknown> {
     const party = this.ledger.key?.party;
+    const network = {rules: this.ledger.status.rules, confidential_values: isConfidential(this.ledger)};
     return postRegister(
-        this.ledger, {file: this.name, party, rules: this.ledger.status.rules, roll: this.participants, ...request},
-        this.bytes);
+        this.ledger, {file: this.name, party, ...network, roll: this.participants, ...request}, this.bytes);
   }
 }
 

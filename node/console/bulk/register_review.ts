@@ -1,14 +1,17 @@
 // The review of a register (spreadsheet) before signing, and its result afterwards.
 import {Ledger} from '../api/ledger';
+import {concernText, concernTitle} from '../concerns/concern';
+import {concernPanel, levelTag, uncheckedLine} from '../concerns/panel';
 import {certificateLink, papersLink} from '../parts/certificate_link';
 import {OmittedRow, Progress, showReview} from '../parts/review';
 import {Child, h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
+import {alertBox} from '../ui/status';
 import {closeStep, openStep, showNotice} from '../ui/step';
 import {amount, count, TextKey, translate, translateCount, translateMessage} from '../words/words';
 
 import {isStatistics, Reading, TableReading} from './register_reading';
-import {openRows, Row} from './register_rows';
+import {openRows, reassessRegister, Row, stopsOf} from './register_rows';
 import {signRows} from './register_signing';
 import {rowName, rowTable, shortened, shownMax, totalsOf} from './register_table';
 
@@ -23,6 +26,7 @@ export interface CheckedRegister {
 }
 
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
+const isStopped = ({stops}: Row) => stops.length > 0;
 const faultyRows = (rows: Row[]) => rows.filter(({fault}) => fault);
 
 /// Renders the file's totals, for comparison with the office's register.
@@ -59,46 +63,75 @@ export function fileSummary({reading: {table, notices}, rows}: CheckedRegister):
       openRows(rows).length === 0 ? h('p', {}, h('b', {}, translate('register_nothing_to_sign'))) : null);
 }
 
-/// Renders the advice for a faulty row, and below it the node's own words, if it has both.
-function faultText({fault}: Row): Child {
-  const [advice, ...details] = fault.split('\n');
-  return [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))];
+/// Renders the stops of a row. For another faulty row it renders the advice, and below it the node's own words.
+function faultText(row: Row, countries: Map<string, string>): Child {
+  const stops = stopsOf(row).map(
+      (stop) =>
+          h('span', {class: 'row-stop', 'data-concern': stop.code}, levelTag('stop', concernTitle(stop)), ' ',
+            concernText(stop, countries), ' '));
+  const [advice, ...details] = row.fault.split('\n');
+  return [
+    stops.length > 0 ? stops : [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))],
+    row.wasRecorded ? h('small', {}, translate('register_recorded_only')) : null
+  ];
+}
+
+/// Renders the stops and checks of the rows that will be signed, and the facts that were not checked.
+function concernsOfRows(rows: Row[], countries: Map<string, string>): Child {
+  const alerts = ({assessment}: Row) => assessment.concerns.filter(({level}) => level !== 'note');
+  const panel = (row: Row) => concernPanel({concerns: alerts(row), unchecked: []}, countries, {heading: rowName(row)});
+  const concerned = rows.filter((row) => alerts(row).length > 0);
+  const failed = rows.find(({assessment}) => assessment.failed);
+  return [
+    failed ? concernPanel(failed.assessment, countries) : null,
+    concerned.length > 0 ? shortened(concerned, (some) => h('div', {class: 'stack'}, some.map(panel))) : null,
+    uncheckedLine({concerns: [], unchecked: [...new Set(rows.flatMap(({assessment}) => assessment.unchecked))]})
+  ];
 }
 
 /// Lists the first faulty rows, and then offers all of them as a file.
-function omittedRows({rows, saveFaults}: CheckedRegister): OmittedRow[] {
+function omittedRows({rows, countries, saveFaults}: CheckedRegister): OmittedRow[] {
   const faulty = faultyRows(rows);
   if (faulty.length === 0) return [];
   const more = faulty.length - shownMax;
   return [
-    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: faultText(row)})), {
+    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: faultText(row, countries)})), {
       title: more > 0 ? translate('register_more_faults', {count: count(more)}) : translate('register_correct_title'),
-      text: translate('register_correct_text'),
+      text: translate(faulty.some(isStopped) ? 'register_stopped_text' : 'register_correct_text'),
       actions: saveFaults()
     }
   ];
 }
 
-/// Opens the review as a step. Calls `done` with the rows that were sent, once each is recorded or refused.
-export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: (sent: Row[]) => void): void {
+/// Shows the review in `place`. `notice` says why it is shown again.
+function showRows(
+    ledger: Ledger, place: HTMLElement, register: CheckedRegister, done: (sent: Row[]) => void, notice?: Child): void {
   const {fileName, action, rows, countries} = register;
   const open = openRows(rows);
+  const faulty = faultyRows(rows);
   const isReport = areReports(rows);
-  const place = openStep();
   const send = async (progress: Progress) => {
+    if (await reassessRegister(ledger, rows)) {
+      const changed = h('div', {role: 'alert'}, alertBox('attention', translate('register_changed')));
+      return place.isConnected ? showRows(ledger, place, register, done, changed) : undefined;
+    }
     await signRows(ledger, open, (sent) => progress(sent, open.length));
-    const recorded = open.filter(({onLedger}) => onLedger).length;
+    const recorded = open.filter(({onLedger, signed}) => onLedger && signed).length;
     if (!place.isConnected) return;
     closeStep(place);
     done(open);
     if (recorded > 0) showNotice(translateCount(isReport ? 'register_reports_done' : 'register_done', recorded));
   };
   const label = translateCount(isReport ? 'register_sign_reports' : 'register_sign', open.length);
-  const mayBeRecorded = () => open.some(({signed, record}) => signed ?? record?.signed);
+  const mayBeRecorded = () => open.some(({signed, record, wasRecorded}) => signed ?? record?.signed ?? wasRecorded);
   const table = [isReport ? null : totalsOf(ledger, open), rowTable(open, countries)];
   showReview(ledger, place, {
-    omitted: {title: translateCount('register_omitted', faultyRows(rows).length), rows: omittedRows(register)},
-    warnings: open.flatMap((row) => row.warnings.map((warning) => [h('b', {}, rowName(row)), ': ', warning])),
+    omitted: {
+      title: translateCount(faulty.some(isStopped) ? 'register_stopped' : 'register_omitted', faulty.length),
+      rows: omittedRows(register)
+    },
+    concerns: [notice, concernsOfRows(open, countries)],
+    warnings: open.flatMap((row) => row.warnings.map(({text}) => [h('b', {}, rowName(row)), ': ', text])),
     content: [
       card(h('bdi', {}, fileName), padded(fileSummary(register))),
       open.length > 0 ? card(action || translate('register_rows'), table) : null
@@ -107,10 +140,15 @@ export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: 
   });
 }
 
+/// Opens the review as a step. Calls `done` with the rows that were sent, once each is recorded or refused.
+export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: (sent: Row[]) => void): void {
+  showRows(ledger, openStep(), register, done);
+}
+
 /// Renders the rows that are still not on the ledger, and links to the certificates of the rows in `sent` that are.
-export function signingResult({rows, saveFaults}: CheckedRegister, sent: Row[]): Child {
+export function signingResult({rows, countries, saveFaults}: CheckedRegister, sent: Row[]): Child {
   const faulty = faultyRows(rows);
-  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row)));
+  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, countries)));
   const faults = card(
       translateCount('register_refused', faulty.length),
       shortened(faulty, (some) => h('ul', {class: 'list'}, some.map(fault))), saveFaults());

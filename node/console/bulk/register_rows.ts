@@ -1,13 +1,15 @@
-// Has the node fill in defaults for the rows of a register (spreadsheet) and dry-run them.
+// Has the node fill in defaults for the rows of a register (spreadsheet) or a batch, and dry-run them. The node decides
+// what each row of a register needs, with the same code as `kimberlite import`.
 import {Ledger, Refusal, refusalMessage} from '../api/ledger';
-import {batches, forEachConcurrently} from '../parts/batches';
-import {complete, Completed} from '../parts/completion';
+import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
+import {forEachConcurrently} from '../parts/batches';
+import {complete, Completed, RowDetails, Warning} from '../parts/completion';
 import {EncryptionCheck} from '../parts/encryption';
 import {Fields} from '../proof/wire';
-import {translate} from '../words/words';
+import {optionalText, translate} from '../words/words';
 
+import {rowBatches} from './register_batches';
 import {Line} from './register_reading';
-import {excludeContradictingRow, excludeHeldRows, excludeVoidedRows, unrecordedRows, voidedRecords} from './register_records';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.
@@ -16,26 +18,58 @@ const requestRowsMax = 250;
 
 export interface Row {
   line: number;   ///< line number in the file
+  source: Line;   ///< the row as it was read
   event: Fields;  ///< the event in plaintext
-  toSign?:
-      Fields;      ///< the event with its price encrypted, if the network requires that; absent if the row is not valid
+  /// the event with its price encrypted, if the network requires that; absent if the row is not valid
+  toSign?: Fields|undefined;
   fault: string;   ///< why the row cannot be signed; empty if it is valid
   field: string;   ///< the field that caused the error
   reason: string;  ///< the reason code of the ledger's refusal; empty if there is none
-  warnings: string[];  ///< localised warnings
+  warnings: Warning[];
+  assessment: Assessment;
+  stops: string[];  ///< the codes of the concerns that stop a row which the ledger would accept
   onLedger: boolean;
-  signed?: Uint8Array;  ///< the signed envelope, which may already have been sent
-  record?: Row;         ///< the event that must record the row's printed certificate first
+  signed?: Uint8Array;      ///< the signed envelope, which may already have been sent
+  record?: Row|undefined;   ///< the event that must record the row's printed certificate first
+  isOnlyRecorded: boolean;  ///< true if the receipt will not be confirmed after `record`
+  wasRecorded?: boolean;    ///< true once `record` is on the ledger
 }
 
-export const bytesOf = (event: Fields) => new TextEncoder().encode(JSON.stringify(event)).length;
+export const bytesOf = (value: object) => new TextEncoder().encode(JSON.stringify(value)).length;
+
+/// Returns the concerns that stop the row.
+export function stopsOf({assessment, stops}: Pick<Row, 'assessment'|'stops'>): Concern[] {
+  return assessment.concerns.filter(({code, level}) => level === 'stop' && stops.includes(code));
+}
+
+function uncheckedRow(ledger: Ledger, source: Line): Row {
+  const {party = '', holder = ''} = ledger.key ?? {};
+  const {line, event, fault, actor} = source;
+  const isOthers = actor !== undefined && actor !== party && actor !== holder;
+  return {
+    line,
+    source,
+    event,
+    toSign: undefined,
+    fault: refusalMessage(fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
+    field: fault?.field ?? '',
+    reason: '',
+    warnings: [],
+    assessment: notChecked,
+    stops: [],
+    onLedger: false,
+    record: undefined,
+    isOnlyRecorded: false
+  };
+}
 
 /// Copies the result of the dry run into the row. An encrypted value that fails its check makes the row faulty.
 async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
-  const {event, warnings, refusal, onLedger} = completed;
+  const {event, warnings, assessment, refusal, onLedger} = completed;
   const {field = '', reason = ''} = refusal ?? {};
-  Object.assign(row, {event, warnings, fault: refusalMessage(refusal), field, reason, onLedger});
+  Object.assign(row, {event, warnings, assessment, fault: refusalMessage(refusal), field, reason, onLedger});
   if (refusal || onLedger) return;
+  row.stops = completed.stops;
   try {
     row.toSign = await check.eventToSign(completed);
   } catch (error) {
@@ -44,61 +78,92 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
   }
 }
 
-async function dryRunEvents(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
-  const {party = '', holder = ''} = ledger.key ?? {};
-  const rows = lines.map(({line, event, fault, actor}): Row => {
-    const isOthers = actor !== undefined && actor !== party && actor !== holder;
-    return {
-      line,
-      event,
-      fault: refusalMessage(fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
-      field: fault?.field ?? '',
-      reason: '',
-      warnings: [],
-      onLedger: false
-    };
+/// Returns why a register does not sign the event, or "" if it does.
+function obstacleTo(completed: Completed): string {
+  const {plan, refusal, onLedger} = completed;
+  if (!refusal) return onLedger ? '' : stopsOf(completed).map((stop) => concernText(stop, new Map())).join(' ');
+  const key = plan?.why === 'contradicts' ? `contradicts_${refusal.field}` : plan?.why;
+  return (key && optionalText(`register_${key}`, plan?.values)) || refusalMessage(refusal);
+}
+
+/// Like applyResult(), for a row of a register. A row that must first record its certificate gets the verdict on that
+/// event, because its receipt can be completed for signing only afterwards.
+async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
+  const obstacle = obstacleTo(completed);
+  if (!completed.record) {
+    await applyResult(check, row, completed);
+    row.fault = obstacle || row.fault;
+    // A node of an older release ignores what the row says about its printed certificate.
+    if (!completed.plan && (row.source.record ?? row.source.record_fault)) row.fault = translate('register_old_node');
+    return;
+  }
+  const record = {...row};
+  await applyResult(check, record, completed.record);
+  const isHeld = completed.plan?.step === 'hold';
+  const text = `${translate('register_records_only')} ${isHeld ? '' : obstacle}`.trim();
+  Object.assign(row, {
+    record,
+    fault: record.fault,
+    warnings: [...record.warnings, ...obstacle ? [{code: 'only_recorded', text}] : completed.warnings],
+    assessment: isHeld ? record.assessment : completed.assessment,
+    isOnlyRecorded: obstacle !== ''
   });
+}
+
+const detailsOf = ({source: {record, record_fault, has_declared_weight, day}}: Row): RowDetails =>
+    ({record, record_fault, has_declared_weight, day});
+
+async function dryRun(
+    ledger: Ledger, lines: Line[], onProgress: (done: number) => void, isRegister: boolean): Promise<Row[]> {
+  const rows = lines.map((line) => uncheckedRow(ledger, line));
   const open = rows.filter(({fault}) => !fault);
   const check = new EncryptionCheck(ledger);
+  const apply = isRegister ? applyPlan : applyResult;
+  const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(row)]);
   let done = 0;
-  await forEachConcurrently(
-      batches(open, ({event}) => bytesOf(event), requestBytesMax, requestRowsMax), async (some) => {
-        const completed = await complete(ledger, some.map(({event}) => event), 'try');
-        await forEachConcurrently([...completed.entries()], ([at, one]) => applyResult(check, some[at] as Row, one));
-        onProgress(done += some.length);
-      });
+  await forEachConcurrently(rowBatches(open, sizeOf, requestBytesMax, requestRowsMax), async (some) => {
+    const completed =
+        await complete(ledger, some.map(({event}) => event), 'try', isRegister ? some.map(detailsOf) : undefined);
+    await forEachConcurrently([...completed.entries()], ([at, one]) => apply(check, some[at] as Row, one));
+    onProgress(done += some.length);
+  });
   return rows;
 }
 
-/// Has the node fill in defaults for the parsed lines and dry-run them. Calls `onProgress` with the number of rows
-/// checked so far. A row that must first record its certificate gets the result of that event.
-export async function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
-  const rows = await dryRunEvents(ledger, lines, onProgress);
-  const recordLines = new Map<Row, Line>();
-  lines.forEach(({line, record, record_fault: fault}, at) => {
-    if (record || fault) recordLines.set(rows[at] as Row, {line, event: record ?? {}, ...fault ? {fault} : {}});
-  });
-  const imports = [...recordLines.keys()];
-  const voided = imports.some(({reason}) => reason === 'WRONG_STATE') ? await voidedRecords(ledger) : [];
-  // A voided record must not block the true certificate, so such a row starts again from its printed number.
-  rows.forEach((row, at) => {
-    if (voided.some(({number, printed_number}) => printed_number && number === row.event['number']))
-      Object.assign(row, {event: lines[at]?.event, reason: 'UNKNOWN_CERTIFICATE'});
-  });
-  const unrecorded = await unrecordedRows(ledger, imports);
-  const records = await dryRunEvents(ledger, unrecorded.map((row) => recordLines.get(row) as Line), () => undefined);
-  records.forEach((record, at) => {
-    const {fault, field, reason, warnings} = record;
-    // An exporter that has been connected for long must have issued the certificate on the ledger.
-    if (reason !== 'ALREADY_CONNECTED') Object.assign(unrecorded[at] as Row, {record, fault, field, reason, warnings});
-  });
-  await excludeVoidedRows(ledger, unrecorded, voided);
-  await excludeHeldRows(ledger, imports);
-  await forEachConcurrently([...recordLines], ([row, {event}]) => excludeContradictingRow(ledger, row, event));
-  return rows;
+/// Has the node fill in defaults for the events of a batch and dry-run them. A row with `stops` stays valid. Calls
+/// `onProgress` with the number of rows checked so far.
+export function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
+  return dryRun(ledger, lines, onProgress, false);
+}
+
+/// Like dryRunRows(), for the lines of a register. A row with `stops` is faulty.
+export function dryRunRegister(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
+  return dryRun(ledger, lines, onProgress, true);
 }
 
 /// Returns the rows that can be signed.
 export function openRows(rows: Row[]): Row[] {
   return rows.filter((row) => !row.fault && !row.onLedger);
+}
+
+/// Returns true if the row would now be signed with other contents, or has a stop or check that `reviewed` lacks.
+function needsReview(row: Row, reviewed: Row): boolean {
+  const contents = ({event, record, isOnlyRecorded, assessment}: Row) =>
+      JSON.stringify([event, record?.event, isOnlyRecorded, assessment.failed, assessment.unchecked]);
+  const alerts = ({assessment}: Row) =>
+      assessment.concerns.filter(({level}) => level !== 'note').map(({level, text}) => `${level} ${text}`);
+  return contents(row) !== contents(reviewed) || alerts(row).some((alert) => !alerts(reviewed).includes(alert));
+}
+
+/// Dry-runs the valid rows of a register again, unless they are signed already, and updates them. A row that is now
+/// refused or stopped becomes faulty. Returns true if the user must review the others again.
+export async function reassessRegister(ledger: Ledger, rows: Row[]): Promise<boolean> {
+  const unsigned = rows.filter(({fault, signed, record}) => !fault && !signed && !record?.signed);
+  const current = await dryRunRegister(ledger, unsigned.map(({source}) => source), () => undefined);
+  const changed = unsigned.filter((row, at) => {
+    const now = current[at] as Row;
+    return openRows([now]).length > 0 && (row.onLedger || needsReview(now, row));
+  });
+  unsigned.forEach((row, at) => Object.assign(row, current[at]));
+  return changed.length > 0;
 }

@@ -1,10 +1,12 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
 import {Ledger, refusalMessage} from '../api/ledger';
-import {batches, forEachConcurrently} from '../parts/batches';
+import {forEachConcurrently} from '../parts/batches';
 import {signWithoutPrices} from '../parts/encryption';
+import {translate} from '../words/words';
 
-import {bytesOf, dryRunRows, openRows, Row} from './register_rows';
+import {rowBatches} from './register_batches';
+import {bytesOf, dryRunRegister, openRows, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
@@ -21,12 +23,10 @@ async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
   await signRows(ledger, waiting.map(({record}) => record), () => undefined);
   for (const {row, record} of waiting) row.fault = record.fault;
   const recorded = waiting.filter(({record}) => record.onLedger);
-  const lines = recorded.map(({row: {line, event}, record}) => ({line, event, record: record.event}));
-  const receipts = await dryRunRows(ledger, lines, () => undefined);
-  recorded.forEach(({row}, at) => {
-    delete row.record;
-    Object.assign(row, receipts[at]);
-  });
+  const receipts = await dryRunRegister(ledger, recorded.map(({row}) => row.source), () => undefined);
+  // Another node can be a block behind. The rows are unchanged, so the user can try again.
+  if (receipts.some(({record}) => record)) throw new Error(translate('register_node_behind'));
+  recorded.forEach(({row}, at) => Object.assign(row, receipts[at], {wasRecorded: true}));
 }
 
 /// Signs and submits the rows, and marks each as on the ledger or refused. Calls `onProgress` with the number of
@@ -37,7 +37,7 @@ export async function signRows(ledger: Ledger, rows: Row[], onProgress: (done: n
   const open = openRows(rows);
   let done = rows.length - open.length;
   let last = 0;
-  await forEachConcurrently(batches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {
+  await forEachConcurrently(rowBatches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {
     const unsigned = some.filter(({signed}) => !signed);
     const envelopes = await signWithoutPrices(ledger, unsigned.map((row) => [eventToSign(row)]));
     unsigned.forEach((row, at) => row.signed = envelopes[at] as Uint8Array);

@@ -1,5 +1,7 @@
 // Renders the rows of a register (spreadsheet) and their totals for review.
 import {Ledger} from '../api/ledger';
+import {concernChips} from '../concerns/chips';
+import {concernText, isClear} from '../concerns/concern';
 import {isConfidential} from '../parts/confidentiality';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths} from '../proof/wire';
@@ -61,7 +63,8 @@ function certificateColumns(rows: Row[], countries: Map<string, string>): Column
   const partner = (row: Row) => textIn(row, isImport(row) ? 'exporter' : 'importer');
   const number = (row: Row) =>
       [h('b', {class: 'whole'}, textIn(row, 'number')),
-       row.record ? h('small', {}, translate('register_records')) : null];
+       row.record ? h('small', {}, translate(row.isOnlyRecorded ? 'register_records_only' : 'register_records')) :
+                    null];
   return [
     {label: translate('list_certificate'), cell: number, isUnlabelled: true}, {
       label: translate(isImport(rows[0]) ? 'list_from' : 'list_to'),
@@ -103,16 +106,28 @@ export function shortened<Item>(items: Item[], render: (items: Item[]) => Child)
   return place;
 }
 
-/// Renders valid rows, those with warnings first. Omits the columns that are empty in all rows.
+const hasPassed = ({warnings, assessment}: Row) =>
+    warnings.length === 0 && isClear(assessment) && assessment.unchecked.length === 0;
+
+/// Renders the result of a row's checks, and its notes. The review shows its warnings and other concerns above the
+/// table.
+function checkCell(row: Row, countries: Map<string, string>): Child {
+  const {warnings, assessment} = row;
+  const {concerns, unchecked, failed} = assessment;
+  const notes = concerns.filter(({level}) => level === 'note');
+  return [
+    hasPassed(row) ? tag('done', translate('register_passed')) : null,
+    warnings.length > 0 ? tag('attention', translate('register_has_warning')) : null,
+    failed || concerns.length + unchecked.length > 0 ? concernChips(assessment) : null,
+    notes.map((note) => h('small', {}, concernText(note, countries)))
+  ];
+}
+
+/// Renders valid rows, those that have not passed first. Omits the columns that are empty in all rows.
 export function rowTable(rows: Row[], countries: Map<string, string>): HTMLElement {
-  const hasWarnings = ({warnings}: Row) => warnings.length > 0;
-  const check: Column<Row> = {
-    label: translate('register_check'),
-    cell: (row) => hasWarnings(row) ? tag('attention', translate('register_has_warning')) :
-                                      tag('done', translate('register_passed'))
-  };
+  const check: Column<Row> = {label: translate('register_check'), cell: (row) => checkCell(row, countries)};
   const all = isStatistics(rows[0]?.event['action']) ? reportColumns() : certificateColumns(rows, countries);
   const columns = [...all.filter(({cell}) => rows.some(cell)), check];
-  const sorted = [...rows.filter(hasWarnings), ...rows.filter((row) => !hasWarnings(row))];
+  const sorted = [...rows.filter((row) => !hasPassed(row)), ...rows.filter(hasPassed)];
   return shortened(sorted, (some) => dataTable(columns, some));
 }

@@ -22,6 +22,21 @@ export interface Warning {
   text: string;
 }
 
+/// What a row of a register states besides its event, as /v1/register returns it.
+export interface RowDetails {
+  record?: Fields|undefined;             ///< in a register of imports, the event that records the printed certificate
+  record_fault?: RefusalJson|undefined;  ///< why the row gives no such event
+  has_declared_weight?: boolean|undefined;
+  day?: string|undefined;
+}
+
+/// The node's decision on a row of a register. `why` names the cause if a record stands in the row's way.
+export interface RowPlan {
+  step: 'send'|'record'|'hold'|'reject';
+  why?: string;
+  values?: Record<string, string>;
+}
+
 export interface Completed {
   typed: Fields;
   event: Fields;     ///< the event in plaintext, including the fields that the node filled in
@@ -34,6 +49,8 @@ export interface Completed {
   refusal?: RefusalJson|undefined;
   onLedger: boolean;
   encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see encryption.ts
+  plan?: RowPlan|undefined;                             ///< set for a row of a register
+  record?: Completed|undefined;  ///< the event that must record the row's printed certificate first
 }
 /// One event in the node's JSON response.
 interface CompletedJson extends Partial<Assessment> {
@@ -46,6 +63,8 @@ interface CompletedJson extends Partial<Assessment> {
   stops?: string[];
   refusal?: RefusalJson;
   on_ledger?: boolean;
+  plan?: RowPlan;
+  record?: CompletedJson;
 }
 
 /// The warnings whose values are text, and not amounts.
@@ -65,7 +84,7 @@ function today(): string {
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-function completedFrom(typed: Fields, response: CompletedJson): Completed {
+function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails): Completed {
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
   const warnings = doubts.filter(({level}) => !level).map((one) => ({code: one.doubt, text: localizeWarning(one)}));
@@ -79,19 +98,24 @@ function completedFrom(typed: Fields, response: CompletedJson): Completed {
     refusal,
     onLedger: response.on_ledger ?? false,
     encrypted: value && seed ? {value, seed} : undefined,
+    plan: response.plan,
+    record: response.record && completedFrom(row?.record ?? {}, response.record),
   };
 }
 
 /// Returns the events with defaults filled in by the node. Values that the user entered are kept unchanged. If `also`
-/// is "try", the node also dry-runs the events in order. Throws Refusal. It sends no confidential price to another
+/// is "try", the node also dry-runs the events in order. `rows` marks them as the rows of a register, and has one
+/// entry for each. Throws Refusal. It sends no confidential price to another
 /// government's node unless the user has agreed to that.
-export async function complete(ledger: Ledger, typed: Fields[], also?: 'try'): Promise<Completed[]> {
+export async function complete(
+    ledger: Ledger, typed: Fields[], also?: 'try', rows?: RowDetails[]): Promise<Completed[]> {
   const schema = maySendPrices(ledger) ? undefined : await ledger.schema();
-  if (schema && typed.some((event) => hasPrice(schema, event)))
+  const records = rows?.flatMap(({record}) => record ? [record] : []) ?? [];
+  if (schema && [...typed, ...records].some((event) => hasPrice(schema, event)))
     throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
-  const request = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, ...also ? {[also]: true} : {}};
+  const request = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, rows, ...also ? {[also]: true} : {}};
   const headers = isConfidential(ledger) ? localConsoleHeaders() : {};
   const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)), {headers});
   const {events} = response as unknown as {events: CompletedJson[]};
-  return events.map((one, at) => completedFrom(typed[at] ?? {}, one));
+  return events.map((one, at) => completedFrom(typed[at] ?? {}, one, rows?.[at]));
 }

@@ -37,6 +37,7 @@ export interface Review {
   title?: string|undefined;
   lead?: Child;
   omitted?: {title: string, note?: string, rows: OmittedRow[]};
+  concerns?: Child;  ///< the stops and checks of what will be signed
   warnings?: Child[];
   warningsTitle?: string;
   content: Child;              ///< cards that show everything that will be signed
@@ -152,7 +153,7 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
   replace(
       place,
       h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},
-        pageHead(title, {lead}), omittedCard(review), warningsBox(review), content,
+        pageHead(title, {lead}), omittedCard(review), review.concerns, warningsBox(review), content,
         signing ? signingCard(ledger, signing) : null));
   scrollTo(0, 0);
   place.querySelector('h1')?.focus({preventScroll: true});

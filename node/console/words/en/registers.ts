@@ -64,9 +64,25 @@ export const registerTexts = {
   register_voided:
       'A certificate with the same details ({id}) was recorded earlier and then voided. Correct or remove this ' +
       'row.',
-  register_contradicts:
-      'The date of issue or the countries of origin in this row differ from those recorded for certificate {id}. ' +
-      'Correct the row or the recorded certificate.',
+  register_contradicts_issue_date:
+      'The date of issue in this row differs from the one recorded for certificate {id}. Correct the row or the ' +
+      'recorded certificate.',
+  register_contradicts_origin:
+      'The countries of origin in this row differ from those recorded for certificate {id}. Correct the row or the ' +
+      'recorded certificate.',
+  register_contradicts_declared_carats:
+      'The declared weight in this row differs from the one recorded for certificate {id}. Correct the row or the ' +
+      'recorded certificate.',
+  register_records_only:
+      'When you sign, the paper certificate will be recorded, but the receipt will not be confirmed.',
+  register_recorded_only: 'The paper certificate was recorded, but the receipt was not confirmed.',
+  register_stopped: '{count} rows will not be signed',
+  register_stopped_one: '1 row will not be signed',
+  register_stopped_text:
+      'Open each stopped certificate to decide what to do with the goods. You can download these rows and import them later.',
+  register_changed: 'The ledger has changed since these rows were checked. Check them again, then sign.',
+  register_old_node: 'This node is too old to check a register of imports. Use a node with the current release.',
+  register_node_behind: 'The node does not show the recorded certificates yet. Wait a moment, then sign again.',
   register_correct: 'Download rows with errors',
   register_actor: 'This row must be signed by another participant: {who}.',
   register_all: 'Show all ({count})',
