@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
+#include "cli/nodes/acting_chair.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/terminal/context.h"
@@ -62,11 +63,8 @@ ExitCode show_membership(const Context& context, const std::string& day) {
     measures[measure.target()].push_back(std::move(measure));
   });
   if (!read) return context.report(read.error());
-  v1::ChairRecord chair;
-  const auto chair_state =
-      call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
-  if (!chair_state) return context.report(chair_state.error());
-  chair.ParseFromString(chair_state->value());
+  const auto chair = fetch_acting_chair(*config, context.timeout_ms(), *time);
+  if (!chair) return context.report(chair.error());
 
   Table table({"code", "name", "status", "powers"});
   std::uint64_t member_count = 0;
@@ -80,8 +78,7 @@ ExitCode show_membership(const Context& context, const std::string& day) {
         const bool is_connected = !one.unconnected() && one.connected_ms() <= time->value;
         member_count += is_member ? 1 : 0;
         unconnected_count += is_member && !is_connected ? 1 : 0;
-        const std::string powers =
-            powers_of(membership_status, is_connected, ledger::chair_at(chair, *time) == one.code());
+        const std::string powers = powers_of(membership_status, is_connected, *chair == one.code());
         const std::string name(ledger::membership_status_name(membership_status));
         // A participant whose withdrawal is pending is still a member. The record does not state since when the
         // withdrawal has been pending, so the list for another day omits it.

@@ -5,6 +5,8 @@
 
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rules_view.h"
+#include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
 #include "proto/document.h"
@@ -23,11 +25,7 @@ bool is_observer_now(const AdditionContext& context, const std::string& code) {
 }
 
 bool acts_as_chair(const AdditionContext& context) {
-  const ledger::Transaction records(context.state);
-  const auto chair = records.find<v1::ChairRecord>();
-  if (!chair) return false;
-  return context.party ==
-         (ledger::is_member_at(records, chair->chair(), context.now) ? chair->chair() : chair->vice_chair());
+  return context.party == ledger::acting_chair(guidance::RulesView(context.state, context.now).context());
 }
 
 }  // namespace

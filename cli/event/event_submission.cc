@@ -23,6 +23,7 @@
 #include "cli/home/signing.h"
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/line_completion.h"
+#include "cli/nodes/acting_chair.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/trader_messages.h"
@@ -73,14 +74,13 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       attachments_(context, genesis_, config_) {}
 
 Result<std::string> EventSubmission::chair() {
-  const auto value =
-      call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.state("chair"); });
-  v1::ChairRecord record;
-  TRY(value);
-  if (!value->found() || !record.ParseFromString(value->value()))
+  TRY_ASSIGN(const auto status,
+             call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(std::string code, fetch_acting_chair(config_, context_.timeout_ms(), TimeMs{status.ledger_time_ms()}));
+  if (code.empty())
     return fail(Reason::BAD_REQUEST, "--as",
                 "the ledger has no Chair, so this command has no default signer. Name the signing party with --as.");
-  return record.chair();
+  return code;
 }
 
 /// Returns the participant that owns the certificate number's prefix, or "". Queries the ledger for prefixes that were

@@ -57,6 +57,7 @@ std::string display_cell(std::string_view table, std::string_view column, std::s
   if (table == "today" && column == "remarks" && text.ends_with(" supports"))
     return absl::StrReplaceAll(text, {{" supports", " required supporters"}});
   if (column.ends_with("status") && text == "held_back") return "held back";
+  if (column == "quantity" && text == "broken_seals") return "seals_not_confirmed";
   if (table != "anomalies") return text;
   if (column == "level" && text == "ask") return "ask for an explanation";
   if (column != "detail") return text;

@@ -15,6 +15,7 @@
 #include "node/access/reader.h"
 #include "node/ledger/reviews/reviews.h"
 #include "proto/base/assert.h"
+#include "proto/base/formats.h"
 #include "proto/parameter_defaults.h"
 #include "proto/rules_features.h"
 #include "proto/schema.h"
@@ -191,6 +192,10 @@ std::string rule_constants() {
 
 std::string schema_views() {
   return parameters_now() + duties() + review_terms() + rules_features_view() + rule_constants();
+}
+
+bool is_duty_about_certificate(std::string_view record, std::string_view about) {
+  return (record.empty() || record == "incident") && is_certificate_id(about);
 }
 
 }  // namespace kimberlite::tables

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 namespace kimberlite::tables {
 
@@ -17,5 +18,9 @@ namespace kimberlite::tables {
 /// - `rules_features`: one row with a column for each feature, which is true if the network's rules version has it.
 /// - `rule_constants`: one row with the defaults of the parameters that the views need.
 std::string schema_views();
+
+/// Returns true if `about` is a certificate's id in a row of `today` with these two columns. Empty text stands for
+/// NULL.
+bool is_duty_about_certificate(std::string_view record, std::string_view about);
 
 }  // namespace kimberlite::tables

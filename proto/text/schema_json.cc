@@ -49,6 +49,7 @@ json::object field_to_json(const FieldDescriptor& field, json::object& messages)
   if (option.optional()) object["optional"] = true;
   if (option.asked()) object["asked"] = true;
   if (option.price()) object["price"] = true;
+  if (option.needs_connected()) object["needs_connected"] = true;
   if (option.of_document()) object["of_document"] = true;
   if (option.confidential_only()) object["confidential_only"] = true;
   if (!is_typed_by_users(field)) object["computed"] = true;
@@ -141,6 +142,7 @@ json::object schema_to_json() {
           json::object{{"signer", lower(v1::EventOption::Signer_Name(one.signer()))}, {"since", one.since()}});
     if (!later.empty()) event["later_signed_by"] = std::move(later);
     if (option.confidential_only()) event["confidential_only"] = true;
+    if (option.irreversible()) event["irreversible"] = true;
     if (kind.encrypted_value_field != nullptr) event["encrypted_value"] = true;
     if (!option.decides().empty()) event["decides"] = option.decides();
     if (!option.on().empty()) event["on"] = option.on();

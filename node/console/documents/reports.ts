@@ -1,5 +1,6 @@
 // The documents that are reports of reviews: their further readers, and their publication.
 import {Ledger} from '../api/ledger';
+import {actingChair} from '../governance/signers';
 import {Json} from '../proof/wire';
 import {h} from '../ui/dom';
 import {choiceField} from '../ui/fields';
@@ -21,13 +22,12 @@ export async function reportReaders(ledger: Ledger, id: Json|undefined): Promise
 
 /// Returns the id of the published review whose report has this digest, if the signed-in party may name it.
 export async function publishedReviewOf(ledger: Ledger, digest: string): Promise<string|undefined> {
-  const [citations, [chair]] =
-      await Promise.all([documentRows(ledger, 'citations', {digest}), unlessHidden(ledger.query('chair'), [])]);
+  const [citations, chair] = await Promise.all([documentRows(ledger, 'citations', {digest}), actingChair(ledger)]);
   const keys = new Set(citations.map(({record}) => String(record)).filter((key) => key.startsWith('review/')));
   const reviews = await Promise.all([...keys].map((key) => unlessHidden(ledger.record(key), undefined)));
   const found = reviews.find(
       (review) => review?.['state'] === 'published' && review['digest'] === digest &&
-          [review['leader'], review['participant'], chair?.['chair']].includes(ledger.key?.party));
+          [review['leader'], review['participant'], chair].includes(ledger.key?.party));
   return found && String(found['id']);
 }
 

@@ -9,7 +9,6 @@ import {isConfidential} from '../parts/confidentiality';
 import {shareDraft} from '../parts/drafts';
 import {EncryptionCheck} from '../parts/encryption';
 import {eventTable} from '../parts/event_table';
-import {isIrreversible} from '../parts/irreversible';
 import {Progress, showReview} from '../parts/review';
 import {PrivateText, savePrivateText, withoutPrivateText} from '../parts/review_texts';
 import {kindOf, valueField, withoutPrices} from '../proof/prices';
@@ -61,8 +60,8 @@ function eventKind(schema: Schema, event: Fields): EventKind {
 
 /// Throws Refusal if an irreversible event has a field for a reason, and that field is empty.
 function checkReason(schema: Schema, event: Fields): void {
-  const {name, message} = eventKind(schema, event);
-  if (isIrreversible(name) && !event['cause'] && schema.messages[message]?.some(({json}) => json === 'cause'))
+  const {irreversible, message} = eventKind(schema, event);
+  if (irreversible && !event['cause'] && schema.messages[message]?.some(({json}) => json === 'cause'))
     throw new Refusal('MISSING_FIELD', 'cause', translate('reason_required'));
 }
 
@@ -181,7 +180,7 @@ async function reviewPrepared(
     signing: {
       label: options.signLabel ?? optionalText(`sign_${key}`) ?? translate('sign_action', {action}),
       meaning: options.meaning ?? optionalText(`meaning_${key}`),
-      isIrreversible: all.some(({kind}) => isIrreversible(kind.name)),
+      isIrreversible: all.some(({kind}) => kind.irreversible),
       send,
       mayBeRecorded: () => submission.isUnanswered(),
       saveDraft: hasDraft ? saveDraft : undefined,

@@ -2,6 +2,7 @@
 import {loadCompanyNames, Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {fitsField, isUnconnected} from '../parts/connection';
+import {Field} from '../proof/wire';
 import {h, replace} from '../ui/dom';
 import {carats, participantName, translate} from '../words/words';
 
@@ -24,16 +25,16 @@ function recentFirst(all: Suggestion[], recent: unknown[]): Suggestion[] {
 }
 
 /// Returns the participants that fit a field of an event, by code. The user's recent trading partners come first.
-export async function partnerChoices(ledger: Ledger, event: string, field: string): Promise<Suggestion[]> {
+export async function partnerChoices(ledger: Ledger, event: string, field: Field): Promise<Suggestion[]> {
   const own = ledger.key?.party ?? '';
-  const [ownSide, otherSide] = field.endsWith('exporter') ? ['importer', 'exporter'] : ['exporter', 'importer'];
-  const isPartner = /(^partner|porter)$/.test(field);
+  const [ownSide, otherSide] = field.name.endsWith('exporter') ? ['importer', 'exporter'] : ['exporter', 'importer'];
+  const isPartner = /(^partner|porter)$/.test(field.name);
   const [known, recent] =
       await Promise.all([ledger.query('participants'), isPartner ? recentCertificates(ledger, {[ownSide]: own}) : []]);
   const suggestion = (row: Row): Suggestion => {
     const who = participantName(String(row['code']), String(row['name']));
     // The origin of diamonds is a place, so its connection does not matter.
-    const isMarked = isUnconnected(row) && !field.startsWith('origin');
+    const isMarked = isUnconnected(row) && !field.name.startsWith('origin');
     return [String(row['code']), isMarked ? translate('country_unconnected', {who}) : who];
   };
   const fits = (row: Row) => !ledger.hasPassed(row['withdrawn']) && fitsField(row, event, field);

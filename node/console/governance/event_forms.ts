@@ -3,7 +3,6 @@ import {startTradeReport} from '../confidential/trade_report';
 import {isConfidential} from '../parts/confidentiality';
 import {openDraft, propose, startEvent} from '../parts/event_workflow';
 import {Presets} from '../parts/form';
-import {isIrreversible} from '../parts/irreversible';
 import {readTextFile} from '../parts/text_file';
 import {EventKind, Fields} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
@@ -48,7 +47,7 @@ export async function openFormAbout(context: Context, kind: EventKind, subject: 
 function eventButton(context: Context, kind: EventKind, subject: string): HTMLElement {
   const click = () => void openFormAbout(context, kind, subject);
   return h(
-      'button', {type: 'button', 'data-event': kind.name, click}, isIrreversible(kind.name) ? icon('stop') : null,
+      'button', {type: 'button', 'data-event': kind.name, click}, kind.irreversible ? icon('stop') : null,
       actionLabel(kind.name));
 }
 
@@ -56,7 +55,7 @@ function eventButton(context: Context, kind: EventKind, subject: string): HTMLEl
 /// the first field of each form.
 export function eventButtons(context: Context, events: string[], subject = ''): Child {
   const offered = context.signer.offered(events);
-  const buttons = (irreversible: boolean) => offered.filter(({name}) => isIrreversible(name) === irreversible)
+  const buttons = (irreversible: boolean) => offered.filter((kind) => Boolean(kind.irreversible) === irreversible)
                                                  .map((kind) => eventButton(context, kind, subject));
   const [first, ...others] = buttons(false);
   const apart = {heading: translate('destructive_actions'), items: buttons(true)};

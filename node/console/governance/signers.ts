@@ -1,5 +1,5 @@
 // Decides which events the signed-in key may sign or propose. The schema names the signers of each event.
-import {Ledger} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {isAccepted} from '../parts/confidentiality';
 import {EventKind, Schema} from '../proof/wire';
 
@@ -13,6 +13,17 @@ const participantEvents = new Set([
   'stats.unable'
 ]);
 
+/// Returns the code of the participant that acts as Chair, or undefined if none does. Throws if the node cannot be
+/// reached.
+export async function actingChair(ledger: Ledger): Promise<string|undefined> {
+  const code = await ledger.query('presidency').then(([row]) => row?.['presides'], async (error: unknown) => {
+    // The local console may relay to a node of release 0.4.0, which does not serve this view.
+    if (!(error instanceof Refusal) || !['NOT_FOUND', 'NOT_A_PARTICIPANT'].includes(error.reason)) throw error;
+    return (await ledger.query('chair'))[0]?.['chair'];
+  });
+  return code?.toString();
+}
+
 export class Signer {
   private constructor(
       private readonly ledger: Ledger, private readonly schema: Schema|undefined, private readonly isChair: boolean) {}
@@ -20,8 +31,8 @@ export class Signer {
   /// Loads what is needed to tell the key's events. Makes no request if no key is signed in.
   static async of(ledger: Ledger): Promise<Signer> {
     if (!ledger.key) return new Signer(ledger, undefined, false);
-    const [schema, [chair]] = await Promise.all([ledger.schema(), ledger.query('chair')]);
-    return new Signer(ledger, schema, chair?.['chair'] === ledger.key.party);
+    const [schema, chair] = await Promise.all([ledger.schema(), actingChair(ledger)]);
+    return new Signer(ledger, schema, chair === ledger.key.party);
   }
 
   /// Returns the event's description if the network accepts the event from this kind of key.

@@ -9,7 +9,6 @@ import {actionLabel, translate} from '../words/words';
 
 import {carryOut, startEvent} from './event_workflow';
 import {Presets} from './form';
-import {isIrreversible} from './irreversible';
 
 /// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
 export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>> {
@@ -35,9 +34,6 @@ function presets(on: string, action: Action): Presets {
   return {...action, hidden: [...named, 'body', 'exporter', ...action.hidden ?? []]};
 }
 
-/// A seizure can be lifted, but the menu must not show it among routine steps.
-const isDestructive = (event: string) => isIrreversible(event) || event === 'cert.seize';
-
 /// Further links and buttons for a record's menu, and replacements for its generated forms.
 export interface ActionOptions {
   others?: Child[];
@@ -50,6 +46,9 @@ export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, done: () => void,
     {others = [], addresses = {}}: ActionOptions = {}): Promise<Child> {
   const events = actions.length === 0 ? [] : (await ledger.schema()).events;
+  // A seizure can be lifted, but the menu must not show it among routine steps.
+  const isDestructive = (event: string) =>
+      event === 'cert.seize' || events.some(({name, irreversible}) => name === event && irreversible);
   const control = (action: Action, style?: string): HTMLElement => {
     const {event, values, decided} = action;
     const kind = events.find(({name}) => name === event);

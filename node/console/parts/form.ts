@@ -12,7 +12,6 @@ import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 import {isAccepted, isConfidential} from './confidentiality';
-import {isIrreversible} from './irreversible';
 
 /// A form's initial values and options.
 export interface Presets {
@@ -99,7 +98,7 @@ const alwaysAsked = ['review.answer consents', 'stats.production carats'];
 function isRequired(kind: EventKind, field: Field, presets: Presets): boolean {
   const isFilledList = field.kind === 'message' && field.list && !field.optional && !field.default;
   return isMandatory(field) || isFilledList || presets.required?.includes(field.json) ||
-      alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && isIrreversible(kind.name));
+      alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && kind.irreversible === true);
 }
 
 function contextOf(ledger: Ledger, event: string, current: () => Fields, hidden: Fields = {}): FormContext {

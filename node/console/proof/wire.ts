@@ -19,6 +19,7 @@ export interface Field {
   price?: boolean;              ///< true for dollars that a network with confidential values refuses in plaintext
   confidential_only?: boolean;  ///< true if only a network with confidential values accepts the field
   of_document?: boolean;        ///< true for a digest whose file the user can add as a document
+  needs_connected?: boolean;    ///< true if the rules refuse a participant that is not connected in this field
   bytes_max?: number;
   help?: string;
   default?: string;  ///< a description of the value that the node fills in if the field is empty
@@ -31,6 +32,7 @@ export interface EventKind {
   name: string;
   since: number;
   confidential_only?: boolean;
+  irreversible?: boolean;  ///< true if no later event can undo this one
   signed_by: string;
   also_signed_by?: string[];
   later_signed_by?: {signer: string, since: number}[];  ///< kinds of key that may sign from a later rules version on

@@ -45,12 +45,14 @@ LEFT JOIN event_receipt_record q USING (log_index, position)
 GROUP BY h.key, h.entry;
 
 -- The production and purchase notes that a certificate's goods come from, traced back step by step to the mine or the
--- digger.
+-- digger. A transfer has one row for each depth at which it is reached. With UNION ALL it would have one for each path,
+-- and their number grows exponentially.
 CREATE VIEW diggings AS
-WITH RECURSIVE steps(number, depth, note, centicarats) AS (
-  SELECT key, 1, note, weight_centicarats FROM export_notes_sources
-  UNION ALL
-  SELECT number, depth + 1, s.note, s.weight_centicarats FROM steps JOIN trade_notes_sources s ON s.key = steps.note
+WITH RECURSIVE steps(number, depth, drawn_by, entry, note, centicarats) AS (
+  SELECT key, 1, key, entry, note, weight_centicarats FROM export_notes_sources
+  UNION
+  SELECT number, depth + 1, s.key, s.entry, s.note, s.weight_centicarats
+  FROM steps JOIN trade_notes_sources s ON s.key = steps.note
   WHERE depth < 20
 )
 SELECT number, depth, note, n.kind, centicarats, n.mined_date AS mined, l.id AS licence, l.holder, l.area

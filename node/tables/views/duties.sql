@@ -11,11 +11,12 @@ SELECT key FROM participants, tables WHERE coalesce(withdrawn, '9') > clock AND 
   AND unconnected IS NOT 1;
 
 -- A single row that shows who acts as Chair. The column `presides` holds the Chair, or the Vice-Chair if the Chair has
--- withdrawn, or NULL if both have withdrawn.
+-- left, or NULL if both have left. It is the only copy of ledger::acting_chair(), and a test compares the two.
 CREATE VIEW presidency AS
 SELECT chair, vice_chair,
-       iif(chair IN connected_participants, chair, iif(vice_chair IN connected_participants, vice_chair, NULL)) AS presides
-FROM chair;
+       CASE WHEN chair IN connected_participants OR NOT vice_chair_presides_after_chair_leaves THEN chair
+            WHEN vice_chair IN connected_participants THEN vice_chair END AS presides
+FROM chair, rules_features;
 
 -- For each party (column `concerned`), the participants that handle a case about it. A party never handles its own
 -- case.

@@ -16,7 +16,8 @@ CREATE INDEX certificates_in_dispute ON certificates (key) WHERE dispute_at IS N
 -- node/guidance/concerns/.
 CREATE VIEW importer_reports AS
 SELECT *, abs(reported - declared) * 10000 > declared * tolerance AS off_declared,
-       abs(reported - confirmed) * 10000 > confirmed * tolerance AS off_confirmed, reported_parcels <> declared_parcels AS off_parcels
+       abs(reported - confirmed) * 10000 > confirmed * tolerance AS off_confirmed,
+       reported_parcels NOT IN (declared_parcels, 0) AS off_parcels  -- Under rules version 1, 0 means not stated.
 FROM (
   SELECT key AS number, state, unchecked, exporter, importer, NOT acknowledgement_seals_intact AS seals_unconfirmed,
          acknowledgement_parcels AS reported_parcels, parcels AS declared_parcels,

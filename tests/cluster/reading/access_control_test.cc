@@ -70,7 +70,7 @@ const std::map<std::string, Audience>& named_tables() {
       std::istringstream words(names);
       for (std::string name; words >> name;) all.emplace(name, readers);
     };
-    add(Audience::kEverybody, "library public_recommendations public_reviews visits");
+    add(Audience::kEverybody, "library presidency public_recommendations public_reviews visits");
     add(Audience::kDocuments, "citations documents documents_readers documents_review_signers");
     add(Audience::kEverybody, "check decisions duties indicators issuing_keys parameters_now published review_terms");
     add(Audience::kCertificates,

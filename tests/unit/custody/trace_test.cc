@@ -165,6 +165,25 @@ TEST_F(TraceTest, FollowsProductionToTheMiningZone) {
   EXPECT_THAT(lines(target, {}, {access::AccessScope::kOwnParcels, "EC", test::default_trader("EC")}), ElementsAre());
 }
 
+TEST_F(TraceTest, DiggingsListsEachTransferOnceHoweverManyPathsLeadToIt) {
+  constexpr int kPurchases = 12;
+  mine();
+  // Each of two buyers' notes draws on both notes before it, so 4,096 paths lead to the first pair.
+  Lines notes{"P-1", "P-2"};
+  const auto sources = [&](const char* carats) {
+    return boost::json::array{{{"note", notes[0]}, {"carats", carats}}, {{"note", notes[1]}, {"carats", carats}}};
+  };
+  for (int step = 0; step < kPurchases; ++step) {
+    const Lines next{"X-" + std::to_string(step), "Y-" + std::to_string(step)};
+    for (const std::string& id : next)
+      by("BW", with(R"({"action":"purchase.note","licence":"L-3"})", {{"id", id}, {"sources", sources("50.00")}}));
+    notes = next;
+  }
+  by("BW", test::production(world_, "BW-0000009", "EC", 20'000),
+     with(R"({"action":"export.note","number":"BW-0000009"})", {{"sources", sources("100.00")}}));
+  EXPECT_EQ(lines("diggings?number=BW-0000009", {"note"}).size(), 2U + 4 * kPurchases);
+}
+
 TEST_F(TraceTest, FollowsReplacementsAndCorrections) {
   mine();
   EXPECT_THAT(lines("trace?number=BW-0000001", {"way", "number", "replaces"}),

@@ -187,6 +187,24 @@ TEST(Today, GivesTheImportersFiguresUnderEveryRulesVersion) {
   }
 }
 
+TEST(Presidency, NamesTheParticipantWhoseKeyTheRulesAcceptAsTheChairs) {
+  for (std::uint32_t rules = 2; rules <= kNewestRulesVersion; ++rules) {
+    SCOPED_TRACE(rules);
+    LedgerWithTables played(small_genesis(rules));
+    const auto expect_chair = [&](const std::string& code) {
+      EXPECT_EQ(played.served_column({}, "presidency", "presides"), std::vector{code});
+      for (const char* party : {"BW", "EC", "IN"})
+        EXPECT_EQ(played.world.submit(root(party), appoint("WGS", "ZA")).accepted(), party == code) << party;
+    };
+    expect_chair("EC");
+    for (const auto& [leaving, next] : {std::pair("EC", "IN"), {"IN", ""}}) {
+      accept(played.world, root(leaving), withdraw());
+      played.advance_days(14);
+      expect_chair(next);
+    }
+  }
+}
+
 TEST(Duties, HaveTextsInTheWebConsole) {
   std::string words;
   for (const auto& entry :

@@ -50,7 +50,7 @@ export const anomalyTexts = {
   odd_A29: 'A request for assistance has had no offer for {value} days.',
   odd_A30: '{value} donors have offered assistance for the same request.',
   odd_A31: 'This request for assistance is still open, but all offers have expired ({value} in total).',
-  odd_A32: 'The importing trader reports broken seals.',
+  odd_A32: 'The importing trader did not confirm intact seals.',
   odd_A34:
       'The exporting country contests this certificate. The importing country had entered it in the ledger from a ' +
       'printed copy. {first} of the shipment’s {second} carats have already been re-exported.',
