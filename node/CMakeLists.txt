@@ -3,7 +3,7 @@ file(GLOB ledger_sources CONFIGURE_DEPENDS ledger/*.cc ledger/*/*.cc)
 add_library(kimberlite_ledger STATIC ${ledger_sources})
 target_link_libraries(kimberlite_ledger PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
 
-file(GLOB guidance_sources CONFIGURE_DEPENDS guidance/*.cc)
+file(GLOB guidance_sources CONFIGURE_DEPENDS guidance/*.cc guidance/*/*.cc)
 add_library(kimberlite_guidance STATIC ${guidance_sources})
 target_link_libraries(kimberlite_guidance PUBLIC kimberlite_proto kimberlite_ledger PRIVATE kimberlite_warnings)
 

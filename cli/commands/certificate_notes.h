@@ -15,8 +15,8 @@ class ParticipantRecord;
 
 namespace cli {
 
-/// Returns short notes on anything unusual, such as an overdue receipt, broken seals or a duplicate printed
-/// certificate. `parameters` are those in force at `now`.
+/// Returns short notes on what is no concern: who has to confirm the receipt, and disputes and contests that were
+/// answered. `parameters` are those in force at `now`.
 std::vector<std::string> certificate_notes(const v1::CertificateRecord& certificate, TimeMs now,
                                            const v1::Parameters& parameters, const v1::ParticipantRecord& importer);
 

@@ -14,10 +14,15 @@ std::string describe_issuer_contact(const guidance::CertificateAssessment& asses
   return "Issuing authority: " + printable(guidance::describe_contact(*assessment.issuer_contact));
 }
 
+void print_concerns(std::ostream& out, const guidance::Concerns& concerns) {
+  for (const std::string& line : guidance::concern_lines(concerns)) out << printable(line) << '\n';
+}
+
 void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment) {
-  const v1::VerdictOption& words = guidance::verdict_texts(assessment.verdict);
+  const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
   out << words.title() << ": " << guidance::fill_placeholders(assessment.text, assessment) << ' '
       << guidance::fill_placeholders(words.order(), assessment) << '\n';
+  print_concerns(out, assessment.concerns);
   if (assessment.contact_to_call)
     out << "Office to contact: " << printable(guidance::describe_contact(*assessment.contact_to_call)) << '\n';
   if (assessment.issuer_contact) out << describe_issuer_contact(assessment) << '\n';
@@ -27,12 +32,14 @@ void print_verdict(std::ostream& out, const guidance::CertificateAssessment& ass
 }
 
 boost::json::object to_json(const guidance::CertificateAssessment& assessment) {
-  const v1::VerdictOption& words = guidance::verdict_texts(assessment.verdict);
+  const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
   boost::json::object verdict{
       {"verdict", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.verdict))},
+      {"headline", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.headline()))},
       {"title", words.title()},
       {"text", guidance::fill_placeholders(assessment.text, assessment)},
       {"order", guidance::fill_placeholders(words.order(), assessment)}};
+  guidance::add_to_json(assessment.concerns, verdict);
   if (assessment.issuer_contact) verdict["issuer"] = message_to_json(*assessment.issuer_contact);
   if (assessment.contact_to_call) verdict["call"] = message_to_json(*assessment.contact_to_call);
   return verdict;

@@ -12,12 +12,15 @@ namespace kimberlite::cli {
 /// Returns a line, without its line feed, that gives the issuing authority's contact, or "" if none is published.
 std::string describe_issuer_contact(const guidance::CertificateAssessment& assessment);
 
-/// Prints one line with the verdict's title, its explanation and the instruction for the officer, and one for each
-/// published contact. For a confirmed import, two more lines address the holder of a receipt.
+/// Prints one line for each concern, and one for what was not checked.
+void print_concerns(std::ostream& out, const guidance::Concerns& concerns);
+
+/// Prints one line with the headline, its explanation and the instruction for the officer, then the concerns and the
+/// published contacts. For a confirmed import, two more lines address the holder of a receipt.
 void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment);
 
-/// Returns an object with the keys "verdict", "title", "text" and "order", with the same values as /v1/check. The
-/// keys "issuer" and "call" hold the contacts, if they are published.
+/// Returns an object with the keys "verdict", "headline", "title", "text", "order", "concerns" and "unchecked", with
+/// the same values as /v1/check. The keys "issuer" and "call" hold the contacts, if they are published.
 boost::json::object to_json(const guidance::CertificateAssessment& assessment);
 
 }  // namespace kimberlite::cli

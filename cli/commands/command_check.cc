@@ -17,6 +17,7 @@
 #include "cli/event/offline_completion.h"
 #include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/trader_messages.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/envelope.pb.h"
@@ -91,16 +92,23 @@ std::string founding_office(const PrintedCode& code, const GenesisDocument& gene
   return genesis_records(genesis).read(find).value_or("");
 }
 
+/// Assesses a number at one node. The result does not state whether the ledger has an envelope.
+Result<LedgerReport> assess_at(NodeClient& node, const v1::GetStatusResponse& status, std::string_view number,
+                               const guidance::Audience& audience) {
+  const guidance::PrintedCertificate printed{
+      .number = number, .stated_centicarats = {}, .is_state_current = status.progressing(), .audience = audience};
+  RemoteState state([&node](const std::string& key) { return node.value(key); });
+  return state.read([&](const StateReader& records) {
+    return LedgerReport{guidance::assess_printed_certificate(records, TimeMs{status.block_time_ms()}, printed),
+                        std::nullopt, guidance::find_checked_certificate(records, number, std::nullopt)};
+  });
+}
+
 Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& config, const PrintedCode& code) {
   return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) -> Result<LedgerReport> {
     TRY_ASSIGN(const auto status, node.status());
-    RemoteState state([&node](const std::string& key) { return node.value(key); });
-    const guidance::PrintedCertificate printed{
-        .number = code.number, .stated_centicarats = {}, .is_state_current = status.progressing()};
-    TRY_ASSIGN(LedgerReport report, state.read([&](const StateReader& records) {
-      return LedgerReport{guidance::assess_printed_certificate(records, TimeMs{status.block_time_ms()}, printed),
-                          std::nullopt, guidance::find_checked_certificate(records, code.number, std::nullopt)};
-    }));
+    TRY_ASSIGN(LedgerReport report,
+               assess_at(node, status, code.number, office_audience(config, context.timeout_ms())));
     if (const auto found = node.envelope(code.envelope->id()); found && status.progressing())
       report.has_envelope = found->outcome() == v1::OUTCOME_FINAL;
     return report;
@@ -148,27 +156,29 @@ bool was_corrected_since(const PrintedCode& code, const Result<LedgerReport>& re
 ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::string>& parts) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  const auto record = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) {
-    RemoteState state([&node](const std::string& key) { return node.value(key); });
-    return state.read([&](const StateReader& records) {
-      return guidance::find_checked_certificate(records, parts.front(), std::nullopt).value_or(v1::CertificateRecord());
-    });
+  const auto report = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) -> Result<LedgerReport> {
+    TRY_ASSIGN(const auto status, node.status());
+    return assess_at(node, status, parts.front(), office_audience(*config, context.timeout_ms()));
   });
-  if (!record) return context.report(record.error());
+  if (!report) return context.report(report.error());
+  const std::optional<v1::CertificateRecord>& record = report->certificate;
   std::string token;
-  if (!absl::WebSafeBase64Unescape(parts.back(), &token) || !guidance::is_receipt_token(*record, token))
+  if (!record || !absl::WebSafeBase64Unescape(parts.back(), &token) || !guidance::is_receipt_token(*record, token))
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the code does not belong to a receipt on this ledger. Scan it again. If the result is the "
                            "same, do not accept the receipt."},
                           ExitCode::kVerificationFailed);
   const std::string carats = format_hundredths(record->received_centicarats());
-  if (context.options.json)
-    context.out << json::object{{"number", record->number()},
-                                {"receipt", guidance::describe_receipt(*record)},
-                                {"received_carats", carats}}
-                << '\n';
-  else
-    context.out << guidance::describe_receipt(*record) << "\nWeight received: " << carats << " ct\n" << kNameAdvice;
+  if (context.options.json) {
+    json::object response{
+        {"number", record->number()}, {"receipt", guidance::describe_receipt(*record)}, {"received_carats", carats}};
+    guidance::add_to_json(report->assessment.concerns, response);
+    context.out << response << '\n';
+  } else {
+    context.out << guidance::describe_receipt(*record) << '\n';
+    print_concerns(context.out, report->assessment.concerns);
+    context.out << "Weight received: " << carats << " ct\n" << kNameAdvice;
+  }
   return ExitCode::kOk;
 }
 
@@ -220,9 +230,11 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
     if (!receipt.empty()) response["receipt"] = receipt;
     context.out << response << '\n';
   } else {
-    if (!receipt.empty())
-      context.out << receipt << '\n' << kNameAdvice;
-    else if (on_ledger)
+    if (!receipt.empty()) {
+      context.out << receipt << '\n';
+      print_concerns(context.out, report->assessment.concerns);
+      context.out << kNameAdvice;
+    } else if (on_ledger)
       print_verdict(context.out, report->assessment);
     else if (is_receipt)
       context.out << "The office " << printable(office) << " signed this receipt, but "

@@ -85,7 +85,13 @@ std::optional<guidance::CertificateAssessment> assess_proven_certificate(const P
   // event instead.
   const auto& history = certificate.history();
   const bool replays = genesis.genesis->clock() == v1::CLOCK_REPLAY && !history.empty();
-  return guidance::assess_record(certificate, replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms);
+  struct NoOtherRecords : StateReader {
+    [[nodiscard]] std::optional<std::string> get(std::string_view) const override {
+      throw guidance::RecordUnavailable{};
+    }
+  };
+  return guidance::assess_certificate(NoOtherRecords(),
+                                      replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms, certificate);
 }
 
 json::object proven_to_json(const ProvenState& proven, const GenesisDocument& genesis, ValueDisplay& values) {

@@ -25,6 +25,7 @@
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
+#include "cli/nodes/trader_messages.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/record_table.h"
@@ -46,6 +47,7 @@ namespace json = boost::json;
 
 constexpr std::string_view kCertificateList = "certificates";
 constexpr std::string_view kCertificateKey = "certificate/";
+constexpr std::string_view kLotKey = "lot/";
 constexpr std::string_view kTechnicalKey = "technical/";
 
 struct ListOptions {
@@ -85,11 +87,27 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
   const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return std::nullopt;
   const auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
-    return guidance::assess_printed_certificate(
-        records, TimeMs{status->block_time_ms()},
-        {.number = number, .stated_centicarats = {}, .is_state_current = status->progressing()});
+    return guidance::assess_printed_certificate(records, TimeMs{status->block_time_ms()},
+                                                {.number = number,
+                                                 .stated_centicarats = {},
+                                                 .is_state_current = status->progressing(),
+                                                 .audience = office_audience(config, context.timeout_ms())});
   });
   return assessment ? std::optional(*assessment) : std::nullopt;
+}
+
+/// Returns the concerns of the lot with this state key, or nullopt for the key of another kind of record.
+std::optional<guidance::Concerns> fetch_lot_concerns(const Context& context, const ClientConfig& config,
+                                                     const std::string& key) {
+  if (!key.starts_with(kLotKey)) return std::nullopt;
+  const guidance::Concerns unknown{.missing = {guidance::Facts::kRestrictions}};
+  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  if (!status) return unknown;
+  return state_of_any_node(config, context.timeout_ms())
+      .read([&](const StateReader& state) {
+        return guidance::Assessor(state, TimeMs{status->ledger_time_ms()}).of_id(key.substr(kLotKey.size()));
+      })
+      .value_or(unknown);
 }
 
 /// Returns the sentences to append to the error for a missing record. For a certificate, they include whether an
@@ -208,7 +226,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     if (meant != nullptr) key = std::string(kCertificateKey) + meant->number();
     // The verdict on a printed number ignores voided records.
     if (meant != nullptr && is_recorded_id(meant->number()) && meant->state() == v1::CERTIFICATE_STATE_VOIDED)
-      assessment = guidance::assess_record(*meant, {});
+      assessment = fetch_certificate_verdict(context, *config, meant->number());
   } else if (!value->found() && key->starts_with(kTechnicalKey)) {
     key = recorded_technical_key(context, *config, typed_key);
     if (!key) return context.report(key.error());
@@ -224,6 +242,7 @@ ExitCode show(const Context& context, const std::string& typed) {
   });
   if (!behind) return context.report(behind.error());
   const std::vector<std::string> notes = fetch_certificate_notes(context, *config, *key, value->value());
+  const auto lot_concerns = fetch_lot_concerns(context, *config, *key);
   if (context.options.json) {
     json::object response{{"key", *key}, {"height", value->height()}};
     values->add_record(**message, response);
@@ -233,10 +252,16 @@ ExitCode show(const Context& context, const std::string& typed) {
     if (assessment) response["paper"] = to_json(*assessment);
     add_vouching_and_origins(**message, response);
     if (records.size() > 1) response["records"] = records_to_json(records, *values);
-    if (!notes.empty()) response["notes"] = json::array(notes.begin(), notes.end());
+    if (lot_concerns) guidance::add_to_json(*lot_concerns, response);
+    // Released programs find everything unusual about a certificate in this list.
+    json::array all_notes(notes.begin(), notes.end());
+    if (assessment)
+      for (const guidance::Concern& concern : assessment->concerns.list) all_notes.emplace_back(describe(concern));
+    if (!all_notes.empty()) response["notes"] = std::move(all_notes);
     context.out << response << '\n';
   } else {
     if (assessment) print_verdict(context.out, *assessment);
+    if (lot_concerns) print_concerns(context.out, *lot_concerns);
     const bool has_voucher = print_vouching(context.out, **message);
     for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
     if (has_voucher) context.out << '\n';

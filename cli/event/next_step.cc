@@ -154,7 +154,7 @@ std::string next_step(std::string_view event) {
 }
 
 std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides) {
-  const guidance::CertificateAssessment assessment = guidance::assess_record(certificate, {});
+  const guidance::CertificateAssessment assessment = guidance::describe_state(certificate);
   // An attestation leaves the state unchanged.
   const bool was_attested = !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.attest";
   std::string text = certificate.number() + ": " +

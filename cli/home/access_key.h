@@ -37,6 +37,12 @@ class AccessKey {
   /// token's expiry is shifted to match. Fails with the errors of load_key, or if a hardware token cannot sign.
   [[nodiscard]] Result<std::string> authorization(std::string_view node, std::int64_t clock_ahead_ms = 0) const;
 
+  [[nodiscard]] const std::string& party() const { return party_; }
+  /// Returns false if the key's file is that of a trader or an observer.
+  [[nodiscard]] bool is_governments() const {
+    return !file_.filename().string().starts_with("trader-") && file_.filename() != "observer.key";
+  }
+
  private:
   const std::string party_;
   const std::filesystem::path file_;

@@ -19,6 +19,8 @@ std::optional<std::string> RemoteState::Records::get(std::string_view key) const
   if (list_ && name.starts_with(kCertificateNames)) prefetch_series(name);
   if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   auto value = fetch_(name);
+  if (!value && value.error().reason == Reason::NOT_A_PARTICIPANT)
+    throw FetchDenied{{value.error()}, {.is_denied = true}};
   if (!value) throw FetchFailed{value.error()};
   // Validate the value here, because the rules assume that every stored value parses as its key's type.
   if (*value)

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <type_traits>
 
+#include "node/guidance/concerns/assessor.h"
 #include "proto/base/error.h"
 #include "proto/state_reader.h"
 
@@ -55,6 +56,8 @@ class RemoteState {
   struct FetchFailed {
     Error error;
   };
+  /// The exception for a record that the nodes refuse to show. An assessment of concerns catches it, and goes on.
+  struct FetchDenied : FetchFailed, guidance::RecordUnavailable {};
 
   class Records : public StateReader {
    public:

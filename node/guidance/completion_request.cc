@@ -9,6 +9,7 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/completion.h"
+#include "node/guidance/concerns/advice.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/on_ledger.h"
@@ -80,26 +81,29 @@ class RequestCompleter {
   }
 
   Result<json::object> entry_for(const TypedEvent& one) {
-    if (!one.event)
-      return json::object{{"event", one.typed},
-                          {"filled", json::array()},
-                          {"doubts", json::array()},
-                          {"refusal", refusal_to_json(one.event.error())}};
+    if (!one.event) {
+      json::object entry{
+          {"event", one.typed}, {"filled", json::array()}, {"refusal", refusal_to_json(one.event.error())}};
+      add_to_json(Advice{}, entry);
+      return entry;
+    }
     const Office office{.holder = signer_.holder(), .day = request_.day, .party = party_};
     const Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
     json::array filled;
     for (const auto& field : completed.filled) filled.emplace_back(field.key());
-    std::vector<EventWarning> warnings = warnings_about(
-        revealed_, completed.event, [this](const std::string& exporter) { return usual_for(exporter); },
-        SigningParty{party_, now_});
+    Advice advice = advise({.state = revealed_,
+                            .signer = {party_, now_},
+                            .usual = [this](const std::string& exporter) { return usual_for(exporter); },
+                            .audience = audience(),
+                            .whole_state = &pending_},
+                           completed.event);
     if (is_confidential_ && cannot_repeat_declared_value(completed.event))
-      warnings.push_back({"unopened",
-                          {},
-                          "The declared value cannot be decrypted, so this receipt states a new value. Check it "
-                          "against the printed certificate."});
-    json::object entry{{"event", event_to_json(completed.event)},
-                       {"filled", std::move(filled)},
-                       {"doubts", warnings_to_json(warnings)}};
+      advice.warnings.push_back({"unopened",
+                                 {},
+                                 "The declared value cannot be decrypted, so this receipt states a new value. Check it "
+                                 "against the printed certificate."});
+    json::object entry{{"event", event_to_json(completed.event)}, {"filled", std::move(filled)}};
+    add_to_json(advice, entry);
 
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, entry) : completed.event;
     Result<void> outcome;
@@ -127,6 +131,13 @@ class RequestCompleter {
   [[nodiscard]] std::optional<std::string> redacted(std::string_view key, std::optional<std::string> value) const {
     if (!context_.redact_record) return value;
     return context_.redact_record(key, std::move(value));
+  }
+
+  [[nodiscard]] Audience audience() const {
+    Audience reader{.messages = context_.messages};
+    if (context_.redact_record)
+      reader.may_read = [this](const std::string& key) { return redacted(key, pending_record(key)).has_value(); };
+    return reader;
   }
 
   /// Returns a record as the sender may see it, with the prices that the sender may open.

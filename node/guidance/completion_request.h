@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/guidance/concerns/assessor.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/warnings.h"
 #include "node/ledger/rules.h"
@@ -81,10 +82,13 @@ struct CompletionContext {
   std::string host_party = {};
   /// The state from which the viewing keys and a certificate's parties are read, if `state` is not verified.
   const StateReader* proven_state = nullptr;
+  /// The traders' messages, if the sender is an officer of the node's government.
+  decltype(Audience::messages) messages = {};
 };
 
 /// Returns {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}. "event" is the event to sign,
-/// "filled" names the fields that were filled in, and "doubts" lists warnings.
+/// "filled" names the fields that were filled in, and "doubts" lists warnings. Each entry also has the other keys of
+/// add_to_json() in concerns/advice.h.
 ///
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal": {"reason":
 /// ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true instead.

@@ -1,24 +1,23 @@
 #include "node/guidance/printed_certificate.h"
 
 #include <algorithm>
+#include <array>
 #include <ranges>
 #include <utility>
 
 #include "node/guidance/certificate_ids.h"
+#include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/import_receipt.h"
 #include "node/guidance/published_contacts.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/weight_history.h"
 #include "node/ledger/certificate/duplicates.h"
-#include "node/ledger/certificate/incident.h"
 #include "node/ledger/certificate/receipt.h"
-#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/rules.h"
-#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/schema.h"
@@ -28,30 +27,6 @@ namespace {
 
 const v1::StateOption& meaning_of(v1::CertificateState state) {
   return v1::CertificateState_descriptor()->FindValueByNumber(state)->options().GetExtension(v1::means);
-}
-
-bool is_among(const google::protobuf::RepeatedField<int>& states, v1::CertificateState state) {
-  return std::ranges::find(states, static_cast<int>(state)) != states.end();
-}
-
-/// Returns true if the schema allows the named event on a certificate in `state`.
-bool may_follow(std::string_view event, v1::CertificateState state) {
-  return is_among(event_kind_named(event)->option->from(), state);
-}
-
-/// Returns the history entry that moved the certificate into its current state, or null. Some events can also occur
-/// without changing that state. Such an entry is chosen only if it recorded the current receipt, or if no other entry
-/// leads to the state.
-const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate) {
-  const v1::HistoryLine* within = nullptr;
-  for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
-    const EventKind* kind = event_kind_named(line.event());
-    if (kind == nullptr || !is_among(kind->option->to(), certificate.state())) continue;
-    const bool is_receipt = certificate.received_ms() != 0 && line.at_ms() == certificate.received_ms();
-    if (is_receipt || !may_follow(line.event(), certificate.state())) return &line;
-    if (within == nullptr) within = &line;
-  }
-  return within;
 }
 
 CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::HistoryLine* step = nullptr,
@@ -70,21 +45,39 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
   return result;
 }
 
+int severity_of(v1::PaperVerdict verdict) {
+  return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->index();
+}
+
 void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
-  if (other.verdict <= worst.verdict) return;
+  if (severity_of(other.verdict) <= severity_of(worst.verdict)) return;
   other.receipt = std::move(worst.receipt);
+  other.concerns = std::move(worst.concerns);
   worst = std::move(other);
 }
 
-/// Returns the verdict that reports of a duplicate cause, which is VALID if none is open.
-v1::PaperVerdict verdict_on_duplicates(const StateReader& state, const v1::CertificateRecord& certificate) {
-  if (certificate.second_papers() == 0) return v1::PAPER_VERDICT_VALID;
-  const auto incident = ledger::Transaction(state).find<v1::IncidentRecord>(certificate.number());
-  if (!incident || incident->closed_ms() != 0) return v1::PAPER_VERDICT_VALID;
-  const bool is_warning =
-      has_feature(ledger::newest_rules(state).number(), RulesFeature::kAnsweredDuplicateIsWarning) &&
-      !ledger::has_unanswered_report(*incident, certificate.exporter());
-  return is_warning ? v1::PAPER_VERDICT_DUPLICATE_ANSWERED : v1::PAPER_VERDICT_SECOND_PAPER;
+/// The verdicts of the concerns. Every other stop belongs to a state whose own verdict stops the goods.
+constexpr auto kConcernVerdicts = std::to_array<std::pair<std::string_view, v1::PaperVerdict>>({
+    {"contested", v1::PAPER_VERDICT_CONTESTED},
+    {"presented_twice", v1::PAPER_VERDICT_PRESENTED_TWICE},
+    {"duplicate_reported", v1::PAPER_VERDICT_SECOND_PAPER},
+    {"duplicate_answered", v1::PAPER_VERDICT_DUPLICATE_ANSWERED},
+    {"expired", v1::PAPER_VERDICT_EXPIRED},
+    {"trade_barred", v1::PAPER_VERDICT_NOT_CLEARED},
+    {"banned", v1::PAPER_VERDICT_BANNED},
+});
+
+/// Returns the verdict of a concern, with the party and the date that its text names.
+CertificateAssessment assessment_of_concern(v1::PaperVerdict verdict, const v1::CertificateRecord& certificate) {
+  CertificateAssessment result = make_assessment(verdict);
+  if (verdict == v1::PAPER_VERDICT_EXPIRED) result.at = TimeMs{certificate.expiry_day() * kDayMs};
+  if (verdict == v1::PAPER_VERDICT_BANNED) result.party = certificate.importer();
+  if (verdict == v1::PAPER_VERDICT_CONTESTED) {
+    result.party = certificate.exporter();
+    result.at = TimeMs{certificate.contest().at_ms()};
+  }
+  result.signer = result.party;
+  return result;
 }
 
 /// Assesses a number that no certificate on the ledger has. It may still be genuine if its exporter issues, or recently
@@ -111,19 +104,16 @@ CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, 
   const TimeMs now = ledger::ledger_time(state, block_time);
   CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
   inconclusive.at = now;
-  if (!found) return printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
-
-  const v1::CertificateRecord& certificate = *found;
-  CertificateAssessment worst = assess_record(certificate, now);
+  if (!found) {
+    CertificateAssessment result =
+        printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
+    result.concerns = Assessor(state, now, printed.audience).of_id(std::string(printed.number));
+    return result;
+  }
+  CertificateAssessment worst = assess_certificate(state, now, *found, printed.audience);
   if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
-  if (may_follow("cert.ship", certificate.state()) && !ledger::check_may_trade(state, block_time, certificate))
-    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_NOT_CLEARED));
-  const v1::PaperVerdict duplicates = verdict_on_duplicates(state, certificate);
-  if (duplicates == v1::PAPER_VERDICT_SECOND_PAPER) keep_worse(worst, make_assessment(duplicates));
   if (printed.stated_centicarats)
-    keep_worse(worst, assess_weight(certificate, *printed.stated_centicarats, printed.earlier_centicarats));
-  if (duplicates == v1::PAPER_VERDICT_DUPLICATE_ANSWERED && worst.verdict == v1::PAPER_VERDICT_VALID)
-    return make_assessment(duplicates);
+    keep_worse(worst, assess_weight(*found, *printed.stated_centicarats, printed.earlier_centicarats));
   return worst;
 }
 
@@ -147,25 +137,25 @@ CertificateAssessment assessment_with(v1::PaperVerdict verdict) {
   return make_assessment(verdict);
 }
 
-CertificateAssessment assess_record(const v1::CertificateRecord& certificate, TimeMs now) {
+v1::PaperVerdict CertificateAssessment::headline() const {
+  if (verdict != v1::PAPER_VERDICT_VALID) return verdict;
+  if (concerns.level() >= ConcernLevel::kCheck) return v1::PAPER_VERDICT_CONCERNS;
+  if (!concerns.missing.empty()) return v1::PAPER_VERDICT_PARTLY_CHECKED;
+  return concerns.hidden.empty() ? verdict : v1::PAPER_VERDICT_GENUINE;
+}
+
+CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
-  CertificateAssessment worst = make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
+  return make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
+}
+
+CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                                         Audience audience) {
+  CertificateAssessment worst = describe_state(certificate);
   if (ledger::is_confirmed(certificate)) worst.receipt = describe_receipt(certificate);
-  // Only unshipped certificates expire. Goods that were shipped in time may arrive after the expiry date.
-  if (may_follow("cert.expire", certificate.state()) && day_of(now) > certificate.expiry_day()) {
-    CertificateAssessment expired = make_assessment(v1::PAPER_VERDICT_EXPIRED);
-    expired.at = TimeMs{certificate.expiry_day() * kDayMs};
-    keep_worse(worst, std::move(expired));
-  }
-  if (certificate.presented_twice() && ledger::is_in_use(certificate))
-    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_PRESENTED_TWICE));
-  if (certificate.has_contest()) {
-    CertificateAssessment contested = make_assessment(v1::PAPER_VERDICT_CONTESTED);
-    contested.party = certificate.exporter();
-    contested.signer = certificate.exporter();
-    contested.at = TimeMs{certificate.contest().at_ms()};
-    keep_worse(worst, std::move(contested));
-  }
+  worst.concerns = Assessor(state, now, std::move(audience)).of(certificate);
+  for (const auto& [code, verdict] : kConcernVerdicts)
+    if (worst.concerns.find(code) != nullptr) keep_worse(worst, assessment_of_concern(verdict, certificate));
   return worst;
 }
 

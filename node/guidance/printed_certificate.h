@@ -1,6 +1,6 @@
-// Decides whether a printed certificate is currently valid for shipping its goods. The schema assigns a verdict to each
-// certificate state (kimberlite/v1/certificate_state.proto). This code also checks expiry, measures, incidents and the
-// weight, and returns the most severe verdict. Thread-safe: pure functions.
+// Decides whether a printed certificate is currently valid for shipping its goods. The verdict is the worst of three:
+// that of the certificate's state (kimberlite/v1/certificate_state.proto), those of its concerns, and that of the
+// printed weight. Thread-safe if the state reader and the audience are.
 #pragma once
 
 #include <cstdint>
@@ -11,13 +11,14 @@
 
 #include "kimberlite/v1/contacts.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/concerns/assessor.h"
 #include "proto/base/types.h"
 #include "proto/state_reader.h"
 
 namespace kimberlite::guidance {
 
 struct CertificateAssessment {
-  v1::PaperVerdict verdict{};
+  v1::PaperVerdict verdict{};  ///< The result for programs. People read headline().
   std::string text;   ///< The schema's description of what happened, with the placeholders {who} and {day} unfilled.
   std::string party;  ///< The participant whose event led to the verdict, or empty if there is none.
   std::string
@@ -33,14 +34,22 @@ struct CertificateAssessment {
   std::optional<v1::Contact> issuer_contact = {};
   /// The published contact of `signer`, if the verdict's instruction is to call or ask that office.
   std::optional<v1::Contact> contact_to_call = {};
+  Concerns concerns = {};
+
+  /// Returns the verdict whose title, colour and instruction people see. It is VALID only if everything was checked,
+  /// and no check or stop is open.
+  [[nodiscard]] v1::PaperVerdict headline() const;
 };
 
 /// Returns an assessment with `verdict` and its default text, for verdicts that do not come from a certificate's state.
 CertificateAssessment assessment_with(v1::PaperVerdict verdict);
 
-/// Assesses a certificate from its record alone, for callers that have a proof of that record but not the full state.
-/// `now` is the ledger time.
-CertificateAssessment assess_record(const v1::CertificateRecord& certificate, TimeMs now);
+/// Returns what the certificate's state alone means. It has no concerns, so it is not a verdict to show.
+CertificateAssessment describe_state(const v1::CertificateRecord& certificate);
+
+/// Assesses a certificate at the ledger time `now`. `state` may be partial (RecordUnavailable). Sets no contacts.
+CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                                         Audience audience = {});
 
 /// A request to assess a printed certificate.
 struct PrintedCertificate {
@@ -49,6 +58,7 @@ struct PrintedCertificate {
   /// False if the node's state may be stale. The node then reports neither "valid" nor "not issued".
   bool is_state_current = true;
   std::vector<std::int64_t> earlier_centicarats = {};  ///< The certificate's past weights (weight_history.h).
+  Audience audience = {};
 };
 
 /// Returns the record against which a printed number or an id is checked, or nullopt if there is none. If several
@@ -57,8 +67,8 @@ struct PrintedCertificate {
 std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader& state, std::string_view number,
                                                               std::optional<std::int64_t> stated_centicarats);
 
-/// Assesses a certificate against the full state, which also has measures and incident reports. `block_time` is the
-/// time of the block that produced `state`.
+/// Assesses the certificate that a printed number means, or else the number. `block_time` is the time of the block that
+/// produced `state`.
 CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
                                                  const PrintedCertificate& printed);
 

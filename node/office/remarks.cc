@@ -35,6 +35,10 @@ Result<std::vector<Remark>> list_remarks(Session& session, const std::string& nu
                             {number, std::int64_t{session.user.is_officer()}, session.user.code});
 }
 
+Result<std::vector<Remark>> open_discrepancies(Store& store) {
+  return store.rows(remark_of_row, select_remarks(std::string(kIsOpenDiscrepancy) + " ORDER BY +id"));
+}
+
 Result<void> add_remark(Session& session, const std::string& number, const std::string& kind, const std::string& text) {
   TRY(require_trader(session, "send a remark"));
   if (!is_own_certificate(session, number))

@@ -18,6 +18,8 @@ inline constexpr std::int64_t kOpenDiscrepanciesMax = 2'000;
 /// Returns the remarks on a certificate or, if `number` is empty, the open discrepancies, oldest first. A trader gets
 /// only its own.
 Result<std::vector<Remark>> list_remarks(Session& session, const std::string& number);
+/// Returns all open discrepancies, oldest first. It needs no transaction.
+Result<std::vector<Remark>> open_discrepancies(Store& store);
 /// Only for traders. Fails with UNKNOWN_CERTIFICATE unless the certificate names the trader, or with RECORD_FULL.
 /// A remark that repeats the trader's latest one on that certificate is a retry and adds nothing, unless the office has
 /// responded to that one.

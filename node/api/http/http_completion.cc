@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "node/access/refusal.h"
+#include "node/api/http/http_concerns.h"
 #include "node/api/http/http_values.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/completion_request.h"
@@ -39,6 +40,7 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
                                                const v1::GetStatusResponse& status, const access::Reader& reader) {
   guidance::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
   context.host_party = status.participant();
+  context.messages = audience_of(backend, snapshot, reader).messages;
   context.usual = [&](const std::string& exporter) { return load_usual_figures(backend, reader, exporter); };
   context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
     return access::redacted_record(reader, key, std::move(value)).value_or(std::nullopt);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/api/http/http_concerns.h"
 #include "node/api/http/http_values.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/actions.h"
@@ -150,7 +151,8 @@ void add_receipt(Row& row, const v1::CertificateRecord& certificate, std::string
 
 }  // namespace
 
-Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query) {
+Result<CheckResult> check_certificate(const HttpBackend& backend, const access::Reader& reader,
+                                      const tables::Query& query) {
   TRY_ASSIGN(const auto check, parse_check_request(query));
   const auto snapshot = backend.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
@@ -166,8 +168,9 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
                                            {.number = check.number,
                                             .stated_centicarats = check.stated_centicarats,
                                             .is_state_current = up_to_date,
-                                            .earlier_centicarats = *earlier});
-  const v1::VerdictOption& words = guidance::verdict_texts(assessment.verdict);
+                                            .earlier_centicarats = *earlier,
+                                            .audience = audience_of(backend, *snapshot, reader)});
+  const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
 
   TimeMs changed;
   TimeMs corrected;
@@ -206,7 +209,9 @@ Result<QueryResult> check_certificate(const HttpBackend& backend, const tables::
   add_receipt(row, certificate, check.receipt_token);
   add_contact(row, "issuer_", assessment.issuer_contact);
   add_contact(row, "call_", assessment.contact_to_call);
-  return std::move(row).take();
+  row.add("headline", name_of(assessment.headline()));
+  row.add("concerns", absl::StrJoin(guidance::concern_lines(assessment.concerns), "\n"));
+  return CheckResult{std::move(row).take(), assessment.concerns};
 }
 
 ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request) {

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "node/api/http/http_handler.h"
+#include "node/guidance/concerns/concern.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 
@@ -16,10 +17,16 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kActionsPath = "/v1/actions";
 
-/// Returns a one-row result that states whether goods may travel on a certificate. Reads the ledger state instead of
+struct CheckResult {
+  tables::QueryResult table;    ///< One row, with the verdict.
+  guidance::Concerns concerns;  ///< Those that the reader may see.
+};
+
+/// Returns a result that states whether goods may travel on a certificate. Reads the ledger state instead of
 /// the SQL tables, because the state is checksummed and never lags. Fails with BAD_REQUEST, MALFORMED_NUMBER or
 /// BAD_AMOUNT for invalid parameters.
-Result<tables::QueryResult> check_certificate(const HttpBackend& backend, const tables::Query& query);
+Result<CheckResult> check_certificate(const HttpBackend& backend, const access::Reader& reader,
+                                      const tables::Query& query);
 
 ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request);
 

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/access/refusal.h"
 #include "node/api/http/http_completion.h"
+#include "node/api/http/http_concerns.h"
 #include "node/api/http/http_custody.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_notes.h"
@@ -239,6 +240,7 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
   if (path == kTradeDraftPath) return handle_trade_draft(backend, request);
   if (path == kNotesPath) return handle_notes(backend, request);
   if (path.starts_with(kOfficePrefix)) return handle_office(backend, request);
+  if (path == kConcernsPath) return handle_concerns(backend, request);
   if (path == kActionsPath) return handle_actions(backend, request);
   if (path == "/v1/code") return handle_qr_code(request);
   if (path == "/v1/schema") return json_response(schema_to_json());

@@ -135,7 +135,7 @@ Result<std::vector<FeedDuty>> dated_duties(tables::Database& database, const Que
       return row.at(std::ranges::find(result.columns, name) - result.columns.begin()).text;
     };
     FeedDuty& duty = duties.emplace_back(cell("participant"), cell("duty"), cell("about"), cell("due"), cell("partner"),
-                                         cell("record"), cell("event"), cell("next"), began);
+                                         cell("record"), cell("page"), cell("next"), began);
     duty.updated.value = std::max(began.value, caused[{duty.record, duty.about}]);
     if (!duty.record.empty()) continue;
     TRY(newest.bind(0, std::string_view(duty.about)).bind(1, printed_number_of(duty.about)).step());
@@ -185,13 +185,20 @@ std::string staleness_warning(const HttpBackend& backend, bool lacks_values) {
 }
 
 /// Handles /v1/check: the verdict on a certificate, from the current state.
-ApiResponse handle_check(const HttpBackend& backend, const Query& query) {
-  auto checked = check_certificate(backend, query);
+ApiResponse handle_check(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
+  auto checked = check_certificate(backend, reader, query);
   if (!checked) return error_response(checked.error());
   const auto snapshot = backend.snapshot();
-  checked->height = snapshot->tip().height.value;
-  checked->time = format_time(ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms));
-  return format_result(backend, query, {}, *checked);
+  checked->table.height = snapshot->tip().height.value;
+  checked->table.time = format_time(ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms));
+  ApiResponse response = format_result(backend, query, {}, checked->table);
+  // An officer's response has the traders' messages, even if the log is public.
+  if (reader.key) response.cache_control = kCacheNoStore;
+  if (query.format != Format::kJson) return response;
+  boost::json::value body = boost::json::parse(response.body);
+  guidance::add_to_json(checked->concerns, body.get_object());
+  response.body = boost::json::serialize(body);
+  return response;
 }
 
 /// Returns the names of all participants and observers, for the spreadsheet format.
@@ -333,7 +340,7 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
     return error_response({Reason::OVERLOADED, "number",
                            "your address has exceeded the rate limit for certificate checks. Wait a few seconds, or "
                            "sign in with a key."});
-  if (query->table == tables::kCheck) return handle_check(backend, *query);
+  if (query->table == tables::kCheck) return handle_check(backend, *reader, *query);
   return run_after_waiting(backend, *reader, *query, request.table_wait_ms);
 }
 

@@ -19,7 +19,19 @@ constexpr std::string_view kOwnSchemas = R"({
     "columns": {"type": "array", "items": {"type": "string"}},
     "rows": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
     "more": {"type": "boolean"}, "next": {"type": "string"},
-    "height": {"type": "integer", "format": "int64"}, "time": {"type": "string"}}},
+    "height": {"type": "integer", "format": "int64"}, "time": {"type": "string"},
+    "concerns": {"type": "array", "description": "only from /v1/check", "items": {"$ref": "#/components/schemas/Concern"}},
+    "unchecked": {"type": "array", "description": "only from /v1/check", "items": {"type": "string"}}}},
+  "Concern": {"type": "object", "required": ["code", "level", "title", "text", "values"], "properties": {
+    "code": {"type": "string"}, "level": {"type": "string", "enum": ["stop", "check", "note"]},
+    "title": {"type": "string"}, "text": {"type": "string"}, "values": {"type": "object", "additionalProperties": true},
+    "party": {"type": "string"}, "at": {"type": "string", "format": "date-time"}, "source": {"type": "string"},
+    "withheld": {"type": "boolean"}}},
+  "Concerns": {"type": "object", "required": ["records"], "properties": {
+    "height": {"type": "integer", "format": "int64"}, "time": {"type": "string"},
+    "records": {"type": "array", "items": {"type": "object", "properties": {
+      "number": {"type": "string"}, "concerns": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}},
+      "unchecked": {"type": "array", "items": {"type": "string"}}}}}}},
   "Refusal": {"type": "object", "properties": {
     "reason": {"type": "string"}, "field": {"type": "string"}, "message": {"type": "string"},
     "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}},
@@ -69,6 +81,8 @@ constexpr std::string_view kOwnSchemas = R"({
     "events": {"type": "array", "items": {"type": "object", "properties": {
       "event": {"type": "object", "additionalProperties": true}, "filled": {"type": "array", "items": {"type": "string"}},
       "doubts": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
+      "concerns": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}},
+      "unchecked": {"type": "array", "items": {"type": "string"}}, "stops": {"type": "array", "items": {"type": "string"}},
       "plaintext": {"type": "object", "additionalProperties": true}, "seed": {"type": "string"}, "dropped": {"type": "string"},
       "on_ledger": {"type": "boolean"}, "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}}}}},
   "DryRun": {"type": "object", "required": ["accepted"], "properties": {

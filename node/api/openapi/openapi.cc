@@ -45,6 +45,9 @@ constexpr std::array kOperations{
               "the id of its record, such as AO-0000123-IN. The token in a receipt's QR code also reveals the "
               "importing trader and the weights",
               "number! carats receipt_token", "", "Rows"},
+    Operation{"listConcerns", "get", "/v1/concerns",
+              "List the open concerns of certificates and lots, whose ids are separated by commas", "number!", "",
+              "Concerns"},
     Operation{"getStatus", "get", "/v1/status", "Get the status of the node and its network", "", "",
               "GetStatusResponse"},
     Operation{"listBlocks", "get", "/v1/blocks",

@@ -3,14 +3,10 @@
 #include <algorithm>
 #include <string>
 
-#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/rules_version/rules_version.h"
-#include "node/ledger/state_key.h"
-#include "proto/digest.h"
 
 namespace kimberlite::ledger {
 
@@ -38,22 +34,6 @@ Result<void> require_may_trade(const Context& context, const v1::CertificateReco
   TRY(require_no_embargo(context, origins_of(certificate), "number"));
   const bool production = certificate.basis() == v1::BASIS_PRODUCTION;
   return production ? require_open_zone(context, exporter, certificate.zone()) : Result<void>();
-}
-
-Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const v1::CertificateRecord& certificate) {
-  Transaction transaction(state);
-  const v1::NetworkRecord network = load_network(transaction);
-  const Context context{.transaction = transaction,
-                        .network = network,
-                        .signer = v1::KeyRecord::default_instance(),
-                        .envelope_id = Digest{},
-                        .chain_id = {},
-                        .now = current_time(transaction, network, block_time),
-                        .block_time = block_time,
-                        .rules_version = rules_version_in_force(network, block_time),
-                        .epoch = {},
-                        .event_name = {}};
-  return require_may_trade(context, certificate);
 }
 
 void note_measures(const Context& context, v1::CertificateRecord& certificate) {

@@ -18,10 +18,6 @@ Result<void> require_no_embargo(const Context& context, const OriginSet& origins
 /// ZONE_NOT_ALLOWED.
 Result<void> require_may_trade(const Context& context, const v1::CertificateRecord& certificate);
 
-/// Runs require_may_trade() on a state, for callers that have no envelope. `block_time` is the time of the state's
-/// block.
-Result<void> check_may_trade(const StateReader& state, TimeMs block_time, const v1::CertificateRecord& certificate);
-
 /// Records on the certificate which measures apply to its exporter or origin when the goods arrive. This only flags the
 /// goods for inspection: a shipment that left before a measure began is not refused.
 void note_measures(const Context& context, v1::CertificateRecord& certificate);

@@ -25,7 +25,8 @@ TEST(ImportReceipts, StandsOnlyInTheConfirmedStates) {
                                                                                   : "none";
     EXPECT_EQ(receipt_status(certificate), expected);
     EXPECT_EQ(receipt_date(certificate).empty(), expected == "none");
-    EXPECT_EQ(assess_record(certificate, world.now()).receipt.starts_with("IMPORT CONFIRMED"), expected != "none");
+    EXPECT_EQ(assess_certificate(world.state(), world.now(), certificate).receipt.starts_with("IMPORT CONFIRMED"),
+              expected != "none");
     EXPECT_FALSE(is_receipt_token(certificate, ""));
   }
 }

@@ -43,7 +43,8 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
     EXPECT_EQ(full_text(assessment).find('{'), std::string::npos) << full_text(assessment);
     EXPECT_EQ(full_text(assessment).find("  "), std::string::npos)
         << "a placeholder is empty: " << full_text(assessment);
-    EXPECT_EQ(assess_record(world.state().certificate(number), world.now()).verdict, assessment.verdict);
+    EXPECT_EQ(assess_certificate(world.state(), world.now(), world.state().certificate(number)).verdict,
+              assessment.verdict);
     verdicts.insert(assessment.verdict);
   }
   EXPECT_TRUE(verdicts.contains(v1::PAPER_VERDICT_VALID));

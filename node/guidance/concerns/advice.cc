@@ -1,0 +1,103 @@
+#include "node/guidance/concerns/advice.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/source_origins.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/formats.h"
+#include "proto/event.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+bool releases_goods(const v1::Event& event) {
+  return event.has_certificate_issue() || event.has_certificate_coapprove() || event.has_certificate_ship() ||
+         event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.has_receipt_supplement();
+}
+
+/// Returns the fields of the new certificate that the assessment reads.
+v1::CertificateRecord draft_of(const AdviceContext& context, const v1::CertificateIssue& issue) {
+  v1::CertificateRecord draft;
+  draft.set_number(issue.number());
+  draft.set_state(v1::CERTIFICATE_STATE_ISSUED);
+  draft.set_exporter(context.signer.party);
+  draft.set_importer(issue.importer());
+  draft.set_origin(issue.origin());
+  *draft.mutable_hs_lines() = issue.hs_lines();
+  *draft.mutable_sources() = issue.sources();
+  // Before rules version 4, mixed goods list no origins.
+  if (issue.origin().empty() && is_in_force(context.state, RulesFeature::kOriginSets))
+    ledger::set_origins(draft, origins_of_sources(context.state, issue).value_or(ledger::listed_origins(issue)));
+  return draft;
+}
+
+/// Removes a concern about the expiry date if the event, which is entered late, states that the goods moved in time.
+void drop_if_in_time(const v1::Event& event, const v1::CertificateRecord& certificate, Concerns& concerns) {
+  const bool ships = event.has_certificate_ship();
+  const std::int32_t day = ships ? event.certificate_ship().ship_day() : event.receipt_confirm().receipt_day();
+  if (day == 0 || day > certificate.expiry_day()) return;
+  std::erase_if(concerns.list, [&](const Concern& concern) {
+    return concern.code() == (ships ? "expired" : "expired_in_transit") && concern.source.empty();
+  });
+}
+
+Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
+  const StateReader& state = context.whole_state != nullptr ? *context.whole_state : context.state;
+  Assessor assessor(state, context.signer.ledger_time, context.audience);
+  if (event.has_certificate_issue()) return assessor.of_draft(draft_of(context, event.certificate_issue()));
+  // The rules put a recorded certificate on hold if a restriction covers it, and the warnings announce that.
+  if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record)) {
+    v1::CertificateRecord draft;
+    draft.set_number(record.number());
+    return assessor.of_draft(draft);
+  }
+  const auto content = open_event(event);
+  const std::string key = content ? required_record_key(*content) : "";
+  const std::string prefix = ledger::key_of<v1::CertificateRecord>();
+  if (!key.starts_with(prefix) || !is_certificate_id(key.substr(prefix.size())) ||
+      (context.audience.may_read && !context.audience.may_read(key)))
+    return {};
+  const auto certificate = ledger::Transaction(state).load<v1::CertificateRecord>(key);
+  if (!certificate) return {};
+  Concerns concerns = assessor.of(*certificate);
+  drop_if_in_time(event, *certificate, concerns);
+  return concerns;
+}
+
+}  // namespace
+
+Advice advise(const AdviceContext& context, const v1::Event& event) {
+  Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer),
+                .concerns = concerns_before(context, event),
+                .releases_goods = releases_goods(event)};
+  if (!advice.releases_goods) return advice;
+  for (const Concern& concern : advice.concerns.list) {
+    // The rules ask for a reason to confirm a number that was presented twice. Giving one is the user's decision.
+    const bool is_decided = concern.code() == "presented_twice" && !event.receipt_confirm().cause().empty();
+    if (concern.level == ConcernLevel::kStop && !is_decided && std::ranges::count(advice.stops, concern.code()) == 0)
+      advice.stops.push_back(concern.code());
+  }
+  return advice;
+}
+
+void add_to_json(const Advice& advice, boost::json::object& object) {
+  boost::json::array doubts = warnings_to_json(advice.warnings);
+  for (const Concern& concern : advice.concerns.list)
+    if (advice.releases_goods && concern.level != ConcernLevel::kNote)
+      doubts.emplace_back(boost::json::object{{"doubt", concern.code()},
+                                              {"values", concern.values},
+                                              {"text", describe(concern)},
+                                              {"level", level_name(concern.level)}});
+  object["doubts"] = std::move(doubts);
+  add_to_json(advice.concerns, object);
+  object["stops"] = boost::json::array(advice.stops.begin(), advice.stops.end());
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,37 @@
+#include "node/guidance/concerns/certificate_steps.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "proto/schema.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+bool is_among(const google::protobuf::RepeatedField<int>& states, v1::CertificateState state) {
+  return std::ranges::find(states, static_cast<int>(state)) != states.end();
+}
+
+}  // namespace
+
+bool may_follow(std::string_view event, v1::CertificateState state) {
+  return is_among(event_kind_named(event)->option->from(), state);
+}
+
+bool is_under_way(const v1::CertificateRecord& certificate) {
+  return may_follow("receipt.refuse", certificate.state());
+}
+
+const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate) {
+  const v1::HistoryLine* within = nullptr;
+  for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
+    const EventKind* kind = event_kind_named(line.event());
+    if (kind == nullptr || !is_among(kind->option->to(), certificate.state())) continue;
+    const bool is_receipt = certificate.received_ms() != 0 && line.at_ms() == certificate.received_ms();
+    if (is_receipt || !may_follow(line.event(), certificate.state())) return &line;
+    if (within == nullptr) within = &line;
+  }
+  return within;
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,21 @@
+// Relates a certificate's state to its history and to the events that can follow. Thread-safe: pure functions.
+#pragma once
+
+#include <string_view>
+
+#include "kimberlite/v1/state.pb.h"
+
+namespace kimberlite::guidance {
+
+/// Returns true if the schema allows the named event on a certificate in `state`. REQUIRES: the event exists.
+bool may_follow(std::string_view event, v1::CertificateState state);
+
+/// Returns true if the goods are shipped, and the importer has not decided on them yet.
+bool is_under_way(const v1::CertificateRecord& certificate);
+
+/// Returns the history entry that moved the certificate into its current state, or null. Some events can also occur
+/// without changing that state. Such an entry is chosen only if it recorded the current receipt, or if no other entry
+/// leads to the state.
+const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate);
+
+}  // namespace kimberlite::guidance

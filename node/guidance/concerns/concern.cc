@@ -1,0 +1,183 @@
+#include "node/guidance/concerns/concern.h"
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "node/ledger/concat.h"
+#include "proto/base/civil_time.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+namespace json = boost::json;
+using ledger::concat;
+
+// The codes "banned", "seals" and "importer_declared", and their values, are released names of warnings.
+constexpr auto kConcernKinds = std::to_array<ConcernKind>({
+    {"contested", "Contested by the exporter",
+     "The exporter, {exporter}, contests this certificate, so no more of its goods can be re-exported.", true},
+    {"presented_twice", "Number presented twice",
+     "More than one certificate with this number has been presented. Ask the exporter which one is genuine.", true},
+    {"duplicate_reported", "Duplicate reported",
+     "{reporter} reported a second printed certificate with this number. Hold the goods until the exporter has said "
+     "which one is genuine. Report: {found}",
+     true},
+    {"seized", "Goods seized", "{office} seized the goods.", true},
+    {"lost", "Reported lost", "{office} reported the shipment or its certificate as lost.", true},
+    {"refused", "Import refused", "{office} refused the goods. They may only return to the exporter.", true},
+    {"expired", "Expired before shipment", "The certificate was valid until {expiry_date}, and was not shipped.", true},
+    {"trade_barred", "Trade is barred", "The goods may not leave.", true},
+    {"banned", "Import banned",
+     "{importer} bans imports of these goods (ban on {origin}, legal basis: {instrument}). The import cannot be "
+     "confirmed, so check the goods and the destination."},
+    {"stock_embargoed", "Under embargo",
+     "The measure {measure} bans trade in diamonds from {target}, so these goods cannot be re-exported."},
+    {"duplicate_answered", "Duplicate reported and answered",
+     "{reporter} reported a second printed certificate with this number, and the exporter has answered. Compare the "
+     "weight, the seals and the importer with the ledger.",
+     true},
+    {"duplicate_unverified", "Duplicate was reported",
+     "A second printed certificate with this number was reported, and the report may still be open. Check the number "
+     "on a node's web page before you release the goods."},
+    {"number_reported", "Number reported as false",
+     "{reporter} reported a false printed certificate with this number. Make sure that this is not the same document."},
+    {"held", "Goods on hold", "The goods are on hold.", true},
+    {"measure", "Measure in force", "The measure {measure} restricts trade in diamonds from {target}."},
+    {"hidden_origin", "Mixed goods of a restricted origin",
+     "The certificate does not list the origin {origin}, but its sources do. That origin is restricted by "
+     "{restriction}, "
+     "which the rules cannot apply to these goods."},
+    {"area_closed", "Mining area closed", "{participant} has closed the mining area {zone}."},
+    {"licence_revoked", "Licence revoked", "{participant} revoked the licence {licence}."},
+    {"expired_in_transit", "Expired before arrival",
+     "The certificate was valid until {expiry_date}, and no arrival was recorded by then.", true},
+    {"disputed", "Receipt disputed", "The importing trader disputes the receipt.", true},
+    {"seals", "Seals not confirmed", "The importing trader did not confirm intact seals."},
+    {"importer_parcels", "Parcels differ",
+     "The importing trader reports {importer} as the number of parcels, but the certificate declares {declared}."},
+    {"importer_declared", "Weight differs",
+     "The importing trader reports {importer} ct, but {declared} ct were declared."},
+    {"importer_confirmed", "Weight differs from the receipt",
+     "The importing trader reports {importer} ct, but the importing office confirmed {confirmed} ct."},
+    {"trader_message", "Trader reports a discrepancy", "{trader} wrote to your office: {message}"},
+    {"short_delivery", "Short delivery",
+     "Part of the goods has not arrived. Received: {received} of {declared} ct, in {received_parcels} of "
+     "{declared_parcels} parcels.",
+     true},
+    {"arrived_under_measure", "Arrived under a measure",
+     "The measure {measure} applied to the exporter or the origin when the goods arrived."},
+    {"corrected", "Figures corrected", "{office} corrected the certificate, so a printed copy may show other figures.",
+     true},
+    {"report_corrected", "Trader corrected its report",
+     "The importing trader corrected its report of {importer} ct and {parcels} as the number of parcels."},
+    {"seals_corrected", "Seals first not confirmed",
+     "The importing trader did not confirm intact seals at first, and has corrected that report."},
+    {"entered_late", "Entered late", "The certificate was entered on the ledger late."},
+});
+
+struct FactsName {
+  std::string_view code;
+  std::string_view words;
+};
+/// In the order of Facts.
+constexpr auto kFactsNames = std::to_array<FactsName>({{"incidents", "incident reports"},
+                                                       {"restrictions", "measures, bans and closed areas"},
+                                                       {"trader_reports", "the importing trader's report"},
+                                                       {"sources", "the sources of the goods"},
+                                                       {"messages", "traders' messages to your office"}});
+
+std::vector<std::string> unchecked_names(const Concerns& concerns, std::string_view FactsName::* form) {
+  std::set<Facts> all = concerns.missing;
+  all.insert(concerns.hidden.begin(), concerns.hidden.end());
+  std::vector<std::string> names;
+  names.reserve(all.size());
+  for (const Facts facts : all) names.emplace_back(kFactsNames.at(std::to_underlying(facts)).*form);
+  return names;
+}
+
+std::string own_text(const Concern& concern) {
+  if (concern.is_withheld) return concat({concern.kind->title, "."});
+  std::vector<std::pair<std::string, std::string>> replacements;
+  for (const auto& [name, value] : concern.values)
+    replacements.emplace_back(concat({"{", name, "}"}),
+                              value.is_string() ? std::string(value.get_string()) : json::serialize(value));
+  // One pass replaces all names, so braces in a user's text stay as they are.
+  const json::value* cause = concern.values.if_contains("cause");
+  const bool has_cause = cause != nullptr && !cause->as_string().empty();
+  return absl::StrReplaceAll(concat({concern.kind->text, has_cause ? " Reason: {cause}" : ""}), replacements);
+}
+
+}  // namespace
+
+std::string_view level_name(ConcernLevel level) {
+  constexpr std::array<std::string_view, 3> kNames{"note", "check", "stop"};
+  return kNames.at(std::to_underlying(level));
+}
+
+std::span<const ConcernKind> concern_kinds() {
+  return kConcernKinds;
+}
+
+const ConcernKind* concern_kind(std::string_view code) {
+  const auto* const found = std::ranges::find(kConcernKinds, code, &ConcernKind::code);
+  return found == kConcernKinds.end() ? nullptr : found;
+}
+
+std::optional<ConcernLevel> Concerns::level() const {
+  if (list.empty()) return std::nullopt;
+  return list.front().level;
+}
+
+const Concern* Concerns::find(std::string_view code) const {
+  const auto found =
+      std::ranges::find_if(list, [&](const Concern& one) { return one.code() == code && one.source.empty(); });
+  return found == list.end() ? nullptr : &*found;
+}
+
+std::string describe(const Concern& concern) {
+  return concern.source.empty() ? own_text(concern) : concat({"Source ", concern.source, ": ", own_text(concern)});
+}
+
+std::string describe_unchecked(const Concerns& concerns) {
+  const std::vector<std::string> names = unchecked_names(concerns, &FactsName::words);
+  if (names.empty()) return "";
+  return concat(
+      {concerns.missing.empty() ? "Not shown to this reader: " : "Not checked: ", absl::StrJoin(names, "; "), "."});
+}
+
+std::vector<std::string> concern_lines(const Concerns& concerns) {
+  std::vector<std::string> lines;
+  lines.reserve(concerns.list.size() + 1);
+  for (const Concern& concern : concerns.list)
+    lines.push_back(concat({absl::AsciiStrToUpper(std::string(level_name(concern.level))), ": ", describe(concern)}));
+  if (std::string unchecked = describe_unchecked(concerns); !unchecked.empty()) lines.push_back(std::move(unchecked));
+  return lines;
+}
+
+json::object to_json(const Concern& concern) {
+  json::object object{{"code", concern.code()},
+                      {"level", level_name(concern.level)},
+                      {"title", concern.kind->title},
+                      {"text", describe(concern)},
+                      {"values", concern.values}};
+  if (!concern.party.empty()) object["party"] = concern.party;
+  if (concern.at.value != 0) object["at"] = format_time(concern.at);
+  if (!concern.source.empty()) object["source"] = concern.source;
+  if (concern.is_withheld) object["withheld"] = true;
+  return object;
+}
+
+void add_to_json(const Concerns& concerns, json::object& object) {
+  json::array list;
+  for (const Concern& concern : concerns.list) list.emplace_back(to_json(concern));
+  object["concerns"] = std::move(list);
+  const std::vector<std::string> names = unchecked_names(concerns, &FactsName::code);
+  object["unchecked"] = json::array(names.begin(), names.end());
+}
+
+}  // namespace kimberlite::guidance

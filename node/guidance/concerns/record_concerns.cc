@@ -1,0 +1,150 @@
+#include "node/guidance/concerns/record_concerns.h"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "node/guidance/concerns/certificate_steps.h"
+#include "node/guidance/parameters.h"
+#include "node/guidance/warnings.h"
+#include "node/guidance/weight_history.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/receipt.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using enum ConcernLevel;
+
+/// Returns a concern that the event of a history entry caused.
+Concern concern_of_step(std::string_view code, ConcernLevel level, const v1::HistoryLine* step) {
+  const v1::HistoryLine& line = step != nullptr ? *step : v1::HistoryLine::default_instance();
+  return make_concern(code, level, line.by(), line.at_ms(),
+                      {{"office", line.holder().empty() ? line.by() : line.holder()}, {"cause", line.cause()}});
+}
+
+void find_in_state(const v1::CertificateRecord& certificate, Findings& findings) {
+  const auto add = [&](std::string_view code, ConcernLevel level) {
+    findings.push_back({concern_of_step(code, level, step_into_state(certificate))});
+  };
+  switch (certificate.state()) {
+    case v1::CERTIFICATE_STATE_SEIZED:
+    case v1::CERTIFICATE_STATE_FORFEITED:
+      add("seized", kStop);
+      break;
+    case v1::CERTIFICATE_STATE_LOST:
+      add("lost", kStop);
+      break;
+    case v1::CERTIFICATE_STATE_REFUSED:
+    case v1::CERTIFICATE_STATE_RETURNING:
+      add("refused", kStop);
+      break;
+    case v1::CERTIFICATE_STATE_HELD:
+      add("held", kCheck);
+      break;
+    case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:
+      findings.push_back({make_concern("short_delivery", kNote, certificate.importer(), certificate.received_ms(),
+                                       {{"received", format_hundredths(certificate.received_centicarats())},
+                                        {"declared", format_hundredths(certificate.weight_centicarats())},
+                                        {"received_parcels", certificate.received_parcels()},
+                                        {"declared_parcels", certificate.parcels()}})});
+      break;
+    default:
+      break;
+  }
+}
+
+/// Returns when the importing side first reported the goods, or `now` if it has not.
+TimeMs first_seen_on_arrival(const v1::CertificateRecord& certificate, TimeMs now) {
+  const auto first = std::ranges::find_if(certificate.history(), [](const v1::HistoryLine& line) {
+    return line.event() == "cert.arrive" || line.event().starts_with("receipt.");
+  });
+  return first == certificate.history().end() ? now : TimeMs{first->at_ms()};
+}
+
+void find_in_dates(const v1::CertificateRecord& certificate, TimeMs now, Findings& findings) {
+  const auto add = [&](std::string_view code, ConcernLevel level) {
+    findings.push_back({make_concern(code, level, "", (certificate.expiry_day() + 1) * kDayMs,
+                                     {{"expiry_date", format_date(certificate.expiry_day())}})});
+  };
+  if (may_follow("cert.expire", certificate.state()) && day_of(now) > certificate.expiry_day()) add("expired", kStop);
+  // An office that records an expired certificate from paper must give a reason, which is the note below.
+  if (is_under_way(certificate) && certificate.printed_number().empty() &&
+      day_of(first_seen_on_arrival(certificate, now)) > certificate.expiry_day())
+    add("expired_in_transit", kCheck);
+  if (!certificate.late_cause().empty())
+    findings.push_back({make_concern(
+        "entered_late", kNote, certificate.printed_number().empty() ? certificate.exporter() : certificate.importer(),
+        certificate.issued_ms(), {{"cause", certificate.late_cause()}})});
+}
+
+void find_in_earlier_reports(const v1::CertificateRecord& certificate, Findings& findings) {
+  const auto& earlier = certificate.earlier_acknowledgements();
+  if (earlier.empty()) return;
+  const v1::Acknowledgement& report = certificate.acknowledgement();
+  const auto other_figures = std::ranges::find_if(earlier, [&](const v1::Acknowledgement& one) {
+    return one.weight_centicarats() != report.weight_centicarats() || one.parcels() != report.parcels();
+  });
+  if (other_figures != earlier.end())
+    findings.push_back({make_concern("report_corrected", kNote, certificate.importer(), report.at_ms(),
+                                     {{"importer", format_hundredths(other_figures->weight_centicarats())},
+                                      {"parcels", other_figures->parcels()}})});
+  if (report.seals_intact() && !std::ranges::all_of(earlier, &v1::Acknowledgement::seals_intact))
+    findings.push_back({make_concern("seals_corrected", kNote, certificate.importer(), report.at_ms())});
+}
+
+}  // namespace
+
+void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findings& findings) {
+  // A contest outlasts the voiding of the record, so that the importer cannot hide it.
+  if (certificate.has_contest())
+    findings.push_back(
+        {make_concern("contested", kStop, certificate.exporter(), certificate.contest().at_ms(),
+                      {{"exporter", certificate.exporter()}, {"cause", certificate.contest().cause()}})});
+  if (!ledger::is_in_use(certificate)) return;
+  if (certificate.presented_twice()) findings.push_back({make_concern("presented_twice", kStop, "", 0)});
+  find_in_state(certificate, findings);
+  find_in_dates(certificate, now, findings);
+  if (certificate.has_dispute() && certificate.dispute().closed_ms() == 0)
+    findings.push_back({make_concern("disputed", kCheck, certificate.importer(), certificate.dispute().at_ms(),
+                                     {{"cause", certificate.dispute().cause()}})});
+  const auto newest_first = std::views::reverse(certificate.history());
+  if (const auto correction = std::ranges::find_if(newest_first, is_correction); correction != newest_first.end())
+    findings.push_back({concern_of_step("corrected", kNote, &*correction)});
+}
+
+void find_in_acknowledgement(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {
+  // A replacement certificate has a copy of the acknowledgement.
+  if (!certificate.has_acknowledgement() || !ledger::is_in_use(certificate) ||
+      certificate.state() == v1::CERTIFICATE_STATE_REPLACED)
+    return;
+  const v1::Acknowledgement& report = certificate.acknowledgement();
+  const bool is_checked = ledger::is_confirmed(certificate) && !certificate.unchecked();
+  const auto add = [&](std::string_view code, boost::json::object values) {
+    findings.push_back(
+        {make_concern(code, is_checked ? kNote : kCheck, certificate.importer(), report.at_ms(), std::move(values))});
+  };
+  find_in_earlier_reports(certificate, findings);
+  if (!report.seals_intact()) add("seals", {});
+  // Rules version 1 accepts an acknowledgement that states no parcels.
+  if (report.parcels() != 0 && report.parcels() != certificate.parcels())
+    add("importer_parcels", {{"importer", report.parcels()}, {"declared", certificate.parcels()}});
+
+  const std::int64_t reported = report.weight_centicarats();
+  const auto differs_from = [&](std::int64_t weight) {
+    return reported != weight &&
+           weights_differ(reported, weight,
+                          parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points());
+  };
+  if (differs_from(certificate.weight_centicarats()))
+    add("importer_declared",
+        {{"importer", format_hundredths(reported)}, {"declared", format_hundredths(certificate.weight_centicarats())}});
+  if (is_checked && certificate.received_centicarats() != certificate.weight_centicarats() &&
+      differs_from(certificate.received_centicarats()))
+    add("importer_confirmed", {{"importer", format_hundredths(reported)},
+                               {"confirmed", format_hundredths(certificate.received_centicarats())}});
+}
+
+}  // namespace kimberlite::guidance

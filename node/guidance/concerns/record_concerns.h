@@ -1,0 +1,18 @@
+// Finds the concerns that a certificate's own record shows. Thread-safe if the state reader is.
+#pragma once
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/concerns/finding.h"
+#include "proto/base/types.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// Appends the concerns about the certificate's state, dates, corrections and disputes at the ledger time `now`.
+void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findings& findings);
+
+/// Appends the concerns about the importing trader's acknowledgement. They are checks until an office has confirmed the
+/// receipt, and notes after that. Reads the network's tolerance from `state` last, and only if weights differ.
+void find_in_acknowledgement(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings);
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,128 @@
+#include "node/guidance/concerns/restriction_concerns.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "node/guidance/concerns/certificate_steps.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/closed_areas.h"
+#include "node/ledger/lookups/import_bans.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/state_key.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+bool is_unshipped(const v1::CertificateRecord& certificate) {
+  return may_follow("cert.expire", certificate.state());
+}
+
+bool lists_measure(const Findings& findings, const std::string& id) {
+  return std::ranges::any_of(findings, [&](const Finding& finding) {
+    const boost::json::value* measure = finding.concern.values.if_contains("measure");
+    return measure != nullptr && measure->as_string() == id;
+  });
+}
+
+/// `is_stock` is true if the goods could otherwise be re-exported, which the rules refuse under an embargo.
+void add_measure(const std::optional<v1::MeasureRecord>& measure, bool is_stock, Findings& findings) {
+  if (!measure || lists_measure(findings, measure->id())) return;
+  findings.push_back({make_concern(is_stock ? "stock_embargoed" : "measure",
+                                   is_stock ? ConcernLevel::kStop : ConcernLevel::kCheck, measure->imposed_by(),
+                                   measure->from_ms(), {{"measure", measure->id()}, {"target", measure->target()}})});
+}
+
+void find_embargoes(const ledger::Context& context, const ledger::OriginSet& origins, bool is_stock,
+                    Findings& findings) {
+  for (const std::string& origin : origins.known)
+    add_measure(ledger::origin_embargo(context, origin), is_stock, findings);
+}
+
+void find_closure(const ledger::Context& context, const std::string& participant, const std::string& zone,
+                  Findings& findings) {
+  if (zone.empty()) return;
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
+  for (const v1::AreaClosure& closure : areas.closures())
+    if (closure.zone() == zone && ledger::is_still_closed(closure))
+      findings.push_back({make_concern("area_closed", ConcernLevel::kCheck, participant, closure.from_ms(),
+                                       {{"participant", participant}, {"zone", zone}, {"cause", closure.cause()}}),
+                          ledger::key_of<v1::ClosedAreasRecord>(participant)});
+}
+
+std::optional<ledger::ApplicableBan> ban_before_receipt(const ledger::Context& context,
+                                                        const v1::CertificateRecord& certificate) {
+  if (ledger::is_confirmed(certificate) && !certificate.unchecked()) return std::nullopt;
+  return ledger::find_import_ban(context.transaction, context.rules_version,
+                                 ledger::acting_participant(context, certificate.importer()), certificate);
+}
+
+void find_trade_bar(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
+  const Result<void> may_trade = ledger::require_may_trade(context, certificate);
+  if (may_trade) return;
+  const Error& bar = may_trade.error();
+  findings.push_back(
+      {make_concern("trade_barred", ConcernLevel::kStop, "", 0,
+                    {{"reason", reason_name(bar.reason)}, {"cause", bar.message}}),
+       bar.reason == Reason::ZONE_NOT_ALLOWED ? ledger::key_of<v1::ClosedAreasRecord>(certificate.exporter()) : ""});
+}
+
+}  // namespace
+
+bool is_subject_to_restrictions(const v1::CertificateRecord& certificate) {
+  return is_unshipped(certificate) || is_under_way(certificate) || ledger::is_confirmed(certificate);
+}
+
+void find_restrictions(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
+  find_ban(context, certificate, findings);
+  if (is_unshipped(certificate)) {
+    find_trade_bar(context, certificate, findings);
+    return;
+  }
+  // A measure on the exporter that begins after the receipt does not concern the goods, unlike an embargo on the
+  // origin.
+  const bool is_received = ledger::is_confirmed(certificate);
+  if (!is_received) add_measure(ledger::trade_bar(context, certificate.exporter()), false, findings);
+  find_embargoes(context, ledger::origins_of(certificate),
+                 is_received && certificate.received_centicarats() > certificate.drawn_centicarats(), findings);
+  for (const std::string& id : certificate.measures())
+    if (!lists_measure(findings, id))
+      findings.push_back({make_concern("arrived_under_measure", ConcernLevel::kNote, "", 0, {{"measure", id}})});
+  find_closure(context, certificate.exporter(), certificate.zone(), findings);
+}
+
+void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings) {
+  find_embargoes(context, ledger::origins_of(lot), lot.weight_centicarats() > lot.drawn_centicarats(), findings);
+}
+
+void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings) {
+  find_closure(context, licence.participant(), licence.area(), findings);
+}
+
+void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
+  const auto found = ban_before_receipt(context, certificate);
+  if (!found) return;
+  const v1::BanRecord& ban = found->ban;
+  findings.push_back(
+      {make_concern("banned", ConcernLevel::kStop, ban.importer(), ban.from_ms(),
+                    {{"importer", ban.importer()}, {"origin", ban.origin()}, {"instrument", ban.instrument()}})});
+}
+
+std::optional<Concern> find_hidden_origin(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                                          const std::string& origin) {
+  const auto concern = [&](const std::string& party, std::int64_t at_ms, const std::string& restriction) {
+    return make_concern("hidden_origin", ConcernLevel::kCheck, party, at_ms,
+                        {{"origin", origin}, {"restriction", restriction}});
+  };
+  if (const auto embargo = ledger::origin_embargo(context, origin))
+    return concern(embargo->imposed_by(), embargo->from_ms(), embargo->id());
+  v1::CertificateRecord listed = certificate;
+  ledger::set_origins(listed, {.known = {origin}});
+  const auto found = ban_before_receipt(context, listed);
+  if (!found || found->ban.origin() != origin) return std::nullopt;
+  return concern(found->ban.importer(), found->ban.from_ms(), found->ban.instrument());
+}
+
+}  // namespace kimberlite::guidance

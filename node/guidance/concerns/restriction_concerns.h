@@ -1,0 +1,30 @@
+// Finds the concerns that measures, import bans, closed areas and revoked licences cause. The lookups are those of the
+// rules. Not thread-safe, like the context.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/concerns/finding.h"
+#include "node/ledger/context.h"
+
+namespace kimberlite::guidance {
+
+/// Returns true if goods can still leave, arrive or be re-exported under the certificate, or have been re-exported.
+bool is_subject_to_restrictions(const v1::CertificateRecord& certificate);
+
+/// Appends the restrictions on a certificate's goods. REQUIRES: is_subject_to_restrictions().
+void find_restrictions(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
+void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings);
+void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings);
+
+/// Appends a concern if the importer bans the goods, and no office has confirmed their receipt.
+void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
+
+/// Returns a concern if an embargo or a ban would cover the certificate, had it listed `origin`.
+std::optional<Concern> find_hidden_origin(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                                          const std::string& origin);
+
+}  // namespace kimberlite::guidance
