@@ -1,27 +1,38 @@
-// Decides which entries of a batch are signed, which are left out, and what the officer is warned about.
+// Sorts the entries of a batch into those that are signed and those that are left out. The node judges the
+// certificates. This module adds only the checks of what the officer typed.
+import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
+import {loadConcerns} from '../concerns/load';
 import {parameterDefaults} from '../parts/parameter_defaults';
-import {Fields, hundredths} from '../proof/wire';
-import {amount, carats, percent, translate} from '../words/words';
+import {Fields} from '../proof/wire';
+import {carats, count, percent, translate} from '../words/words';
 
 import {Batch, Entry, numberOf} from './batch_form';
-import {dryRunRows, Row} from './register_rows';
+import {dryRunRows, Row, stopsOf} from './register_rows';
 
 /// A weight that is this much below the declared one is more likely a typing error than a loss, so it is never signed
 /// in a batch.
 const shortfallBasisPointsMax = 1_000;
 
+/// The node's warnings about any difference from the declared weight. Within the tolerance, they only reflect that two
+/// scales never agree. They would bury the real warnings, and the table shows the difference anyway.
+const scaleWarnings = ['less', 'more', 'value'];
+
+/// A way to deal with an entry that is left out. "hold" opens the form for a hold, "reason" is the batch's own field
+/// `cause`, and the others open the form for this one event.
+export type Remedy = 'shortfall'|'single'|'hold'|'reason';
+
 /// Why an entry is left out.
 export interface Omission {
   title: string;
   text?: string;
-  /// The single form that deals with the problem, or "reason" for the batch's own field `cause`.
-  remedy?: 'shortfall'|'hold'|'reason';
+  remedies?: Remedy[];
 }
 
 export interface Checked extends Entry {
   row?: Row;  ///< the dry run of an entry that will be signed
   omission?: Omission;
-  warnings: string[];
+  assessment: Assessment;
+  warnings: string[];  ///< includes the texts of the stops and checks
 }
 
 const declaredOf = ({parcel}: Entry) => Number(parcel['weight_centicarats']);
@@ -37,52 +48,69 @@ const differenceBasisPoints = (entry: Entry) => Math.abs(differenceOf(entry)) * 
 function omissionOf(entry: Entry, {kind}: Batch): Omission|undefined {
   const number = numberOf(entry);
   if (entry.sealsIntact === false)
-    return {title: translate('omitted_seals', {number}), text: translate('omitted_seals_text'), remedy: 'hold'};
+    return {title: translate('omitted_seals', {number}), text: translate('omitted_seals_text'), remedies: ['hold']};
   if (!entry.event)
     return {title: translate(kind.noun === 'receipts' ? 'omitted_no_weight' : 'omitted_no_seals', {number})};
+  const declaredParcels = Number(entry.parcel['parcels']);
+  if (entry.parcels !== undefined && entry.parcels !== declaredParcels) {
+    return {
+      title: translate('omitted_parcels', {number}),
+      text: translate('omitted_parcels_text', {counted: count(entry.parcels), declared: count(declaredParcels)}),
+      remedies: ['hold', entry.parcels < declaredParcels ? 'shortfall' : 'single']
+    };
+  }
   if (differenceOf(entry) >= 0 || differenceBasisPoints(entry) <= shortfallBasisPointsMax) return undefined;
   return {
     title: translate('omitted_short', {number, share: percent(differenceBasisPoints(entry))}),
     text: translate('omitted_short_text', {entered: carats(entry.centicarats), declared: carats(declaredOf(entry))}),
-    remedy: 'shortfall'
+    remedies: ['shortfall']
   };
 }
 
 const needsReason = ({reason, field}: Row) =>
     reason === 'ACKNOWLEDGEMENT_MISSING' || (reason !== '' && field === 'cause');
 
+/// Returns the omission of a row that the node keeps out of batches.
+function stopOf(entry: Entry, row: Row, names: Names): Omission {
+  const concerns = stopsOf(row);
+  return {
+    title: `${numberOf(entry)}: ${concerns.map(concernTitle).join('; ')}`,
+    text: concerns.map((concern) => concernText(concern, names)).join('\n'),
+    remedies: row.event['action'] === 'receipt.confirm' ? ['hold', 'single'] : ['single']
+  };
+}
+
 /// Returns the reason to leave an entry out after its dry run, if there is one. `tolerance` is in basis points.
-function refusalOf(entry: Entry, row: Row, tolerance: number): Omission|undefined {
+function refusalOf(entry: Entry, row: Row, tolerance: number, names: Names): Omission|undefined {
   const number = numberOf(entry);
+  const title = translate('omitted_refused', {number});
+  const isUnconfirmed = row.reason === 'ACKNOWLEDGEMENT_MISSING';
   if (row.onLedger) return {title: translate('omitted_recorded', {number})};
+  if (needsReason(row) && !isUnconfirmed) return {title, text: translate('twice_cause'), remedies: ['reason']};
+  if (row.stops.length > 0) return stopOf(entry, row, names);
   if (!row.fault) return undefined;
   if (row.reason === 'EXCESS_OVER_TOLERANCE') {
     return {
       title: translate('omitted_over', {number, weight: carats(differenceOf(entry))}),
       text: translate('omitted_over_text', {share: percent(differenceBasisPoints(entry)), limit: percent(tolerance)}),
-      remedy: 'hold'
+      remedies: ['hold']
     };
   }
-  const title = translate('omitted_refused', {number});
-  return row.reason === 'ACKNOWLEDGEMENT_MISSING' ?
-      {title, text: translate('omitted_unconfirmed_text'), remedy: 'reason'} :
-      needsReason(row) ? {title, text: translate('twice_cause'), remedy: 'reason'} :
+  return isUnconfirmed ? {title, text: translate('omitted_unconfirmed_text'), remedies: ['reason']} :
                          {title, text: row.fault};
 }
 
-/// Returns a row's warnings. The node also warns about the small differences between any two scales. Those would bury
-/// the real warnings, and the table shows them anyway.
-function warningsOf(entry: Entry, row: Row, tolerance: number): string[] {
-  const {event} = row;
-  const warnings = row.warnings.map(({text}) => text);
-  const reason = event['cause'] ? [translate('batch_reason_given', {reason: String(event['cause'])})] : [];
-  if (differenceOf(entry) === 0 || differenceBasisPoints(entry) > tolerance) return [...warnings, ...reason];
-  const difference = amount(Math.abs(differenceOf(entry)));
-  const routine = [
-    translate('doubt_less', {less: difference}), translate('doubt_more', {more: difference}),
-    translate('doubt_value', {usd: amount(Number(hundredths(String(event['usd'] ?? '0'))))})
+/// Returns what the officer must read before signing a row.
+function warningsOf(entry: Entry, {warnings, event, assessment}: Row, tolerance: number, names: Names): string[] {
+  const isWithinTolerance = differenceOf(entry) !== 0 && differenceBasisPoints(entry) <= tolerance;
+  const isPartlyChecked = assessment.failed || assessment.unchecked.length > 0;
+  return [
+    ...assessment.concerns.filter(({level}) => level !== 'note')
+        .map((one) => `${concernTitle(one)}. ${concernText(one, names)}`),
+    ...isPartlyChecked ? [translate('batch_partly_checked')] : [],
+    ...warnings.filter(({code}) => !isWithinTolerance || !scaleWarnings.includes(code)).map(({text}) => text),
+    ...event['cause'] ? [translate('batch_reason_given', {reason: String(event['cause'])})] : []
   ];
-  return [...warnings.filter((warning) => !routine.includes(warning)), ...reason];
 }
 
 /// Dry-runs the entries with the `shared` fields. A shared `cause` is added only to the events that need one. Returns
@@ -93,16 +121,20 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
     const lines = some.map(({event}, line) => ({line, event: {...event, ...fields}}));
     return (await dryRunRows(ledger, lines, () => undefined)).map((row, at): [Entry, Row] => [some[at] as Entry, row]);
   };
-  const [first, [parameters]] = await Promise.all(
-      [dryRun(entries.filter((entry) => !omissionOf(entry, batch)), shared), ledger.query('parameters_now')]);
+  const names = withCompanies(batch.countries, batch.companies);
+  const [first, [parameters], assessments] = await Promise.all([
+    dryRun(entries.filter((entry) => !omissionOf(entry, batch)), shared), ledger.query('parameters_now'),
+    loadConcerns(ledger, entries.filter((entry) => omissionOf(entry, batch)).map(numberOf))
+  ]);
   const refused = first.filter(([, row]) => needsReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
   const tolerance = Number(parameters?.['tolerance_basis_points'] ?? parameterDefaults.tolerance_basis_points);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);
-    const omission = row ? refusalOf(entry, row, tolerance) : omissionOf(entry, batch);
-    if (omission) return {...entry, omission, warnings: []};
-    return {...entry, row: row as Row, warnings: warningsOf(entry, row as Row, tolerance)};
+    const omission = row ? refusalOf(entry, row, tolerance, names) : omissionOf(entry, batch);
+    const assessment = row?.assessment ?? assessments(numberOf(entry));
+    if (omission) return {...entry, omission, assessment, warnings: []};
+    return {...entry, row: row as Row, assessment, warnings: warningsOf(entry, row as Row, tolerance, names)};
   });
   const rank = ({omission, warnings}: Checked) => omission ? 0 : warnings.length > 0 ? 1 : 2;
   return checked.sort((one, other) => rank(one) - rank(other));

@@ -1,8 +1,10 @@
-// The form that collects one event for each of several certificates: the weights of arrivals, or the seals of
-// shipments. bulk/batch_review.ts checks and signs its entries.
+// The form that collects one event for each of several certificates: the weights and parcels of arrivals, or the seals
+// of shipments. bulk/batch_review.ts checks and signs its entries.
 import {CompanyNames, Side} from '../api/company_names';
 import {Ledger, Row as Parcel} from '../api/ledger';
-import {plainAmount, typedList} from '../formats/values';
+import {chipsIfAny} from '../concerns/chips';
+import {Assessments} from '../concerns/load';
+import {plainAmount, plainCount, typedList} from '../formats/values';
 import {Input} from '../forms/inputs';
 import {acknowledgementIn} from '../parts/comparison';
 import {isConfidential} from '../parts/confidentiality';
@@ -10,9 +12,8 @@ import {Fields, hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
-import {tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {amount, translate} from '../words/words';
+import {amount, TextKey, translate, translateCount} from '../words/words';
 
 export interface BatchKind {
   event: string;
@@ -40,7 +41,8 @@ export interface Batch {
   kind: BatchKind;
   countries: Map<string, string>;  ///< participants' names by code
   companies: CompanyNames;
-  isSelection: boolean;  ///< true if the user chose the rows, and therefore expects all of them to be signed
+  assessments: Assessments;  ///< from the time when the form was opened
+  isSelection: boolean;      ///< true if the user chose the rows, and therefore expects all of them to be signed
 }
 
 /// What the user entered for one certificate.
@@ -48,38 +50,38 @@ export interface Entry {
   parcel: Parcel;
   event?: Fields;        ///< absent if the row was left empty
   centicarats?: number;  ///< the measured weight
+  parcels?: number;      ///< the counted parcels
   sealsIntact?: boolean;
 }
 
 export const numberOf = ({parcel}: {parcel: Parcel}) => String(parcel['number']);
 
-/// Returns the columns that identify a certificate: its number with the other country, and the user's own trader.
-export function identityColumns<Row extends {parcel: Parcel}>({kind: {side}, countries, companies}: Batch):
-    Column<Row>[] {
-  const country = ({parcel}: Row) => countries.get(String(parcel[side === 'importer' ? 'exporter' : 'importer']));
-  return [
-    {
-      label: translate('batch_certificate'),
-      isUnlabelled: true,
-      cell: (row) => [h('b', {class: 'whole'}, numberOf(row)), h('small', {}, country(row))]
-    },
-    {label: translate(`batch_${side}`), cell: ({parcel}) => companies.of(parcel, side)},
-  ];
+/// Returns the column that identifies a certificate: its number, the other country, and the user's own trader.
+export function identityColumn<Row extends {parcel: Parcel}>({kind: {side}, countries, companies}: Batch): Column<Row> {
+  const cell = ({parcel}: Row) =>
+      [h('b', {class: 'whole'}, numberOf({parcel})),
+       h('small', {}, countries.get(String(parcel[side === 'importer' ? 'exporter' : 'importer']))),
+       h('small', {}, h('bdi', {}, companies.of(parcel, side)))];
+  return {label: translate('batch_certificate'), isUnlabelled: true, cell};
 }
+
+const parcelsLine = (parcels: Parcel[string]) =>
+    parcels ? h('small', {}, translateCount('my_parcels', Number(parcels))) : null;
 
 export function declaredColumn<Row extends {parcel: Parcel}>(): Column<Row> {
-  return {label: translate('batch_declared'), isNumber: true, cell: ({parcel}) => amount(parcel['weight_centicarats'])};
+  return {
+    label: translate('batch_declared'),
+    isNumber: true,
+    cell: ({parcel}) => [amount(parcel['weight_centicarats']), parcelsLine(parcel['parcels'])]
+  };
 }
 
-/// Returns the column with the weight that the importing trader reported, and any report of broken seals.
+/// Returns the column with the weight and the parcels that the importing trader reported.
 export function reportedColumn<Row extends {parcel: Parcel}>(): Column<Row> {
   const cell = ({parcel}: Row): Child => {
     const report = acknowledgementIn(parcel);
     if (!report) return h('span', {class: 'soft'}, translate('not_reported'));
-    return [
-      amount(report.centicarats),
-      report.sealsIntact ? null : h('div', {}, tag('attention', translate('batch_seals_broken')))
-    ];
+    return [amount(report.centicarats), parcelsLine(report.parcels)];
   };
   return {label: translate('batch_reported'), isNumber: true, cell};
 }
@@ -98,8 +100,10 @@ function parsed<T>(line: Line, control: HTMLInputElement, errors: FieldError[], 
 /// The controls of one row.
 class Line {
   readonly input: HTMLInputElement;
+  readonly parcels: HTMLInputElement;
   private readonly usd: HTMLInputElement;
   readonly inputField: HTMLElement;
+  readonly parcelsField: HTMLElement;
   readonly usdField: HTMLElement;
   readonly seals: ReturnType<typeof choiceField>;
 
@@ -109,14 +113,17 @@ class Line {
     const common = {autocomplete: 'off', size: isReceipt ? 10 : 24, inputmode: isReceipt && 'decimal'};
     const isValueUnknown = isConfidential(batch.ledger) && parcel['value_cents'] === undefined;
     this.input = h('input', {...common, name: number});
+    this.parcels = h('input', {name: `parcels-${number}`, autocomplete: 'off', size: 3, inputmode: 'numeric'});
     this.usd =
         h('input', {...common, name: `usd-${number}`, placeholder: !isValueUnknown && translate('batch_as_declared')});
     this.inputField = field(translate(isReceipt ? 'batch_weight_of' : 'batch_seals_of', {number}), this.input);
+    this.parcelsField = field(translate('batch_parcels_of', {number}), this.parcels);
     this.usdField = field(translate('batch_value_of', {number}), this.usd);
     const answers: [string, string][] = [['yes', translate('compare_intact')], ['no', translate('compare_broken')]];
     this.seals = choiceField(translate('batch_seals_of', {number}), `seals-${number}`, answers);
     // The column's heading is the visible label.
-    for (const one of [this.inputField, this.usdField, this.seals.element]) one.firstElementChild?.classList.add('sr');
+    for (const one of [this.inputField, this.parcelsField, this.usdField, this.seals.element])
+      one.firstElementChild?.classList.add('sr');
   }
 
   /// Returns what was entered, and appends the row's errors to `errors`.
@@ -129,12 +136,18 @@ class Line {
     }
     const carats = parsed(this, this.input, errors, (text) => plainAmount(text, 'weight_centicarats'));
     const usd = parsed(this, this.usd, errors, (text) => plainAmount(text, 'value_cents'));
+    const parcels = Number(parsed(this, this.parcels, errors, plainCount) ?? 0);
     const answer = this.seals.value();
-    if (this.input.value.trim() !== '' && !answer)
-      errors.push({control: this.seals.element, message: translate('batch_seals_missing', {number: numberOf(this)})});
-    const seals = answer ? {sealsIntact: answer === 'yes'} : {};
-    if (!carats) return {parcel, ...seals};
-    return {parcel, ...seals, centicarats: Number(hundredths(carats)), event: {...event, carats, ...usd ? {usd} : {}}};
+    const ask = (control: HTMLElement, text: TextKey) =>
+        errors.push({control, message: translate(text, {number: numberOf(this)})});
+    if (this.input.value.trim() !== '') {
+      // The node would fill in the declared number, which the ledger then shows as the office's own count.
+      if (/^0*$/.test(this.parcels.value.trim())) ask(this.parcels, 'batch_parcels_missing');
+      if (!answer) ask(this.seals.element, 'batch_seals_missing');
+    }
+    const found = {parcel, ...answer ? {sealsIntact: answer === 'yes'} : {}, ...parcels ? {parcels} : {}};
+    if (!carats) return found;
+    return {...found, centicarats: Number(hundredths(carats)), event: {...event, carats, parcels, ...usd ? {usd} : {}}};
   }
 }
 
@@ -150,11 +163,15 @@ export class BatchForm {
     const allIntact =
         h('button', {type: 'button', id: 'all-seals', click: () => this.answerAllIntact()}, icon('check'),
           translate('batch_all_intact'));
+    const allParcels =
+        h('button', {type: 'button', id: 'all-parcels', click: () => this.answerAllParcels()}, icon('check'),
+          translate('batch_all_parcels'));
     const more =
         h('details', {}, h('summary', {}, translate('batch_more_details')),
           h('div', {class: 'stack'}, [...shared.values()].map(({element}) => element)));
     const content = [
-      dataTable(this.columns(), this.lines), batch.kind.noun === 'receipts' ? h('div', {}, allIntact) : null,
+      dataTable(this.columns(), this.lines),
+      batch.kind.noun === 'receipts' ? h('div', {class: 'row'}, allIntact, allParcels) : null,
       shared.size > 0 ? more : null
     ];
     this.element = formCard(content, translate('go_on'), () => this.submit(), translate('check_follows'));
@@ -186,11 +203,14 @@ export class BatchForm {
   }
 
   private columns(): Column<Line>[] {
-    const known = [...identityColumns<Line>(this.batch), declaredColumn<Line>()];
+    const identity = identityColumn<Line>(this.batch);
+    const withConcerns = (line: Line) => [identity.cell(line), chipsIfAny(this.batch.assessments(numberOf(line)))];
+    const known = [{...identity, cell: withConcerns}, declaredColumn<Line>()];
     if (this.batch.kind.noun === 'shipments')
       return [...known, {label: translate('field_seals'), cell: ({inputField}) => inputField}];
     return [
       ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({inputField}) => inputField},
+      {label: translate('batch_parcels'), cell: ({parcelsField}) => parcelsField},
       {label: translate('compare_seals'), cell: ({seals, parcel}) => [seals.element, h('small', {}, parcel['seals'])]},
       {label: translate('batch_value'), cell: ({usdField}) => usdField}
     ];
@@ -202,6 +222,12 @@ export class BatchForm {
       const intact = seals.element.querySelector('input');
       if (intact && !seals.value()) intact.checked = true;
     }
+  }
+
+  /// Enters the declared number of parcels in every weighed row that has none yet.
+  private answerAllParcels(): void {
+    for (const {input, parcels, parcel} of this.lines)
+      if (input.value.trim() !== '' && parcels.value.trim() === '') parcels.value = String(parcel['parcels']);
   }
 
   /// Scales and barcode readers end their input with Enter, so Enter moves to the next row.

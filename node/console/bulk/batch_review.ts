@@ -1,8 +1,11 @@
 // The review of a batch: the entries that are left out, the warnings, a table of all entries, and the signature.
+import {concernsColumn} from '../concerns/chips';
+import {concernTitle} from '../concerns/concern';
 import {fieldLabel} from '../forms/labels';
 import {papersLink} from '../parts/certificate_link';
 import {isConfidential} from '../parts/confidentiality';
 import {startEvent} from '../parts/event_workflow';
+import {hasNewConcerns} from '../parts/reassessment';
 import {OmittedRow, Review, Signing} from '../parts/review';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths, Json} from '../proof/wire';
@@ -11,10 +14,10 @@ import {card, facts} from '../ui/layout';
 import {tag} from '../ui/status';
 import {openStep} from '../ui/step';
 import {Column, dataTable} from '../ui/table';
-import {amount, count, day, language, translate, translateCount} from '../words/words';
+import {amount, carats, count, day, language, TextKey, translate, translateCount} from '../words/words';
 
-import {Checked, differenceOf} from './batch_checks';
-import {Batch, declaredColumn, identityColumns, numberOf, reportedColumn} from './batch_form';
+import {Checked, differenceOf, Remedy} from './batch_checks';
+import {Batch, declaredColumn, identityColumn, numberOf, reportedColumn} from './batch_form';
 import {signRows} from './register_signing';
 
 /// The ways to leave the review.
@@ -22,6 +25,8 @@ export interface Exits {
   /// Returns to a certificate's input. Absent if the batch has no form.
   change?: (number: string) => void;
   changeReason?: () => void;
+  /// Replaces the review with a new one, because a concern has arisen.
+  checkAgain: () => Promise<void>;
   /// Called when these certificates have an event on the ledger. `isFinished` is false if other entries still wait for
   /// the user's signature.
   recorded: (numbers: string[], notice: Child, isFinished: boolean) => void;
@@ -30,30 +35,46 @@ export interface Exits {
 const button = (text: Child, click: () => void, style?: string) =>
     h('button', {type: 'button', class: style, click}, text);
 
+/// Returns the reason for holding an entry's goods. A hold has no fields for figures, so its reason carries them.
+function holdReason({centicarats, parcels, sealsIntact, assessment: {concerns: [worst]}}: Checked): string {
+  const sentences = [
+    worst?.level === 'stop' && `${concernTitle(worst)}.`,
+    centicarats !== undefined && translate('hold_weight', {weight: carats(centicarats)}),
+    parcels !== undefined && translate('hold_parcels', {count: count(parcels)}),
+    sealsIntact !== undefined && translate(sealsIntact ? 'hold_seals_intact' : 'hold_seals_broken')
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
 function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): OmittedRow[] {
   const {omission} = entry;
   if (!omission) return [];
   const number = numberOf(entry);
   const {change, changeReason} = exits;
   const done = () => exits.recorded([number], translate('sent'), false);
-  const start = (event: string, label: string) => () =>
-      void startEvent(ledger, openStep(), event, {values: {number}, hidden: ['number', 'exporter'], label}, done);
-  const remedies = {
-    shortfall: () => button(translate('batch_shortfall'), start('receipt.confirm', translate('batch_shortfall'))),
-    hold: () => button(translate('batch_hold'), start('receipt.hold', translate('batch_hold'))),
+  const start = (text: TextKey, event: string, values: Fields, label?: string) => {
+    const presets = {values: {...values, number}, hidden: ['number', 'exporter'], draft: true, ...label ? {label} : {}};
+    return button(translate(text), () => void startEvent(ledger, openStep(), event, presets, done));
+  };
+  const remedies: Record<Remedy, () => Child> = {
+    shortfall: () => start('batch_shortfall', kind.event, entry.event ?? {}, translate('batch_shortfall')),
+    single: () => start('batch_single', kind.event, entry.event ?? {}),
+    hold: () => entry.parcel['state'] === 'held' ?
+        null :
+        start('batch_hold', 'receipt.hold', {cause: holdReason(entry)}, translate('batch_hold')),
     reason: () => changeReason && button(translate('batch_enter_reason'), changeReason),
   };
   const changeText =
       kind.noun === 'receipts' && entry.sealsIntact !== false ? 'batch_change_weight' : 'batch_change_seals';
-  const actions =
-      [change && button(translate(changeText), () => change(number)), omission.remedy && remedies[omission.remedy]()];
+  const actions = [
+    change && button(translate(changeText), () => change(number)), omission.remedies?.map((name) => remedies[name]())
+  ];
   return [{title: omission.title, text: omission.text, actions}];
 }
 
 function resultTag({omission, warnings}: Checked): HTMLElement {
   if (omission) return tag('blocked', translate('batch_left_out'));
-  return warnings.length > 0 ? tag('attention', translate('batch_ready_warned')) :
-                               tag('done', translate('batch_ready'));
+  return warnings.length > 0 ? tag('attention', translate('batch_check_first')) : tag('done', translate('batch_ready'));
 }
 
 const signedAmount = (centicarats: number) =>
@@ -80,7 +101,14 @@ function weightColumns(sum: (value: (entry: Checked) => number) => number): Colu
       cell: ({centicarats}) => centicarats === undefined ? null : amount(centicarats),
       total: amount(sum(({centicarats = 0}) => centicarats))
     },
-    {label: translate('batch_difference'), isNumber: true, cell: difference, total: signedAmount(sum(differenceOf))}
+    {label: translate('batch_difference'), isNumber: true, cell: difference, total: signedAmount(sum(differenceOf))}, {
+      label: translate('batch_parcels'),
+      isNumber: true,
+      cell: ({parcels, parcel}) => parcels === undefined ?
+          h('span', {class: 'soft'}, translate('not_reported')) :
+          translate('batch_parcels_counted', {counted: count(parcels), declared: count(parcel['parcels'])}),
+      total: count(sum(({parcels = 0}) => parcels))
+    }
   ];
 }
 
@@ -104,15 +132,12 @@ function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Ex
   const changeButton = (entry: Checked) => button(
       [translate('batch_change'), h('span', {class: 'sr'}, ` ${numberOf(entry)}`)], () => change?.(numberOf(entry)),
       'link noprint');
-  const changeColumn =
-      {label: '', header: h('span', {class: 'sr'}, translate('batch_change')), isUnlabelled: true, cell: changeButton};
+  const result = (entry: Checked) => [resultTag(entry), change ? h('div', {}, changeButton(entry)) : null];
   const columns: Column<Checked>[] = [
-    ...identityColumns<Checked>(batch).map(
-        (column, at) => at === 0 ? {...column, total: translate('batch_total')} : column),
-    {label: translate('compare_seals'), cell: sealsText},
+    {...identityColumn(batch), total: translate('batch_total')}, {label: translate('compare_seals'), cell: sealsText},
     {...declaredColumn(), total: amount(sum(({parcel}) => Number(parcel['weight_centicarats'])))},
     ...batch.kind.noun === 'receipts' ? [...weightColumns(sum), valueColumn(batch, ready, sum)] : [],
-    {label: translate('batch_result'), cell: resultTag}, ...change ? [changeColumn] : []
+    concernsColumn(({assessment}) => assessment), {label: translate('batch_result'), cell: result}
   ];
   return dataTable(columns, all);
 }
@@ -121,6 +146,7 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
   const rows = ready.flatMap(({row}) => row ?? []);
   const omitted = new Intl.ListFormat(language).format(all.filter(({omission}) => omission).map(numberOf));
   const send: Signing['send'] = async (progress) => {
+    if (await hasNewConcerns(ledger, rows.filter(({signed}) => !signed))) return exits.checkAgain();
     await signRows(ledger, rows, (done) => progress(done, rows.length));
     const numbers = ready.filter(({row}) => row?.onLedger).map(numberOf);
     if (numbers.length === 0) throw new Error(rows[0]?.fault);

@@ -5,6 +5,7 @@ import {saveFile} from '../parts/save_file';
 import {Child, h, link} from '../ui/dom';
 import {translate} from '../words/words';
 
+import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
@@ -41,8 +42,11 @@ function withCorrectionLabel({next, actions}: Actions, certificate: Row): Action
 
 /// Calls `done` once an event is on the ledger.
 export function certificateActions(
-    ledger: Ledger, {actions, certificate}: Contents, hasProof: boolean, done: () => void): Promise<Child> {
+    ledger: Ledger, contents: Contents, hasProof: boolean, done: () => void): Promise<Child> {
+  const {certificate} = contents;
   const {number} = certificate;
+  // Beside a stop, the page's primary button holds the goods, and the usual next step moves into the menu.
+  const actions = holdOffer(contents) ? {...contents.actions, next: []} : contents.actions;
   const download = () => void saveProof(ledger, number);
   return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
     addresses: {

@@ -2,6 +2,8 @@
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader, Remark, remarks} from '../api/office';
+import {Assessment} from '../concerns/concern';
+import {loadConcernsOf} from '../concerns/load';
 import {CertificateValues, withLocalValues} from '../confidential/certificate_values';
 import {loadShares} from '../custody/load_chain';
 import {Actions, actionsOn} from '../parts/actions';
@@ -21,6 +23,9 @@ export interface Contents {
   steps: Row[];      ///< the history, oldest first
   duties: Row[];     ///< the user's own participant's pending tasks for this certificate
   checked: Row|undefined;  ///< the public check, if the number was presented twice
+  assessment: Assessment;
+  duplicateReports: Row[];  ///< rows of `incidents_reports`
+  duplicateAnswers: Row[];  ///< rows of `incidents_answers`
   actions: Actions;
   values: CertificateValues;
   shares: Share[];
@@ -52,7 +57,7 @@ async function ownDuties(ledger: Ledger, number: string): Promise<Row[]> {
 
 /// Throws Refusal: NOT_FOUND if the tables have no such certificate, and NOT_A_PARTICIPANT if the user may not read it.
 export async function loadContents(ledger: Ledger, number: string): Promise<Contents> {
-  const [stored, goods, seals, steps, participantRows, possible, valueRows] = await Promise.all([
+  const [stored, goods, seals, steps, participantRows, possible, valueRows, assessment] = await Promise.all([
     loadCertificate(ledger, number),
     ledger.query('certificates_hs', {key: number}),
     ledger.query('certificates_seals', {key: number}),
@@ -60,19 +65,24 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     ledger.query('participants'),
     actionsOn(ledger, `certificate/${number}`),
     CertificateValues.load(ledger, number),
+    loadConcernsOf(ledger, number),
   ]);
   if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
   const ownKeys = steps.filter(({by}) => by === ledger.key?.party).map((step) => String(step['public_key']));
-  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks] = await Promise.all([
-    optional(loadShares(ledger, number)),
-    stored['presented_twice'] ? ledger.query('check', {number}) : [],
-    withLocalValues(ledger, stored),
-    namesOf(ledger, ownKeys).catch(() => new Map<string, string>()),
-    earlierReports(ledger, number, steps),
-    ownDuties(ledger, number),
-    loadCompanyNames(ledger, [stored]),
-    isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number)) : [],
-  ]);
+  const incidentRows = (table: string) => stored['second_papers'] ? optional(ledger.query(table, {key: number})) : [];
+  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers] =
+      await Promise.all([
+        optional(loadShares(ledger, number)),
+        stored['presented_twice'] ? ledger.query('check', {number}) : [],
+        withLocalValues(ledger, stored),
+        namesOf(ledger, ownKeys).catch(() => new Map<string, string>()),
+        earlierReports(ledger, number, steps),
+        ownDuties(ledger, number),
+        loadCompanyNames(ledger, [stored]),
+        isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number)) : [],
+        incidentRows('incidents_reports'),
+        incidentRows('incidents_answers'),
+      ]);
   const participants = namesByCode(participantRows);
   const values = new CertificateValues(revealed, valueRows, participants);
   return {
@@ -82,6 +92,9 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     steps,
     duties,
     checked,
+    assessment,
+    duplicateReports: reports.filter(({kind}) => kind === 'SECOND_PAPER'),
+    duplicateAnswers: answers,
     actions: withRecording(possible, stored, namesByCode(participantRows.filter(isUnconnected))),
     values,
     shares,

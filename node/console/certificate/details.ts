@@ -1,6 +1,7 @@
 // The card with a certificate's parties, goods, value and dates, for comparison with the printed certificate.
 import {Side} from '../api/company_names';
 import {Row} from '../api/ledger';
+import {hasStop} from '../concerns/concern';
 import {originsIn, originsText, territoryName} from '../parts/origins';
 import {vouchingNotes} from '../parts/vouching';
 import {Child, h} from '../ui/dom';
@@ -9,6 +10,9 @@ import {card, facts} from '../ui/layout';
 import {capitalized, carats, day, dollars, translate, translateName} from '../words/words';
 
 import {Contents} from './contents';
+
+/// The states in which the exporting country no longer stands behind a certificate.
+const cancelledStates = ['voided', 'expired', 'replaced'];
 
 function party({certificate, companies, participants}: Contents, side: Side): Child {
   const [country, trader] = [territoryName(String(certificate[side]), participants), certificate[`${side}_trader`]];
@@ -33,7 +37,8 @@ function goodsLine(row: Row): HTMLElement {
 }
 
 export function detailsCard(contents: Contents): HTMLElement {
-  const {certificate, goods, participants} = contents;
+  const {certificate, goods, participants, assessment} = contents;
+  const isSound = !hasStop(assessment) && !cancelledStates.includes(String(certificate['state']));
   const {received, vouched_by: voucher = 'exporter', receipt_vouched_by: receiptVoucher = 'importer'} = certificate;
   const related = (number: Row[string]) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
   return card(translate('details_title'), [
@@ -60,6 +65,6 @@ export function detailsCard(contents: Contents): HTMLElement {
       [translate('details_replaces'), related(certificate['replaces'])],
       [translate('details_replaced_by'), related(certificate['replaced_by'])],
     ]),
-    h('footer', {}, vouchingNotes(voucher, received && receiptVoucher))
+    h('footer', {}, vouchingNotes(isSound, voucher, received && receiptVoucher))
   ]);
 }

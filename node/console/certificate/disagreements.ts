@@ -1,4 +1,5 @@
-// What a trader has told the office about a shipment: a dispute on the ledger, and remarks on the office's own node.
+// What a trader has told the office about a shipment: a closed dispute on the ledger, and remarks on the office's own
+// node.
 import {Ledger, Row} from '../api/ledger';
 import {closeRemark, isOwnOfficer, Remark} from '../api/office';
 import {Child, h, replace} from '../ui/dom';
@@ -12,20 +13,18 @@ import {Contents} from './contents';
 
 const quoted = (text: Row[string]) => h('q', {dir: 'auto'}, text);
 
-/// Renders the trader's dispute of the receipt, and the office's decision on it. Returns null if there is no dispute.
-export function disputeAlert(certificate: Row): HTMLElement|null {
+/// Renders a dispute of the receipt with the office's decision, or returns null if none is closed. An open dispute is a
+/// concern.
+export function closedDispute(certificate: Row): HTMLElement|null {
   const {dispute_at: raised, dispute_closed: closed, dispute_closed_by: office = ''} = certificate;
-  if (!raised) return null;
-  const outcome = closed ?
-      [translate('dispute_decided', {office, time: moment(closed)}), ' ', quoted(certificate['dispute_decision'])] :
-      translate('dispute_waiting');
+  if (!closed) return null;
   return h(
       'section', {id: 'dispute'},
       alertBox(
-          closed ? 'waiting' : 'attention',
-          h('b', {}, translate(closed ? 'dispute_closed_title' : 'dispute_open_title')),
+          'waiting', h('b', {}, translate('dispute_closed_title')),
           h('p', {}, translate('dispute_raised', {time: moment(raised)}), ' ', quoted(certificate['dispute_cause'])),
-          h('p', {}, outcome)));
+          h('p', {}, translate('dispute_decided', {office, time: moment(closed)}), ' ',
+            quoted(certificate['dispute_decision']))));
 }
 
 function openResponseForm(ledger: Ledger, remark: Remark, done: () => void): void {

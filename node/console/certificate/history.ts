@@ -19,12 +19,11 @@ function signer({participants, officers, companies, certificate}: Contents, step
   ];
 }
 
-function entry(contents: Contents, step: Row): HTMLElement {
+function entry(contents: Contents, step: Row, label: string): HTMLElement {
   const {centicarats, cause, on_behalf_of: other, holder = ''} = step;
   return h(
-      'li', {}, h('b', {}, capitalized(historyLabel(String(step['event'])))),
-      centicarats ? h('p', {}, carats(centicarats)) : null, cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null,
-      h('small', {}, signer(contents, step)),
+      'li', {}, h('b', {}, capitalized(label)), centicarats ? h('p', {}, carats(centicarats)) : null,
+      cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null, h('small', {}, signer(contents, step)),
       other ? h('small', {},
                 translate(
                     'history_on_behalf', {who: territoryName(String(other), contents.participants), office: holder})) :
@@ -33,6 +32,17 @@ function entry(contents: Contents, step: Row): HTMLElement {
 }
 
 export function historyCard(contents: Contents): HTMLElement {
+  const {steps, duplicateReports, duplicateAnswers} = contents;
+  // The reports of a duplicate and their answers are in the number's incident record, and not in the certificate's.
+  const all = [
+    ...steps.map((step) => ({step, label: historyLabel(String(step['event']))})),
+    ...duplicateReports.map(
+        ({reporter, goods, at}) => ({step: {by: reporter, cause: goods, at}, label: translate('history_duplicate')})),
+    ...duplicateAnswers.map(
+        ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('history_duplicate_answer')}))
+  ];
+  const timeOf = ({step}: {step: Row}) => Date.parse(String(step['at']));
+  all.sort((one, other) => timeOf(one) - timeOf(other)).reverse();
   return card(
-      translate('history'), h('ol', {class: 'pad log'}, contents.steps.map((step) => entry(contents, step)).reverse()));
+      translate('history'), h('ol', {class: 'pad log'}, all.map(({step, label}) => entry(contents, step, label))));
 }

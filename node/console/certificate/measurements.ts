@@ -1,60 +1,44 @@
-// The card that compares weights and seals, with a warning for each contradiction.
+// The card that shows the declared weight, seals and parcels beside those that the importer and its office stated.
 import {Row} from '../api/ledger';
-import {acknowledgementIn, comparison, confirmedIn, Measured} from '../parts/comparison';
+import {comparison, confirmedIn, Measured} from '../parts/comparison';
 import {h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
-import {alertBox} from '../ui/status';
-import {carats, count, moment, percent, translate} from '../words/words';
+import {carats, count, moment, translate} from '../words/words';
 
 import {Contents} from './contents';
 
-/// Returns what the office weighed. If that weight put the goods on hold, only the history has it.
-function weighedByOffice({certificate, steps}: Contents): Measured|undefined {
-  const last = steps.filter(({event}) => event === 'receipt.confirm' || event === 'receipt.withdraw').pop();
-  const isHeldWeight = certificate['state'] === 'held' && last?.['centicarats'];
+/// Returns the step that put the goods on hold, if they still are.
+function holdingStep({certificate, steps}: Contents): Row|undefined {
+  if (certificate['state'] !== 'held') return undefined;
+  return steps.filter(({event}) => ['receipt.confirm', 'receipt.withdraw', 'receipt.hold'].includes(String(event)))
+      .pop();
+}
+
+/// Returns what the office stated. Of goods on hold, the history has a weight, or else only the reason for the hold.
+function statedByOffice(certificate: Row, hold: Row|undefined): Measured|undefined {
+  if (hold?.['centicarats']) return {centicarats: Number(hold['centicarats']), at: hold['at']};
   return confirmedIn(certificate) ??
-      (isHeldWeight ? {centicarats: Number(last['centicarats']), at: last['at']} : undefined);
-}
-
-function officeWarning(declared: number, weighed: number|undefined): string|false {
-  if (weighed === undefined || weighed === declared) return false;
-  const difference = Math.abs(weighed - declared);
-  return translate(
-      weighed < declared ? 'weighed_less' : 'weighed_more',
-      {amount: carats(difference), share: percent(difference * 10_000 / declared)});
-}
-
-function importerWarnings(certificate: Row, earlier: Measured[], weighed: number|undefined): (string|false)[] {
-  const report = acknowledgementIn(certificate);
-  if (!report) return [];
-  const {weight_centicarats: declared, parcels} = certificate;
-  const reported = carats(report.centicarats);
-  return [
-    report.sealsIntact ? earlier.some(({sealsIntact}) => !sealsIntact) && translate('importer_seals_retracted') :
-                         translate('importer_seals_broken'),
-    report.centicarats !== declared && translate('importer_not_declared', {reported, declared: carats(declared)}),
-    weighed !== undefined && report.centicarats !== weighed &&
-        translate('importer_not_weighed', {reported, weighed: carats(weighed)}),
-    report.parcels !== parcels &&
-        translate('importer_parcels', {reported: count(report.parcels), declared: count(parcels)})
-  ];
+      (hold?.['cause'] ? {missing: translate('compare_see_hold'), at: hold['at']} : undefined);
 }
 
 function earlierReport({at, centicarats, parcels, sealsIntact}: Measured): HTMLElement {
-  const values = {time: moment(at), weight: carats(centicarats), parcels: count(parcels)};
-  return h('li', {}, translate(sealsIntact ? 'earlier_report_intact' : 'earlier_report_broken', values));
+  const values = {
+    time: moment(at),
+    weight: carats(centicarats),
+    parcels: parcels ? count(parcels) : translate('not_reported')
+  };
+  return h('li', {}, translate(sealsIntact ? 'earlier_report_intact' : 'earlier_report_unconfirmed', values));
 }
 
 export function measurementsCard(contents: Contents): HTMLElement {
   const {certificate, earlierReports} = contents;
-  const office = weighedByOffice(contents);
-  const warnings = [
-    officeWarning(Number(certificate['weight_centicarats']), office?.centicarats),
-    ...importerWarnings(certificate, earlierReports, office?.centicarats)
-  ].filter((text): text is string => text !== false);
+  const hold = holdingStep(contents);
+  const office = statedByOffice(certificate, hold);
   return card(translate('measurements_title'), [
-    warnings.length > 0 ? alertBox('attention', warnings.map((text) => h('p', {}, h('b', {}, text)))) : null,
     comparison(certificate, office),
+    office?.missing ? h('footer', {id: 'hold-reason'}, h('b', {}, translate('hold_reason')), ' ',
+                        h('q', {dir: 'auto'}, hold?.['cause'])) :
+                      null,
     earlierReports.length === 0 ? null :
                                   padded(
                                       h('div', {id: 'earlier-reports'}, h('h3', {}, translate('earlier_reports')),

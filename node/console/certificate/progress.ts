@@ -5,6 +5,7 @@ import {icon} from '../ui/icons';
 import {tag} from '../ui/status';
 import {capitalized, day, dutyInstruction, translate, translateName} from '../words/words';
 
+import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
 
 interface Stage {
@@ -56,7 +57,8 @@ function deadline(duty: Row|undefined): Child {
   ];
 }
 
-function nextSteps({key}: Ledger, {actions, duties, participants, certificate}: Contents): Child {
+function nextSteps({key}: Ledger, contents: Contents): Child {
+  const {actions, duties, participants, certificate} = contents;
   const line = ({participant, duty, event}: Contents['actions']['next'][number]) => {
     const isOwn = participant === key?.party && key.kind !== 'trader';
     const what = dutyInstruction(duty);
@@ -68,7 +70,8 @@ function nextSteps({key}: Ledger, {actions, duties, participants, certificate}: 
   };
   return [
     actions.next.filter(({duty}) => duty).map(line),
-    certificate['state'] === 'held' ? h('small', {}, translate('held_goods_notice')) : null
+    certificate['state'] === 'held' ? h('small', {}, translate('held_goods_notice')) : null,
+    holdOffer(contents) && actions.next.length > 0 ? h('small', {}, translate('concerns_stop_notice')) : null
   ];
 }
 

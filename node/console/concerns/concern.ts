@@ -23,8 +23,15 @@ export interface Assessment {
   failed?: boolean;     ///< true if the node gave no assessment, so nothing is known
 }
 
-/// The names of participants and companies, by code.
-export type Names = ReadonlyMap<string, string>;
+/// The names of participants and companies, by code. A Map will do.
+export interface Names {
+  get(code: string): string|undefined;
+}
+
+/// Adds the names of the office's own traders, which only its officers and the traders themselves know.
+export function withCompanies(countries: Names, companies: {ofTrader(code: string): string}): Names {
+  return {get: (code) => countries.get(code) ?? companies.ofTrader(code)};
+}
 
 export const notChecked: Assessment = {
   concerns: [],
@@ -39,10 +46,13 @@ export function assessmentIn({concerns, unchecked = []}: Partial<Assessment>): A
 
 export const hasStop = ({concerns}: Assessment) => concerns.some(({level}) => level === 'stop');
 
-/// Returns true if the assessment ran and found no stop and no check. Only then may a page say "Ready".
-export function isClear({concerns, failed}: Assessment): boolean {
-  return !failed && concerns.every(({level}) => level === 'note');
+/// Returns true if there is a stop or a check, or if the node gave no assessment.
+export function needsAttention({concerns, failed}: Assessment): boolean {
+  return failed || concerns.some(({level}) => level !== 'note');
 }
+
+/// Returns true if the node checked everything and found no stop and no check. Only then may a page say "Ready".
+export const isClear = (assessment: Assessment) => !needsAttention(assessment) && assessment.unchecked.length === 0;
 
 export function concernTitle({code, title, source}: Concern): string {
   const own = optionalText(`concern_title_${code}`) ?? title;

@@ -19,15 +19,21 @@ export function levelTag(level: Level, text = levelName(level)): HTMLElement {
   return tag(looks[level][0], text, looks[level][1]);
 }
 
-/// Renders the concerns as a list, or returns null if there are none. The callback `action` may add a button to each.
-export function concernList(concerns: Concern[], names: Names, action?: (concern: Concern) => Child): HTMLElement|null {
+/// Callbacks with which a page adds to each concern.
+export interface Additions {
+  detail?: (concern: Concern) => Child;  ///< appears below the text
+  action?: (concern: Concern) => Child;  ///< a button
+}
+
+/// Renders the concerns as a list, or returns null if there are none.
+export function concernList(concerns: Concern[], names: Names, {detail, action}: Additions = {}): HTMLElement|null {
   const item = (concern: Concern) => {
     const {code, level, party, at} = concern;
     const time = moment(at);
     const byline = party && at ? translate('concern_origin_line', {who: names.get(party) ?? party, time}) : time;
     return h(
         'li', {class: `concern ${level}`, 'data-concern': code}, levelTag(level),
-        h('div', {}, h('h3', {}, concernTitle(concern)), h('p', {}, concernText(concern, names)),
+        h('div', {}, h('h3', {}, concernTitle(concern)), h('p', {}, concernText(concern, names)), detail?.(concern),
           h('small', {}, byline)),
         action?.(concern));
   };
@@ -42,10 +48,10 @@ export function uncheckedLine({unchecked}: Assessment): HTMLElement|null {
 }
 
 /// Renders an assessment as a card. Returns null if everything was checked and nothing was found. `heading` replaces
-/// the heading that the worst level gives, and the callback `action` may add a button to each concern.
+/// the heading that the worst level gives.
 export function concernPanel(
-    assessment: Assessment, names: Names,
-    {heading, action}: {heading?: string, action?: (concern: Concern) => Child} = {}): HTMLElement|null {
+    assessment: Assessment, names: Names, {heading, ...additions}: Additions&{heading?: string} = {}): HTMLElement|
+    null {
   const {concerns, failed} = assessment;
   const level = failed ? 'check' : concerns[0]?.level;
   const unchecked = uncheckedLine(assessment);
@@ -55,6 +61,6 @@ export function concernPanel(
       'section', {class: `card concerns ${looks[level][0]}`},
       h('header', {class: 'row'}, h('h2', {}, icon(looks[level][1]), title),
         failed ? null : h('span', {class: 'end soft'}, translateCount('concerns_open', concerns.length))),
-      failed ? h('p', {class: 'pad'}, translate('concerns_failed_text')) : concernList(concerns, names, action),
+      failed ? h('p', {class: 'pad'}, translate('concerns_failed_text')) : concernList(concerns, names, additions),
       unchecked ? h('footer', {}, unchecked) : null);
 }

@@ -1,6 +1,8 @@
 // Prepares typed events for the review step, and signs them in one envelope.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal} from '../api/ledger';
+import {Assessment, withCompanies} from '../concerns/concern';
+import {concernPanel} from '../concerns/panel';
 import {additionOf, Attachment, attachmentCard, audienceWarning, uploadAll, uploadedLines} from '../documents/attachments';
 import {stateTag} from '../parts/certificate_link';
 import {localizedNames} from '../parts/check';
@@ -9,7 +11,8 @@ import {isConfidential} from '../parts/confidentiality';
 import {shareDraft} from '../parts/drafts';
 import {EncryptionCheck} from '../parts/encryption';
 import {eventTable} from '../parts/event_table';
-import {Progress, showReview} from '../parts/review';
+import {hasNewConcerns} from '../parts/reassessment';
+import {Progress, reportNewConcern, showReview} from '../parts/review';
 import {PrivateText, savePrivateText, withoutPrivateText} from '../parts/review_texts';
 import {kindOf, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
@@ -49,7 +52,9 @@ interface Prepared {
   shown?: Fields;  ///< the fields to show, if they differ from `event`
   card?: Child;    ///< replaces the table of the event's fields
   warnings: Child[];
-  text?: PrivateText|undefined;  ///< a text that is saved as a file when the user signs
+  assessment?: Assessment|undefined;  ///< absent if the event names no certificate
+  hasStop?: boolean;                  ///< true if the event releases goods that have a stop
+  text?: PrivateText|undefined;       ///< a text that is saved as a file when the user signs
 }
 
 function eventKind(schema: Schema, event: Fields): EventKind {
@@ -86,6 +91,8 @@ async function prepare(ledger: Ledger, schema: Schema, typed: Fields[]): Promise
       signed,
       shown: {...plain, ...text?.fields},
       warnings: completed.warnings.map(({text}) => text),
+      assessment: plain['number'] ? completed.assessment : undefined,
+      hasStop: completed.stops.length > 0,
       text
     };
   }));
@@ -136,13 +143,25 @@ function submissionOf(ledger: Ledger, all: Prepared[]): Submission {
   return new Submission(ledger, events.length === 1 ? events[0] as Fields : {events}, all.map(({signed}) => signed));
 }
 
-/// Dry-runs prepared events and shows their review in `place`, or else in a new step. Throws Refusal.
+/// Renders the concerns of the events' certificates. Throws Refusal.
+async function concernPanels(ledger: Ledger, all: Prepared[]): Promise<Child> {
+  const assessments = new Map(all.flatMap(({event, assessment}) => assessment ? [[event['number'], assessment]] : []));
+  const hasConcerns = [...assessments.values()].some(({concerns}) => concerns.length > 0);
+  const names =
+      hasConcerns ? withCompanies(...await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)])) : new Map();
+  return [...assessments.values()].map((assessment) => concernPanel(assessment, names));
+}
+
+/// Dry-runs prepared events and shows their review in `place`, or else in a new step. The callback `prepareAgain` is
+/// used if a concern arises before the user signs. Throws Refusal.
 async function reviewPrepared(
-    ledger: Ledger, all: Prepared[], options: ReviewOptions, place?: HTMLElement): Promise<void> {
+    ledger: Ledger, all: Prepared[], options: ReviewOptions, place?: HTMLElement,
+    prepareAgain?: () => Promise<Prepared[]>): Promise<void> {
   const [first] = all;
   if (!first) return;
   const submission = submissionOf(ledger, all);
-  const [cards, isUnanswered] = await Promise.all([eventCards(ledger, all, options), submission.isUnanswered()]);
+  const [cards, concerns, isUnanswered] =
+      await Promise.all([eventCards(ledger, all, options), concernPanels(ledger, all), submission.isUnanswered()]);
   const texts = all.flatMap(({text}) => text ?? []);
   const step = place ?? openStep();
   const leave = (notice: string) => {
@@ -152,6 +171,11 @@ async function reviewPrepared(
   };
   const {attachments = []} = options;
   const send = async (progress: Progress) => {
+    const reviewed = all.flatMap(({event, assessment}) => assessment ? [{event, assessment}] : []);
+    if (prepareAgain && !await submission.isUnanswered() && await hasNewConcerns(ledger, reviewed)) {
+      await reviewPrepared(ledger, await prepareAgain(), options, step, prepareAgain);
+      return reportNewConcern(step);
+    }
     await options.beforeSigning?.();
     await uploadAll(ledger, attachments, progress);
     texts.forEach(savePrivateText);
@@ -170,6 +194,7 @@ async function reviewPrepared(
   const action = options.action ?? actionLabel(first.kind.name);
   showReview(ledger, step, {
     title: options.title,
+    concerns,
     warnings: [
       ...options.warnings ?? [], ...all.flatMap(({warnings}) => warnings),
       ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName})),
@@ -181,6 +206,7 @@ async function reviewPrepared(
       label: options.signLabel ?? optionalText(`sign_${key}`) ?? translate('sign_action', {action}),
       meaning: options.meaning ?? optionalText(`meaning_${key}`),
       isIrreversible: all.some(({kind}) => kind.irreversible),
+      overridesStop: all.some(({hasStop}) => hasStop),
       send,
       mayBeRecorded: () => submission.isUnanswered(),
       saveDraft: hasDraft ? saveDraft : undefined,
@@ -194,7 +220,8 @@ export async function reviewEvents(ledger: Ledger, typed: Fields[], options: Rev
   const schema = await ledger.schema();
   try {
     const additions = (options.attachments ?? []).map((attachment) => prepareAttachment(schema, attachment));
-    await reviewPrepared(ledger, [...await prepare(ledger, schema, typed), ...additions], options);
+    const prepareAll = async () => [...await prepare(ledger, schema, typed), ...additions];
+    await reviewPrepared(ledger, await prepareAll(), options, undefined, prepareAll);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const event = typed[Number(/^events\[(\d+)\]/.exec(error.field)?.[1] ?? 0)];

@@ -12,12 +12,12 @@ const measuringEvents = ['receipt.acknowledge', 'receipt.confirm', 'receipt.reco
 const confirmingEvents = ['receipt.confirm', 'receipt.record'];
 const comparingEvents = [...confirmingEvents, 'receipt.hold', 'receipt.refuse', 'receipt.supplement'];
 
-/// Makes the user enter a measured weight and an answer about seals. A prefilled value would be signed unread, and the
-/// node would fill an empty weight with the declared one. A draft keeps what the colleague measured.
+/// Makes the user enter the measured weight, the number of parcels and an answer about seals. A prefilled value would
+/// be signed unread, and the node would fill an empty figure with the declared one. A draft keeps what was measured.
 export function withoutMeasurements(event: string, presets: Presets): Presets {
   if (!measuringEvents.includes(event)) return presets;
-  const values = presets.draft ? presets.values : {...presets.values, carats: null, seals_intact: null};
-  return {...presets, values, required: [...presets.required ?? [], 'carats']};
+  const values = presets.draft ? presets.values : {...presets.values, carats: null, parcels: null, seals_intact: null};
+  return {...presets, values, required: [...presets.required ?? [], 'carats', 'parcels']};
 }
 
 /// For an office's event on arrived goods, returns a function that renders the declared figures beside the importer's
@@ -29,9 +29,10 @@ export async function loadFigures(
   const [[certificate], [parcel]] =
       await Promise.all([ledger.query('certificates', query), ledger.query('parcels', query)]);
   if (!certificate) return undefined;
-  const measured = ({carats, parcels}: Fields) => carats ?
-      {centicarats: Number(hundredths(String(carats))), parcels: Number(parcels ?? certificate['parcels'])} :
-      {};
+  const measured = ({carats, parcels}: Fields) => ({
+    centicarats: carats ? Number(hundredths(String(carats))) : undefined,
+    parcels: parcels ? Number(parcels) : undefined
+  });
   return (typed) => card(
              translate('figures_compared'),
              comparison(

@@ -1,6 +1,7 @@
 // The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
 import {refusalFrom} from '../api/ledger';
 import {Application, ApplicationContent, declineApplication, reserveNumber} from '../api/office';
+import {Assessment, notChecked} from '../concerns/concern';
 import {fieldErrorOf} from '../forms/refusals';
 import {complete} from '../parts/completion';
 import {reviewEvent} from '../parts/event_workflow';
@@ -25,6 +26,7 @@ export interface ApplicationCheck {
   event: Fields;                  ///< the applied fields, with those that the node fills in
   problem: FieldError|undefined;  ///< why the ledger would refuse the certificate
   warnings: string[];
+  assessment: Assessment;
 }
 
 /// Returns the number that an officer has reserved, unless another certificate has taken it, or else the next one.
@@ -56,6 +58,7 @@ export async function checkApplication(context: FormContext, application: Applic
   const [completed] = await complete(context.ledger, [event], 'try');
   return {
     event: completed?.event ?? event,
+    assessment: completed?.assessment ?? notChecked,
     problem: completed?.refusal && fieldErrorOf(refusalFrom(completed.refusal), {}),
     warnings: [...ownerWarnings(context, event), ...completed?.warnings.map(({text}) => text) ?? []]
   };

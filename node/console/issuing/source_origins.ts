@@ -1,4 +1,5 @@
-// Shows the origins of a re-export while the user picks its sources, with the node's warnings about them.
+// Shows the origins of a re-export while the user picks its sources, with the node's concerns and warnings.
+import {concernPanel} from '../concerns/panel';
 import {complete} from '../parts/completion';
 import {originsText, territoryName} from '../parts/origins';
 import {Fields} from '../proof/wire';
@@ -37,7 +38,7 @@ async function describe({ledger, countries, stock}: FormContext, outline: Outlin
   const list = originsText(derived, (code) => territoryName(code, countries));
   return [
     derived.codes.length > 0 || derived.hasUnknown ? alertBox('progress', translate('origin_derived', {list})) : null,
-    completed.warnings.map(({text}) => alertBox('attention', text))
+    concernPanel(completed.assessment, countries), completed.warnings.map(({text}) => alertBox('attention', text))
   ];
 }
 

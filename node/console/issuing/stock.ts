@@ -1,6 +1,8 @@
 // The stock that is available for re-export: what is left of each confirmed import and each lot of opening stock.
 import {CompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
+import {hasStop} from '../concerns/concern';
+import {Assessments} from '../concerns/load';
 import {certificateLink} from '../parts/certificate_link';
 import {originNames, Origins, originsIn, territoryName} from '../parts/origins';
 import {isOneSided} from '../parts/vouching';
@@ -74,6 +76,9 @@ export function lotName({source, partnerName, vouchedBy}: Lot, isLink: boolean):
     isOneSided(vouchedBy) ? h('small', {class: 'warn'}, translate('stock_recorded_by_importer')) : null
   ];
 }
+
+/// Returns true if no list may offer the lot for a re-export.
+export const isBlocked = (lot: Lot, assessments: Assessments) => lot.isFrozen || hasStop(assessments(lot.source));
 
 export function frozenTag(): HTMLElement {
   return tag('blocked', translate('stock_frozen'), 'lock');

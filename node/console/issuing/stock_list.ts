@@ -1,4 +1,6 @@
 // The list on the stock page, with its filters, totals, download and the selection of lots for a re-export.
+import {concernsColumn, concernSummary} from '../concerns/chips';
+import {Assessments} from '../concerns/load';
 import {saveCsv} from '../parts/table_view';
 import {h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
@@ -7,7 +9,7 @@ import {Column, dataTable} from '../ui/table';
 import {amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
 import {decimalText} from './controls';
-import {caratsLeft, frozenTag, Lot, lotName, lotsMatching} from './stock';
+import {caratsLeft, frozenTag, isBlocked, Lot, lotName, lotsMatching} from './stock';
 
 /// The list shows this many lots at first, and this many more on each request.
 const pageRows = 100;
@@ -17,6 +19,7 @@ const dayMs = 86_400_000;
 
 export interface StockView {
   lots: Lot[];
+  assessments: Assessments;
   nowMs: number;  ///< the ledger's time
   showsOwner: boolean;
   formPath: string|undefined;  ///< the page that starts a re-export; undefined if the key cannot export
@@ -36,7 +39,7 @@ function filterList(name: string, all: string, choices: [string, string][]): HTM
       sorted.map(([value, label]) => h('option', {value}, label)));
 }
 
-function download({showsOwner, nowMs}: StockView, lots: Lot[]): void {
+function download({showsOwner, nowMs, assessments}: StockView, lots: Lot[]): void {
   const columns: [string, (lot: Lot) => string][] = [
     [translate('stock_lot'), (lot) => lot.source],
     [translate('stock_owner'), (lot) => lot.ownerName],
@@ -46,7 +49,8 @@ function download({showsOwner, nowMs}: StockView, lots: Lot[]): void {
     [translate('stock_age_days'), (lot) => String(ageInDays(lot, nowMs))],
     [translate('stock_left'), (lot) => decimalText(BigInt(lot.leftCenticarats))],
     [translateName('vouched_by'), (lot) => translateName(lot.vouchedBy)],
-    [translate('stock_frozen'), (lot) => lot.isFrozen ? translate('yes') : ''],
+    [translate('stock_frozen'), (lot) => isBlocked(lot, assessments) ? translate('yes') : ''],
+    [translate('concerns'), (lot) => concernSummary(assessments(lot.source))],
   ];
   const shown = columns.filter(([label]) => showsOwner || label !== translate('stock_owner'));
   saveCsv('stock.csv', [shown.map(([label]) => label), ...lots.map((lot) => shown.map(([, cell]) => cell(lot)))]);
@@ -59,9 +63,9 @@ class Selection {
 
   constructor(private readonly formPath: string, private readonly redrawList: () => void) {}
 
-  column(): Column<Lot> {
+  column(assessments: Assessments): Column<Lot> {
     const label = translate('stock_select');
-    const cell = (lot: Lot) => lot.isFrozen ? null : this.checkbox(lot);
+    const cell = (lot: Lot) => isBlocked(lot, assessments) ? null : this.checkbox(lot);
     return {label, header: h('span', {class: 'sr'}, label), cell, isUnlabelled: true};
   }
 
@@ -99,7 +103,7 @@ class Selection {
   }
 }
 
-function lotColumns({showsOwner, nowMs}: StockView, matching: Lot[]): Column<Lot>[] {
+function lotColumns({showsOwner, nowMs, assessments}: StockView, matching: Lot[]): Column<Lot>[] {
   const owner = ({owner: trader, ownerName}: Lot) => trader ?
       [h('bdi', {}, ownerName), ownerName === trader ? null : h('small', {}, trader)] :
       h('span', {class: 'soft'}, translate('not_reported'));
@@ -107,7 +111,7 @@ function lotColumns({showsOwner, nowMs}: StockView, matching: Lot[]): Column<Lot
   return [
     {
       label: translate('stock_lot'),
-      cell: (lot) => [lotName(lot, true), lot.isFrozen ? frozenTag() : null],
+      cell: (lot) => [lotName(lot, true), isBlocked(lot, assessments) ? frozenTag() : null],
       total: translateCount('stock_lots_total', matching.length),
       isUnlabelled: true
     },
@@ -115,12 +119,13 @@ function lotColumns({showsOwner, nowMs}: StockView, matching: Lot[]): Column<Lot
     {label: translate('stock_origin'), cell: (lot) => lot.originNames.join(', ')},
     {label: translate('stock_since'), cell: since},
     {label: translate('stock_left'), cell: caratsLeft, isNumber: true, total: amount(totalOf(matching))},
+    concernsColumn((lot) => assessments(lot.source)),
   ];
 }
 
 /// Renders the totals of all lots.
-export function stockTotals({lots, nowMs}: StockView): HTMLElement {
-  const frozen = totalOf(lots.filter(({isFrozen}) => isFrozen));
+export function stockTotals({lots, nowMs, assessments}: StockView): HTMLElement {
+  const frozen = totalOf(lots.filter((lot) => isBlocked(lot, assessments)));
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);
   const stat = (label: string, value: string) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
   return h(
@@ -150,7 +155,7 @@ export function stockList(view: StockView): HTMLElement {
   };
   const draw = () => {
     const found = matching();
-    const columns = [...selection ? [selection.column()] : [], ...lotColumns(view, found)];
+    const columns = [...selection ? [selection.column(view.assessments)] : [], ...lotColumns(view, found)];
     const more = h('button', {type: 'button', click: showMore}, translate('stock_show_more'));
     replace(
         list,

@@ -1,18 +1,20 @@
 // The list of stock within the certificate form, from which the user adds the sources of a re-export.
+import {chipsIfAny} from '../concerns/chips';
+import {Assessments, loadConcerns} from '../concerns/load';
 import {h, replace} from '../ui/dom';
 import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {count, day, translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {caratsLeft, frozenTag, Lot, lotName, lotsMatching} from './stock';
+import {caratsLeft, frozenTag, isBlocked, Lot, lotName, lotsMatching} from './stock';
 
 /// The picker shows this many lots, oldest first. The filter finds the others.
 const shownMax = 6;
 
 /// `chosen` returns the sources that the form already has. `add` is called with the lot that the user picks. Call
 /// `update` after the sources have changed.
-export function stockPicker({stock, isTrader}: FormContext, chosen: () => string[], add: (lot: Lot) => void):
+export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () => string[], add: (lot: Lot) => void):
     {element: HTMLElement, update: () => void} {
   const label = translate('stock_filter');
   const filter = h('input', {type: 'search', name: 'stock_filter', 'aria-label': label, placeholder: label});
@@ -26,32 +28,45 @@ export function stockPicker({stock, isTrader}: FormContext, chosen: () => string
       },
         translate('source_add'));
   const owner = (lot: Lot) => isTrader || !lot.ownerName ? null : h('small', {}, h('bdi', {}, lot.ownerName));
-  const columns: Column<Lot>[] = [
-    {label: translate('stock_lot'), cell: (lot) => [lotName(lot, false), owner(lot)], isUnlabelled: true},
-    {label: translate('stock_origin'), cell: (lot) => lot.originNames.join(', ')},
-    {label: translate('stock_since'), cell: (lot) => h('span', {class: 'whole'}, day(lot.since))},
-    {label: translate('stock_left'), cell: caratsLeft, isNumber: true},
-    {
-      label: translate('source_add'),
-      header: h('span', {class: 'sr'}, translate('source_add')),
-      cell: (lot) => lot.isFrozen ? frozenTag() : addButton(lot),
-      isUnlabelled: true
-    },
+  const columns = (assessments: Assessments): Column<Lot>[] =>
+      [{
+        label: translate('stock_lot'),
+        cell: (lot) => [lotName(lot, false), owner(lot), chipsIfAny(assessments(lot.source))],
+        isUnlabelled: true
+      },
+       {label: translate('stock_origin'), cell: (lot) => lot.originNames.join(', ')},
+       {label: translate('stock_since'), cell: (lot) => h('span', {class: 'whole'}, day(lot.since))},
+       {label: translate('stock_left'), cell: caratsLeft, isNumber: true},
+       {
+         label: translate('source_add'),
+         header: h('span', {class: 'sr'}, translate('source_add')),
+         cell: (lot) => isBlocked(lot, assessments) ? frozenTag() : addButton(lot),
+         isUnlabelled: true
+       },
   ];
   let drawnFor = '';
+  const draw = async (wanted: string, lots: Lot[]) => {
+    // Stock can have thousands of lots, so only those on the screen are assessed.
+    const shown = lots.slice(0, shownMax);
+    const assessments = await loadConcerns(ledger, shown.map(({source}) => source));
+    if (wanted !== drawnFor) return;
+    const more = translate('stock_more_to_filter', {shown: count(shownMax), all: count(lots.length)});
+    list.inert = false;
+    replace(
+        list,
+        lots.length === 0 ? emptyState(translate(filter.value ? 'stock_no_match' : 'stock_none_to_add')) :
+                            dataTable(columns(assessments), shown),
+        lots.length > shownMax ? h('small', {class: 'pad'}, more) : null);
+  };
   const update = () => {
     const sources = chosen();
     // Redrawing between the press and the release of a button would swallow its click.
     const wanted = JSON.stringify([filter.value, sources]);
     if (wanted === drawnFor) return;
     drawnFor = wanted;
-    const lots = lotsMatching(stock, filter.value).filter(({source}) => !sources.includes(source));
-    const more = translate('stock_more_to_filter', {shown: count(shownMax), all: count(lots.length)});
-    replace(
-        list,
-        lots.length === 0 ? emptyState(translate(filter.value ? 'stock_no_match' : 'stock_none_to_add')) :
-                            dataTable(columns, lots.slice(0, shownMax)),
-        lots.length > shownMax ? h('small', {class: 'pad'}, more) : null);
+    // Until the new rows arrive, a second click must not add the same lot again.
+    list.inert = true;
+    void draw(wanted, lotsMatching(stock, filter.value).filter(({source}) => !sources.includes(source)));
   };
   filter.addEventListener('input', update);
   // Enter in the filter must not submit the certificate form.

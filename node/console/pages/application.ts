@@ -1,6 +1,8 @@
 // The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
 import {Ledger, Refusal} from '../api/ledger';
 import {Application, applications} from '../api/office';
+import {isClear} from '../concerns/concern';
+import {concernPanel} from '../concerns/panel';
 import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication} from '../issuing/application_decision';
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
@@ -45,13 +47,17 @@ function stateNote({state, reason, number}: Application, isTrader: boolean): HTM
   }
 }
 
-function checkNotes({problem, warnings}: ApplicationCheck): Child {
-  if (!problem && warnings.length === 0) return alertBox('done', translate('application_check_passed'));
+function checkNotes({countries}: FormContext, {problem, warnings, assessment}: ApplicationCheck): Child {
+  const concerns = concernPanel(assessment, countries);
+  if (!problem && warnings.length === 0 && isClear(assessment))
+    return [alertBox('done', translate('application_check_passed')), concerns];
   const texts = [
     h('h2', {}, translate('application_refused')), h('p', {}, problem?.message),
     h('small', {}, h('bdi', {}, problem?.detail))
   ];
-  return [problem ? alertBox('blocked', texts) : null, warnings.map((warning) => alertBox('attention', warning))];
+  return [
+    problem ? alertBox('blocked', texts) : null, concerns, warnings.map((warning) => alertBox('attention', warning))
+  ];
 }
 
 /// Renders a button that opens a step. It shows in `problem` why the step could not be opened.
@@ -125,7 +131,7 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const event = {...check?.event ?? application.event, exporter_trader: application.trader};
   replace(
       page, back, pageHead(title, {status: applicationTag(application.state), lead, actions}), problem,
-      stateNote(application, isTrader), check && checkNotes(check),
+      stateNote(application, isTrader), check && checkNotes(context, check),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
       applicationSummary(context, {...application, event}, isOpen(application)));
 }

@@ -1,9 +1,10 @@
 // The page of one certificate: its progress, weights, details, origin and history, and the actions open to the user.
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {certificateActions} from '../certificate/actions';
+import {concernsCard} from '../certificate/concerns_card';
 import {Contents, loadContents} from '../certificate/contents';
 import {detailsCard} from '../certificate/details';
-import {disputeAlert, remarksCard} from '../certificate/disagreements';
+import {closedDispute, remarksCard} from '../certificate/disagreements';
 import {documentsCard} from '../certificate/documents';
 import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
@@ -16,7 +17,6 @@ import {isConfidential} from '../parts/confidentiality';
 import {navigationOf} from '../parts/navigation';
 import {notesSection} from '../parts/notes';
 import {loadCertificate, territoryName} from '../parts/origins';
-import {recordWarnings} from '../parts/recording';
 import {showVerification} from '../parts/verification';
 import {Child, h, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
@@ -74,7 +74,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const inUse = () => page.querySelector('.step,form,.menu[open]');
     const inUseBefore = inUse();
     const contents = await loadContents(ledger, number);
-    const {stored, checked, values} = contents;
+    const {stored, values} = contents;
     const hasProof = ledger.key?.kind !== 'observer' || isConfidential(ledger) || stored['value_cents'] !== undefined;
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
@@ -83,8 +83,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
     replace(
-        page, heading(ledger, contents, verification), recordWarnings(stored, checked), values.advice(ledger),
-        hasProof ? null : alertBox('progress', translate('observer_no_proof')), disputeAlert(stored),
+        page, heading(ledger, contents, verification), concernsCard(ledger, contents, done), values.advice(ledger),
+        hasProof ? null : alertBox('progress', translate('observer_no_proof')), closedDispute(stored),
         progressCard(ledger, contents, buttons), columns(ledger, contents, documents, done));
     openConfirmation(page, stored);
     const reload = async () => {

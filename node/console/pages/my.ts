@@ -3,6 +3,7 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
+import {loadConcerns} from '../concerns/load';
 import {localizedNames} from '../parts/check';
 import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownRows, toConfirmList} from '../trader/lists';
 import {showShipment} from '../trader/shipment_page';
@@ -20,11 +21,13 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
   const [work, sent, countries] =
       await Promise.all([loadWork(ledger), shipmentsAs(ledger, 'exporter'), localizedNames(ledger)]);
   const {toConfirm, incoming, received, ended, discrepancies} = work;
-  const companies = await loadCompanyNames(ledger, [
+  const shown = [
     ...toConfirm, ...incoming, ...shownRows('received', received), ...shownRows('sent', sent),
     ...shownRows('ended', ended)
-  ]);
-  const context = {ledger, companies, countries, discrepancies};
+  ];
+  const [companies, assessments] = await Promise.all(
+      [loadCompanyNames(ledger, shown), loadConcerns(ledger, shown.map((row) => String(row['number'])))]);
+  const context = {ledger, companies, countries, discrepancies, assessments};
   const lead = toConfirm.length > 0 ? translateCount('my_lead', toConfirm.length) : translate('my_lead_none');
   const apply = h('a', {href: '/apply', class: 'btn'}, icon('plus'), translate('apply_title'));
   const canApply = isOwnTrader(ledger);

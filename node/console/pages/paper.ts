@@ -1,7 +1,10 @@
 // Printable certificates and receipts, with a QR code that verifies them. An invalid certificate is watermarked.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
+import {concernPanel} from '../concerns/panel';
 import {forEachConcurrently} from '../parts/batches';
+import {loadCheck} from '../parts/border_check';
+import {namesByCode} from '../parts/check';
 import {isConfidential} from '../parts/confidentiality';
 import {officerField, officerName, signsFor} from '../parts/officer';
 import {loadCertificate} from '../parts/origins';
@@ -93,9 +96,9 @@ interface Paper {
 
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string, companies: CompanyNames): Promise<Paper> {
-  const [certificate, kinds, participants, [checked], schema] = await Promise.all([
+  const [certificate, kinds, participants, [checked, assessment], schema] = await Promise.all([
     loadCertificate(ledger, number), ledger.query('certificates_hs', {key: number}), ledger.query('participants'),
-    ledger.query('check', {number}), ledger.schema()
+    loadCheck(ledger, {number}), ledger.schema()
   ]);
   const none = (why: TextKey): Paper =>
       ({element: alertBox('attention', h('b', {}, number), h('p', {}, translate(why))), signs: false});
@@ -105,7 +108,7 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
   const receipt = wantsReceipt();
   const unprintable = whyUnprintable(certificate, receipt);
   if (unprintable) return none(unprintable);
-  const verdict = schema.verdicts.find(({name}) => name === checked?.['verdict']);
+  const verdict = schema.verdicts.find(({name}) => name === checked['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
   const {names, who} = namesOnPaper(participants);
   const {notices, ...contents} =
@@ -122,7 +125,8 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
   };
   const drawn = receipt ? await drawReceipt(sheet) : drawCertificate(sheet);
   const above =
-      h('div', {class: 'stack noprint'}, foreignPartyControl(ledger, certificate, companies),
+      h('div', {class: 'stack noprint'}, concernPanel(assessment, namesByCode(participants)),
+        foreignPartyControl(ledger, certificate, companies),
         [...notices, ...drawn.notices].map((text) => alertBox('progress', translate(text))));
   return {sheet, element: h('div', {class: 'paper stack'}, above, drawn.content), signs};
 }

@@ -5,10 +5,11 @@ import {Ledger, Row} from '../api/ledger';
 import {checkEntries} from '../bulk/batch_checks';
 import {Batch, BatchForm, BatchKind, batchKinds, Entry} from '../bulk/batch_form';
 import {batchReview, Exits} from '../bulk/batch_review';
+import {loadConcerns} from '../concerns/load';
 import {localizedNames} from '../parts/check';
 import {afterPriceWarning} from '../parts/confidentiality';
 import {fieldInputs} from '../parts/form';
-import {showReview} from '../parts/review';
+import {reportNewConcern, showReview} from '../parts/review';
 import {carriesValue} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
@@ -43,7 +44,9 @@ async function showArrivals(batch: Batch, place: HTMLElement, parcels: Row[]): P
     redraw();
     showNotice(notice);
   };
-  showReview(batch.ledger, place, batchReview(batch, await checkEntries(batch, entries, {}), {}, {recorded}));
+  const checkAgain = () => showArrivals(batch, place, parcels).then(() => reportNewConcern(place));
+  showReview(
+      batch.ledger, place, batchReview(batch, await checkEntries(batch, entries, {}), {}, {recorded, checkAgain}));
 }
 
 async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promise<void> {
@@ -67,11 +70,16 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promi
       showNotice(text);
       if (rest.length > 0) void review(rest, shared, text);
     };
-    showReview(ledger, step, batchReview(batch, checked, shared, {
-                 change: (number) => leaveTo(() => form.focus(number)),
-                 changeReason: () => leaveTo(() => form.focusShared('cause')),
-                 recorded
-               }));
+    const exits: Exits = {
+      change: (number) => leaveTo(() => form.focus(number)),
+      changeReason: () => leaveTo(() => form.focusShared('cause')),
+      recorded,
+      checkAgain: async () => {
+        showReview(ledger, step, batchReview(batch, await checkEntries(batch, entries, shared), shared, exits));
+        reportNewConcern(step);
+      }
+    };
+    showReview(ledger, step, batchReview(batch, checked, shared, exits));
     if (notice) showNotice(notice);
   };
   const schema = await ledger.schema();
@@ -98,10 +106,11 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
     return replace(page, pageHead(translate('batch_empty_title')), h('div', {class: 'card'}, empty));
   }
   const gone = numbers.filter((number) => !parcels.some((row) => row['number'] === number));
+  const assessments = await loadConcerns(ledger, parcels.map((row) => String(row['number'])));
   const place = h('div', {class: 'stack'});
   replace(
       page, toQueue(),
       gone.length > 0 ? alertBox('attention', translate('batch_gone', {numbers: gone.join(', ')})) : null, place);
-  const batch = {ledger, kind, countries, companies, isSelection: numbers.length > 0};
+  const batch = {ledger, kind, countries, companies, assessments, isSelection: numbers.length > 0};
   await (kind.noun === 'arrivals' ? showArrivals : showForm)(batch, place, parcels);
 }

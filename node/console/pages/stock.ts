@@ -1,6 +1,7 @@
 // The stock that is available for re-export. A trader sees only the lots that it imported.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
+import {loadConcerns} from '../concerns/load';
 import {loadStock} from '../issuing/stock';
 import {stockList, stockTotals} from '../issuing/stock_list';
 import {localizedNames} from '../parts/check';
@@ -11,8 +12,10 @@ import {translate} from '../words/words';
 export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void> {
   const isTrader = ledger.key?.kind === 'trader';
   const [countries, companies] = await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)]);
+  const lots = await loadStock(ledger, countries, companies);
   const view = {
-    lots: await loadStock(ledger, countries, companies),
+    lots,
+    assessments: await loadConcerns(ledger, lots.map(({source}) => source)),
     nowMs: Date.parse(ledger.status.ledger_time),
     showsOwner: !isTrader,
     formPath: isTrader        ? '/apply' :

@@ -1,8 +1,15 @@
-// The parts of the certificate check that concern certificates which importers record from paper.
-import {Ledger, Row} from '../api/ledger';
+// Requests the check of a certificate, and renders the parts that concern numbers which are not simply on the ledger.
+import {Ledger, Query, Row, Table} from '../api/ledger';
+import {Assessment, assessmentIn} from '../concerns/concern';
 import {printedNumberOf} from '../formats/codes';
 import {h, link} from '../ui/dom';
 import {translate} from '../words/words';
+
+/// Returns the row of /v1/check, which is empty if the node sent none, and the concerns. Throws Refusal.
+export async function loadCheck(ledger: Ledger, query: Query): Promise<[Row, Assessment]> {
+  const response: Table&Partial<Assessment> = await ledger.table('check', query);
+  return [response.rows[0] ?? {}, assessmentIn(response)];
+}
 
 /// Returns the ids of all certificates that have the number of a /v1/check row.
 export function idsOf(checked: Row): string[] {

@@ -38,5 +38,5 @@ export function papersLink(ids: string[], receipts = false): HTMLAnchorElement|n
   if (numbers.length === 0 || numbers.length > papersMax) return null;
   return link(
       `/paper/${numbers.join(',')}${receipts ? '?receipt' : ''}`,
-      translate('papers_print', {count: count(numbers.length)}));
+      translate(receipts ? 'papers_print_receipts' : 'papers_print', {count: count(numbers.length)}));
 }

@@ -1,10 +1,12 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
 import {Ledger, Row} from '../api/ledger';
-import {Child, h, replace} from '../ui/dom';
-import {participantName, TextKey, translate} from '../words/words';
+import {Assessment, hasStop} from '../concerns/concern';
+import {concernList, uncheckedLine} from '../concerns/panel';
+import {Child, h, link, replace} from '../ui/dom';
+import {loadConcernTexts, participantName, TextKey, translate} from '../words/words';
 
-import {foundId, recordButton, recordList} from './border_check';
+import {foundId, loadCheck, recordButton, recordList} from './border_check';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
 import {contactLine, showVerdict, verdictOf, worst} from './verdict';
@@ -52,30 +54,40 @@ export async function showChecked(
     ledger: Ledger, place: Element, number: string, scanned?: ScannedCode): Promise<void> {
   // The service worker shows the public page in place of the receipt's page while the browser is offline.
   if (location.pathname.startsWith('/receipt')) return location.reload();
-  const [[row], known] = await Promise.all([ledger.query('check', {number}), localizedNames(ledger)]);
-  if (!row) throw new Error(translate('no_answer'));
+  const [[row, found], known] = await Promise.all([loadCheck(ledger, {number}), localizedNames(ledger)]);
+  if (!row['verdict']) throw new Error(translate('no_answer'));
   const code: QrCheckResult =
       scanned?.envelope ? await checkQrCode(ledger, scanned, row, known) : {asksWeight: true, below: []};
   if (code.receipt) return location.replace(`/receipt/#${number}.${scanned?.envelope}.${scanned?.seed}`);
   const rescan = code.isIncomplete ? h('p', {class: 'order'}, translate('code_unreadable')) : null;
-  const draw = async(result: Row, ...more: Child[]): Promise<void> => {
-    let verdict = verdictOf(result, known);
+  const draw = async(result: Row, assessment: Assessment, ...more: Child[]): Promise<void> => {
+    const {concerns, unchecked, failed} = assessment;
+    if (concerns.length + unchecked.length > 0) await loadConcernTexts();
+    const ofNode = verdictOf(result, known);
+    let verdict = ofNode;
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
-    if (code.isIncomplete && verdict.colour === 'green')
+    if ((code.isIncomplete || failed) && verdict.colour === 'green')
       verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
     const compare = async(carats: string): Promise<void> => {
-      const [again] = await ledger.query('check', {number, carats});
-      if (again) await draw(again, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
+      const [again, now] = await loadCheck(ledger, {number, carats});
+      await draw(again, now, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
     };
     const id = foundId(result);
     const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
     // A forged QR code replaces the node's instruction, and with it the office to call.
-    const contacts =
-        [verdict.name === result['verdict'] ? contactLine(result, 'call') : null, contactLine(result, 'issuer')];
+    const contacts = [verdict.name === ofNode.name ? contactLine(result, 'call') : null, contactLine(result, 'issuer')];
+    const report = verdict.name === 'not_issued' ?
+        h('p', {}, link(`/events/incident.report/${number}`, translate('check_report'))) :
+        null;
+    const list = concernList(concerns, known);
+    // Goods that were imported as they should be have a red verdict too, because they must not travel again.
+    const isSound = verdict.colour !== 'red' || (verdict.name === 'used' && !hasStop(assessment));
     replace(
-        place, showVerdict(verdict, rescan, contacts, receiptHint(result), ...more),
-        vouchingNotes(result['vouched_by'], result['receipt_vouched_by']), recordButton(ledger, result),
-        id && code.asksWeight ? weightForm(compare) : null, code.below, recordList(result) ?? history);
+        place, showVerdict(verdict, rescan, report, contacts, receiptHint(result), ...more),
+        list && h('section', {class: 'card'}, h('h2', {class: 'sr'}, translate('concerns')), list),
+        uncheckedLine(assessment), vouchingNotes(isSound, result['vouched_by'], result['receipt_vouched_by']),
+        recordButton(ledger, result), id && code.asksWeight ? weightForm(compare) : null, code.below,
+        recordList(result) ?? history);
   };
-  await draw(row);
+  await draw(row, found);
 }

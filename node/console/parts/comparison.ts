@@ -10,6 +10,7 @@ export interface Measured {
   parcels?: number|undefined;
   sealsIntact?: boolean|undefined;
   at?: Row[string];
+  missing?: string;  ///< replaces "Not reported"
 }
 
 /// Reads an acknowledgement from the columns of `row` whose names start with `prefix`.
@@ -18,7 +19,7 @@ export function acknowledgementIn(row: Row, prefix = 'acknowledgement_'): Measur
   return {
     at: row[`${prefix}at`],
     centicarats: Number(row[`${prefix}weight_centicarats`] ?? 0),
-    parcels: Number(row[`${prefix}parcels`] ?? 0),
+    parcels: Number(row[`${prefix}parcels`]) || undefined,
     sealsIntact: Boolean(row[`${prefix}seals_intact`])
   };
 }
@@ -29,25 +30,26 @@ export function confirmedIn(certificate: Row): Measured|undefined {
   return {
     at: certificate['receipt_date'] ?? certificate['received'],
     centicarats: Number(certificate['received_centicarats'] ?? 0),
-    parcels: Number(certificate['received_parcels'] ?? 0)
+    parcels: Number(certificate['received_parcels']) || undefined
   };
 }
 
-const notReported = () => h('span', {class: 'soft'}, translate('not_reported'));
+const notReported = (text = translate('not_reported')) => h('span', {class: 'soft'}, text);
 const flagged = (text: string) => h('b', {class: 'warn'}, icon('warn'), ' ', text);
 
 /// Renders a figure, and its difference from the declared one if there is any.
 function figure(found: number|undefined, declared: number, format: (value: number) => string): Child {
-  if (found === undefined) return notReported();
+  if (found === undefined) return null;
   if (found === declared) return format(found);
   const difference =
       translate(found < declared ? 'compare_less' : 'compare_more', {amount: format(Math.abs(found - declared))});
   return [flagged(format(found)), h('small', {}, difference)];
 }
 
+/// The ledger cannot tell a trader who found a broken seal from one who left the question unanswered.
 function sealsCell(isIntact: boolean|undefined): Child {
-  if (isIntact === undefined) return notReported();
-  return isIntact ? translate('compare_intact') : flagged(translate('compare_broken'));
+  if (isIntact === undefined) return null;
+  return isIntact ? translate('compare_intact') : flagged(translate('compare_unconfirmed'));
 }
 
 /// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `office` and
@@ -57,8 +59,9 @@ export function comparison(
   const heading = (text: TextKey, at: Row[string]) =>
       h('th', {scope: 'col', class: 'n'}, translate(text), h('small', {}, day(at)));
   const row = (label: Child, declared: Child, cell: (found: Measured) => Child) =>
-      h('tr', {}, h('th', {scope: 'row'}, label),
-        [declared, cell(importer ?? {}), cell(office ?? {})].map((content) => h('td', {class: 'n'}, content)));
+      h('tr', {}, h('th', {scope: 'row'}, label), [
+        declared, ...[importer ?? {}, office ?? {}].map((found) => cell(found) ?? notReported(found.missing))
+      ].map((content) => h('td', {class: 'n'}, content)));
   const [weight, parcels] = [Number(certificate['weight_centicarats']), Number(certificate['parcels'])];
   const {seals} = certificate;
   return h(

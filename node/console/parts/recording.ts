@@ -1,40 +1,9 @@
-// The parts of a certificate's page that concern trade with a participant that does not use this ledger.
+// Adapts the actions on a certificate's page to trade with a participant that does not use this ledger.
 import {Row} from '../api/ledger';
 import {Fields} from '../proof/wire';
-import {Child, h} from '../ui/dom';
-import {alertBox} from '../ui/status';
-import {moment, TextKey, translate} from '../words/words';
+import {TextKey, translate} from '../words/words';
 
 import {Action, Actions} from './actions';
-import {recordList} from './border_check';
-
-function warningBox(id: string, title: TextKey, ...content: Child[]): HTMLElement {
-  return h('section', {id}, alertBox('blocked', h('h2', {}, translate(title)), content));
-}
-
-/// Renders the exporter's contest and the importer's response. Returns null if the certificate is not contested.
-function contest(certificate: Row): HTMLElement|null {
-  const {contest_at: raised, contest_responded: responded} = certificate;
-  if (!raised) return null;
-  const quoted = (text: TextKey, time: Row[string], column: string) =>
-      h('p', {}, translate(text, {time: moment(time)}), ' ', h('bdi', {}, certificate[column]));
-  return warningBox(
-      'contest', 'contest_title', quoted('contest_raised', raised, 'contest_cause'),
-      responded ? quoted('contest_responded', responded, 'contest_response') : null,
-      h('p', {}, translate('contest_frozen')));
-}
-
-/// Renders the warnings on a contested certificate and on one that was presented twice. `checked` is the certificate's
-/// /v1/check row, which only the second warning needs.
-export function recordWarnings(certificate: Row, checked: Row = {}): Child {
-  return [
-    contest(certificate),
-    certificate['presented_twice'] ?
-        warningBox(
-            'presented-twice', 'twice_title', h('p', {}, translate('advice_presented_twice')), recordList(checked)) :
-        null
-  ];
-}
 
 /// For each side of a shipment, the labels of its events when the other side signs them on its behalf.
 const labelsOnBehalf: Record<'exporter'|'importer', Partial<Record<string, TextKey>>> = {

@@ -1,5 +1,5 @@
-// The review step that precedes every signature. It always shows the omitted rows first, then the warnings, then what
-// will be signed, and only then the Sign button, so that nobody signs with a warning out of view.
+// The review step that precedes every signature. It always shows the omitted rows first, then the concerns and
+// warnings, then what will be signed, and only then the Sign button, so that nobody signs with a warning out of view.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {Child, h, replace} from '../ui/dom';
@@ -25,6 +25,7 @@ export interface Signing {
   label: string;    ///< the button's text, which begins with "Sign" and names the action
   meaning?: Child;  ///< what the user states by signing
   isIrreversible?: boolean;
+  overridesStop?: boolean;  ///< true if the events release goods that have a stop
   /// Signs and sends, and then leaves the review. If it throws, the review shows the error and the user can call it
   /// again, so it must resend the same signed bytes.
   send: (progress: Progress) => Promise<void>;
@@ -122,11 +123,20 @@ function signButton(signing: Signing, status: HTMLElement, problem: HTMLElement)
   return button;
 }
 
-/// Renders a checkbox that must be ticked to enable `button`.
-function irreversibleCheckbox(button: HTMLButtonElement): HTMLElement {
-  button.disabled = true;
-  const box: HTMLInputElement = h('input', {type: 'checkbox', change: () => button.disabled = !box.checked});
-  return h('label', {class: 'choice final'}, box, translate('preview_final'));
+/// Renders the checkboxes that must all be ticked to enable `button`.
+function confirmations({overridesStop, isIrreversible}: Signing, button: HTMLButtonElement): Child {
+  const boxes: HTMLInputElement[] = [];
+  const update = () => button.disabled = boxes.some(({checked}) => !checked);
+  const choice = (style: string, text: string) => {
+    const box = h('input', {type: 'checkbox', change: update});
+    boxes.push(box);
+    update();
+    return h('label', {class: `choice ${style}`}, box, text);
+  };
+  return [
+    overridesStop ? choice('despite-stop', translate('concerns_decision')) : null,
+    isIrreversible ? choice('final', translate('preview_final')) : null
+  ];
 }
 
 function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
@@ -140,7 +150,7 @@ function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
       'section', {class: 'card pad stack sign-card noprint'},
       h('div', {}, signerHeading(ledger), signing.meaning ? h('p', {}, signing.meaning) : null,
         h('p', {}, translate('signature_is_permanent'))),
-      signing.isIrreversible ? irreversibleCheckbox(button) : null, problem,
+      confirmations(signing, button), problem,
       h('div', {class: 'row'}, button, link(translate('print'), () => print()),
         signing.saveDraft ? link(translate('draft_save'), saveDraft) : null),
       status);
@@ -157,4 +167,10 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
         signing ? signingCard(ledger, signing) : null));
   scrollTo(0, 0);
   place.querySelector('h1')?.focus({preventScroll: true});
+}
+
+/// Tells the user why the review in `place` has replaced the one that the user tried to sign.
+export function reportNewConcern(place: HTMLElement): void {
+  place.querySelector('.head')?.after(
+      h('div', {id: 'new-concern', role: 'alert'}, alertBox('attention', translate('concerns_arose'))));
 }

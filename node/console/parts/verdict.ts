@@ -22,7 +22,7 @@ function officeOf(row: Row, known: Known): string {
 /// Converts a /v1/check row to a verdict. `known` maps participant codes to names.
 export function verdictOf(row: Row, known: Known): Verdict {
   return {
-    name: String(row['verdict']),
+    name: String(row['headline'] ?? row['verdict']),
     colour: row['colour'] as VerdictWords['colour'],
     title: String(row['title']),
     text: String(row['text_words']),
@@ -41,12 +41,9 @@ export function verdictByName(schema: Schema, name: string, more: Partial<Verdic
   return {...words, who: '', day: '', asOf: '', ...more};
 }
 
-/// Returns the verdict that comes last in the schema's list. The mild verdicts "duplicate_answered" and "not_connected"
-/// are near the end of that list, but replace only the first verdict, "valid".
+/// Returns the verdict that comes last in the schema's list.
 export function worst(schema: Schema, ...verdicts: Verdict[]): Verdict {
-  const rank = ({name}: Verdict) => ['duplicate_answered', 'not_connected'].includes(name) ?
-      0.5 :
-      schema.verdicts.findIndex((one) => one.name === name);
+  const rank = ({name}: Verdict) => schema.verdicts.findIndex((one) => one.name === name);
   return verdicts.reduce((one, other) => rank(other) > rank(one) ? other : one);
 }
 

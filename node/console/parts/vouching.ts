@@ -15,14 +15,16 @@ const sentences: Partial<Record<string, TextKey>> = {
 /// Returns true if only one side vouches for what the other side did on paper.
 export const isOneSided = (voucher: Row[string]) => voucher === 'importer_only' || voucher === 'exporter_only';
 
-/// Renders a sentence for each voucher, such as "importer_only". A one-sided voucher is highlighted.
-export function vouchingNotes(...vouchers: Row[string][]): HTMLElement {
+/// Renders a sentence for each voucher, such as "importer_only". A one-sided voucher is highlighted. The other
+/// sentences reassure the reader, so they appear only if the certificate `isSound`.
+export function vouchingNotes(isSound: boolean, ...vouchers: Row[string][]): HTMLElement {
   const texts = (oneSided: boolean) => vouchers.filter((voucher) => isOneSided(voucher) === oneSided)
                                            .flatMap((voucher) => sentences[String(voucher)] ?? [])
                                            .map((text) => translate(text))
                                            .join(' ');
   const paragraph = (style: string, text: string) => text ? h('p', {class: style}, text) : null;
-  return h('div', {id: 'vouching'}, paragraph('warning', texts(true)), paragraph('soft', texts(false)));
+  return h(
+      'div', {id: 'vouching'}, paragraph('warning', texts(true)), isSound ? paragraph('soft', texts(false)) : null);
 }
 
 /// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's

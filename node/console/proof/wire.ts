@@ -59,7 +59,7 @@ export interface Schema {
   events: EventKind[];
   /// The record types. A record's state key equals `prefix` or starts with it.
   records: {prefix: string, message: string}[];
-  verdicts: VerdictWords[];  ///< ordered from best to worst, with the exception that worst() describes
+  verdicts: VerdictWords[];  ///< ordered from best to worst
   messages: Record<string, Field[]>;
 }
 

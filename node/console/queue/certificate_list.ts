@@ -1,6 +1,8 @@
 // The list of certificates, with its search, filters, totals and CSV file.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
+import {concernsColumn} from '../concerns/chips';
+import {loadConcerns} from '../concerns/load';
 import {certificateLink, papersLink, stateTag} from '../parts/certificate_link';
 import {localizedNames} from '../parts/check';
 import {isConfidential} from '../parts/confidentiality';
@@ -64,14 +66,15 @@ function columnsOf(
   ];
 }
 
-function totalsLine(ledger: Ledger, {totals, meaning}: Selection, rows: Row[]): HTMLElement {
+function totalsLine(ledger: Ledger, {totals, meaning, query}: Selection, rows: Row[]): HTMLElement {
   const cents = totals['value_cents'];
   const value = cents !== undefined ? dollars(cents) : isConfidential(ledger) ? translate('confidential_sum') : '';
   const amounts = [meaning, carats(totals['weight_centicarats']), value].filter(Boolean);
   return h(
       'div', {class: 'pad row bulk'},
       h('p', {role: 'status'}, h('b', {}, translateCount('list_certificates', Number(totals['rows']))),
-        amounts.map((text) => [' · ', h('bdi', {}, text)])),
+        amounts.map((text) => [' · ', h('bdi', {}, text)]),
+        'state' in query ? null : h('small', {}, translate('list_total_all_states'))),
       h('p', {class: 'end noprint'}, papersLink(rows.map((row) => String(row['number'])))));
 }
 
@@ -96,7 +99,12 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
   const list = await selectCertificates(ledger, conditions, order, {party: countries, state: states});
   const {rows} = await ledger.table(list.table, {...list.query, limit, offset});
   const total = Number(list.totals['rows']);
-  const columns = columnsOf(ledger, rows, countries, await companiesOn(ledger, rows), conditions['text']);
+  const idOf = (row: Row) => String(row['number']);
+  const [companies, assessments] = await Promise.all([companiesOn(ledger, rows), loadConcerns(ledger, rows.map(idOf))]);
+  const columns = [
+    ...columnsOf(ledger, rows, countries, companies, conditions['text']),
+    concernsColumn((row: Row) => assessments(idOf(row)))
+  ];
   const actions = rows.length === 0 ? null : [
     h('button', {type: 'button', class: 'desktop', click: () => print()}, translate('print')),
     downloadButton(() => saveList(ledger, list))

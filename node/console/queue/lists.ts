@@ -1,4 +1,5 @@
 // The lists of the work queue: their labels, columns and batch actions, and their CSV files.
+import {concernsColumn, concernSummary} from '../concerns/chips';
 import {csvAmount, saveCsv} from '../parts/table_view';
 import {Child, h, link} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
@@ -33,6 +34,7 @@ const receipts: Record<Receipt, [Tone, TextKey]> = {
   waiting: ['waiting', 'queue_receipt_waiting'],
   confirmed: ['done', 'queue_receipt_confirmed'],
   discrepancy: ['attention', 'queue_receipt_discrepancy'],
+  unchecked: ['waiting', 'concerns_failed'],
 };
 
 const column = (label: TextKey, cell: Column<Task>['cell'], more: Partial<Column<Task>> = {}): Column<Task> =>
@@ -54,6 +56,7 @@ const weightColumn = (label: TextKey) =>
     column(label, ({centicarats}) => centicarats === undefined ? null : amount(centicarats), {isNumber: true});
 const parcelsColumn = () =>
     column('list_parcels', ({parcels}) => parcels === undefined ? null : count(parcels), {isNumber: true});
+const concerns = () => concernsColumn(({assessment}: Task) => assessment);
 const detailLines = ({details = []}: Task) => details.map((text) => h('p', {}, isolated(text)));
 
 function dueColumn(today: string, label: TextKey = 'list_due'): Column<Task> {
@@ -103,7 +106,7 @@ export const layouts: Record<ListName, ListLayout> = {
     columns: ({today}) =>
         [subjectColumn('list_certificate', 'queue_from'), companyColumn('list_importer'), weightColumn('list_declared'),
          parcelsColumn(), column('list_seals', ({seals}) => isolated(seals)), column('list_receipt', receiptCell),
-         column('list_arrived', arrivalCell), dueColumn(today)]
+         concerns(), column('list_arrived', arrivalCell), dueColumn(today)]
   },
   to_ship: {
     title: 'queue_to_ship',
@@ -112,7 +115,7 @@ export const layouts: Record<ListName, ListLayout> = {
     actions: [{event: 'cert.ship', duties: ['to_ship'], label: (rows) => translateCount('queue_enter_seals', rows)}],
     columns: ({today}) =>
         [subjectColumn('list_certificate', 'queue_to'), companyColumn('list_exporter'), weightColumn('list_weight'),
-         parcelsColumn(), dateColumn('list_issued'), dueColumn(today, 'list_ship_by')]
+         parcelsColumn(), concerns(), dateColumn('list_issued'), dueColumn(today, 'list_ship_by')]
   },
   applications: {
     title: 'queue_applications',
@@ -130,7 +133,7 @@ export const layouts: Record<ListName, ListLayout> = {
     isUrgent: true,
     columns: () =>
         [subjectColumn('list_certificate'), companyColumn('list_company'), weightColumn('list_declared'),
-         column('list_finding', detailLines), dateColumn('list_reported'), reviewColumn()]
+         column('list_finding', detailLines), concerns(), dateColumn('list_reported'), reviewColumn()]
   },
   overdue: {
     title: 'queue_overdue',
@@ -139,7 +142,7 @@ export const layouts: Record<ListName, ListLayout> = {
     isUrgent: true,
     columns: ({today}) =>
         [subjectColumn('list_subject'), column('list_task', taskCell), companyColumn('list_company'),
-         weightColumn('list_weight'), dueColumn(today)]
+         weightColumn('list_weight'), concerns(), dueColumn(today)]
   },
   enrolments: {
     title: 'queue_enrolments',
@@ -159,7 +162,7 @@ export const layouts: Record<ListName, ListLayout> = {
     title: 'queue_other',
     empty: 'queue_no_tasks',
     allCountries: 'list_all_countries',
-    columns: ({today}) => [subjectColumn('list_subject'), column('list_task', taskCell), dueColumn(today)]
+    columns: ({today}) => [subjectColumn('list_subject'), column('list_task', taskCell), concerns(), dueColumn(today)]
   },
 };
 
@@ -175,6 +178,7 @@ const csvColumns: [TextKey, (task: Task) => string | undefined][] = [
   ['list_details', ({details}) => details?.join(' ')],
   ['list_date', ({date}) => date?.slice(0, 10)],
   ['list_due', ({due}) => due],
+  ['concerns', ({assessment}) => assessment && concernSummary(assessment)],
 ];
 
 /// Downloads the tasks as a CSV file, without the columns that are empty in all rows.

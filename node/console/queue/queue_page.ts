@@ -2,6 +2,7 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, tablePage} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
+import {loadConcerns} from '../concerns/load';
 import {Key} from '../keys/keys';
 import {namesByCode} from '../parts/check';
 import {wasUnconnected} from '../parts/connection';
@@ -20,7 +21,7 @@ import {amount, count, day, TextKey, translate} from '../words/words';
 
 import {layouts} from './lists';
 import {replaceKeepingFocus, TaskList} from './task_list';
-import {discrepancyTask, Names, Task, tasksOf} from './tasks';
+import {certificatesIn, discrepancyTask, Names, Task, tasksOf} from './tasks';
 import {Duties, ListName, listNames, loadDuties, loadWork, pendingCount, Work} from './work';
 
 const dayMs = 86_400_000;
@@ -158,9 +159,10 @@ export class QueuePage {
   private async showWork(): Promise<void> {
     const {ledger, key} = this;
     const [work, companies] = await Promise.all([loadWork(ledger, this.duties), loadCompanyNames(ledger)]);
-    const names = {countries: this.countries, companies};
     const lists = listsOf(ledger, key, work, this.name);
     const name = this.name ??= lists.find((one) => work[one].length > 0) ?? lists[0] ?? 'other';
+    const assessments = await loadConcerns(ledger, certificatesIn(work, name));
+    const names = {countries: this.countries, companies, assessments};
     this.list ??= this.begin(name);
     this.list.show(tasksOf(work, name, key.party, names));
     this.draw(this.tabs, tabs(translate('queue_lists'), lists.map((one) => this.tabOf(one, work))));

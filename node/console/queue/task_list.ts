@@ -1,5 +1,6 @@
 // One list of the work queue, with its filters, its selection and its batch actions. The filters are kept in the URL.
 // New rows can be shown at any time without disturbing the filters, the selection or the keyboard focus.
+import {hasStop} from '../concerns/concern';
 import {searchKey} from '../parts/search';
 import {Child, h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
@@ -19,6 +20,7 @@ const batchRowsMax = 100;
 const never = '9';  // sorts after every date
 const byText = (text: (task: Task) => string | undefined) => (one: Task, other: Task) =>
     (text(one) || never).localeCompare(text(other) || never, language);
+const isStopped = ({assessment}: Task) => assessment !== undefined && hasStop(assessment);
 const byDate = byText(({date}) => date);
 
 const orders: Record<string, [TextKey, (one: Task, other: Task) => number]> = {
@@ -122,8 +124,10 @@ export class TaskList {
     this.text.focus();
   }
 
+  /// Returns the rows with a stop first.
   private sorted(): Task[] {
-    return [...this.tasks].sort(orders[this.order.value]?.[1]);
+    const all = [...this.tasks].sort(orders[this.order.value]?.[1]);
+    return [...all.filter(isStopped), ...all.filter((task) => !isStopped(task))];
   }
 
   private matching(): Task[] {
@@ -135,8 +139,8 @@ export class TaskList {
     return this.sorted().filter((task) => [task.country, ''].includes(this.country.value) && matches(task));
   }
 
-  private isSelectable({duty = ''}: Task): boolean {
-    return this.actions.some(({duties}) => duties.includes(duty));
+  private isSelectable(task: Task): boolean {
+    return !isStopped(task) && this.actions.some(({duties}) => duties.includes(task.duty ?? ''));
   }
 
   /// Returns the rows on the screen that have a checkbox.
@@ -184,7 +188,11 @@ export class TaskList {
 
   private table(matching: Task[]): Child {
     const shown = matching.slice(0, this.shownMax);
-    const columns = [...this.actions.length > 0 ? [this.selectionColumn()] : [], ...this.layout.columns(this.context)];
+    const hasGoods = shown.some(({assessment}) => assessment);
+    const columns = [
+      ...this.actions.length > 0 ? [this.selectionColumn()] : [],
+      ...this.layout.columns(this.context).filter(({label}) => hasGoods || label !== translate('concerns'))
+    ];
     const showMore = () => {
       this.shownMax += pageRows;
       this.drawRows();

@@ -2,15 +2,17 @@
 import {CompanyNames} from '../api/company_names';
 import {Row} from '../api/ledger';
 import {Application, Invitation} from '../api/office';
+import {Assessment, Concern, concernText} from '../concerns/concern';
+import {Assessments} from '../concerns/load';
 import {isCertificateId} from '../formats/codes';
 import {applicationWeight} from '../parts/applications';
 import {Draft} from '../parts/drafts';
 import {territoryName} from '../parts/origins';
-import {actionLabel, capitalized, carats, dutyHeading, periodName, TextKey, translate} from '../words/words';
+import {actionLabel, capitalized, dutyHeading, periodName, TextKey, translate} from '../words/words';
 
 import {Discrepancy, ListName, Work} from './work';
 
-export type Receipt = 'waiting'|'confirmed'|'discrepancy';
+export type Receipt = 'waiting'|'confirmed'|'discrepancy'|'unchecked';
 
 /// One row of the work queue. All texts are in the user's language.
 export interface Task {
@@ -25,6 +27,7 @@ export interface Task {
   parcels?: number|undefined;
   seals?: string;
   receipt?: Receipt;
+  assessment?: Assessment;  ///< absent if the task is not about a certificate
   details?: string[];
   date?: string;  ///< when the goods arrived, or else when the task arose
   due?: string;
@@ -34,6 +37,7 @@ export interface Task {
 export interface Names {
   countries: Map<string, string>;
   companies: CompanyNames;
+  assessments: Assessments;
 }
 
 const textOf = (value: unknown) => String(value ?? '');
@@ -71,12 +75,25 @@ function subjectOf(duty: Row, names: Names): string {
   return record || isCertificateId(about) ? about : periodName(about);
 }
 
+/// The concerns that come from the importing trader's signed report.
+const reportCodes = ['seals', 'importer_parcels', 'importer_declared', 'importer_confirmed'];
+const isFromReport = ({code, source}: Concern) => !source && reportCodes.includes(code);
+
+function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessment): Receipt {
+  if (discrepancies.some(({number}) => number === duty['about']) || concerns.some(isFromReport)) return 'discrepancy';
+  if (!duty['acknowledgement_at']) return 'waiting';
+  return failed ? 'unchecked' : 'confirmed';
+}
+
 function dutyTask(duty: Row, work: Work, names: Names): Task {
   const name = textOf(duty['duty_id']);
   const explanation = advice[name];
+  const about = textOf(duty['about']);
+  const assessment = names.assessments(about);
   const task: Task = {
     // A shipment keeps its id when it arrives, so that it stays selected.
-    id: textOf(duty['about']),
+    id: about,
+    ...isCertificateId(about) ? {assessment} : {},
     subject: subjectOf(duty, names),
     address: textOf(duty['page']),
     duty: name,
@@ -89,28 +106,15 @@ function dutyTask(duty: Row, work: Work, names: Names): Task {
   };
   if (!duty['state']) return task;
   const isImport = duty['exporter'] === duty['partner'];
-  const isReported = work.discrepancies.some(({number}) => number === duty['about']);
-  const receipt: Receipt = isReported ? 'discrepancy' : duty['acknowledgement_at'] ? 'confirmed' : 'waiting';
   return {
     ...task,
-    ...isImport ? {receipt} : {},
+    ...isImport ? {receipt: receiptOf(duty, work, assessment)} : {},
     company: names.companies.ofTrader(duty[isImport ? 'importer_trader' : 'exporter_trader']),
     centicarats: numberOf(duty['weight_centicarats']),
     parcels: numberOf(duty['parcels']),
     seals: textOf(duty['seals']),
     date: textOf(duty[isImport ? 'arrived' : 'issued'])
   };
-}
-
-/// Describes the differences between the importer's receipt and the certificate.
-function findings(certificate: Row): string[] {
-  const difference =
-      Number(certificate['acknowledgement_weight_centicarats']) - Number(certificate['weight_centicarats']);
-  const weight = translate(difference < 0 ? 'queue_shortfall' : 'queue_excess', {weight: carats(Math.abs(difference))});
-  return [
-    ...certificate['acknowledgement_seals_intact'] ? [] : [translate('queue_broken_seal')],
-    ...difference ? [weight] : []
-  ];
 }
 
 export function discrepancyTask(
@@ -121,16 +125,18 @@ export function discrepancyTask(
     hasFindings ? certificate?.['acknowledgement_at'] : '', dispute ? certificate?.['dispute_at'] : '',
     ...remarks.map(({at}) => at)
   ];
+  const assessment = names.assessments(number);
   const isExport = certificate?.['exporter'] === party;
   return {
     id: number,
     subject: number,
+    assessment,
     address: `/certificate/${number}`,
     country: countryOf(certificate?.[isExport ? 'importer' : 'exporter'] ?? duties[0]?.['partner'], names),
     company: names.companies.ofTrader(remarks[0]?.trader ?? certificate?.['importer_trader']),
     centicarats: numberOf(certificate?.['weight_centicarats']),
     details: [
-      ...hasFindings && certificate ? findings(certificate) : [],
+      ...assessment.concerns.filter(isFromReport).map((concern) => concernText(concern, names.countries)),
       ...dispute ? [translate('queue_dispute', {text: textOf(dispute['remarks'])})] : [],
       ...remarks.map(({text}) => translate('queue_remark', {text}))
     ],
@@ -173,6 +179,12 @@ function draftTask(draft: Draft): Task {
     date: draft.at,
     draft
   };
+}
+
+/// Returns the ids of the certificates whose concerns the rows of `list`, and the alerts above every list, need.
+export function certificatesIn(work: Work, list: ListName): string[] {
+  const duties = work[list].flatMap((row) => 'duty_id' in row ? [textOf(row['about'])] : []);
+  return [...duties.filter(isCertificateId), ...work.discrepancies.map(({number}) => number)];
 }
 
 /// Returns the rows of one list.

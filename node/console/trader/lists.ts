@@ -2,6 +2,8 @@
 import {CompanyNames, Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {Application, Remark} from '../api/office';
+import {chipsIfAny} from '../concerns/chips';
+import {Assessments} from '../concerns/load';
 import {applicationLink, applicationTag, applicationWeight} from '../parts/applications';
 import {certificateLink, stateTag} from '../parts/certificate_link';
 import {startEvent} from '../parts/event_workflow';
@@ -22,6 +24,7 @@ export interface ListContext {
   companies: CompanyNames;
   countries: Map<string, string>;
   discrepancies: Remark[];
+  assessments: Assessments;
 }
 
 /// A list of finished items shows this many rows, unless the URL's parameter `all` names it.
@@ -68,20 +71,21 @@ function sealsColumn(): Column<Row> {
   return {label: translate('my_seals'), cell};
 }
 
-/// Renders a shipment's state, and its open dispute or discrepancy.
+/// Renders a shipment's state, and the discrepancy that the trader has reported.
 export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'discrepancies'>, row: Row): Child {
   const state = currentState(ledger, row);
   const awaitsOffice = row['acknowledgement_at'] && (state === 'shipped' || state === 'arrived');
-  const isDisputed = row['dispute_at'] && !row['dispute_closed'];
   const isReported = discrepancies.some(({number}) => number === row['number']);
   return h(
       'span', {class: 'shipment-tags'}, awaitsOffice ? tag('waiting', translate('my_awaits_office')) : stateTag(state),
-      isDisputed ? tag('attention', translate('my_disputed')) : null,
       isReported ? tag('attention', translate('my_discrepancy_reported')) : null);
 }
 
 function statusColumn(context: ListContext): Column<Row> {
-  return {label: translate('my_status'), cell: (row) => statusTags(context, row)};
+  return {
+    label: translate('my_status'),
+    cell: (row) => [statusTags(context, row), chipsIfAny(context.assessments(String(row['number'])))]
+  };
 }
 
 function actionColumn<Item>(cell: (row: Item) => Child): Column<Item> {

@@ -1,5 +1,8 @@
 // Verifies a printed import receipt for a reader such as a bank. No result tells the reader what to do with goods.
 import {Ledger, Row} from '../api/ledger';
+import {chipsIfAny} from '../concerns/chips';
+import {Assessment, needsAttention} from '../concerns/concern';
+import {loadCheck} from '../parts/border_check';
 import {localizedNames} from '../parts/check';
 import {prove} from '../parts/proofs';
 import {isReceipt, openSignedValue, signedValues, verifyPayload} from '../parts/qr_check';
@@ -39,13 +42,13 @@ async function acceptedConfirmation(ledger: Ledger, code: ReceiptCode): Promise<
 }
 
 /// Returns the reasons why a confirmed import may not be what the reader expects. `checked` is a row of /v1/check.
-function reservations(checked: Row): TextKey[] {
+function reservations(checked: Row, assessment: Assessment): TextKey[] {
   const all: [unknown, TextKey][] = [
     [checked['receipt'] === 'short', 'receipt_is_short'],
     [checked['receipt_dispute'] === 'open', 'receipt_is_disputed'],
     [checked['receipt_unchecked'], 'receipt_is_unchecked'],
     [checked['receipt_vouched_by'] === 'exporter_only', 'vouch_exporter_only'],
-    [checked['verdict'] !== 'used', 'receipt_certificate_questioned'],
+    [needsAttention(assessment), assessment.failed ? 'concerns_failed_text' : 'receipt_has_concerns'],
   ];
   return all.filter(([applies]) => applies).map(([, text]) => text);
 }
@@ -61,8 +64,9 @@ function notes(checked: Row): TextKey[] {
 }
 
 /// Renders the verdict on a receipt that stands. The code's name, if it has one, must have been verified.
-function confirmation(checked: Row, code: ReceiptCode, countries: Map<string, string>): HTMLElement {
-  const doubts = reservations(checked);
+function confirmation(
+    checked: Row, assessment: Assessment, code: ReceiptCode, countries: Map<string, string>): HTMLElement {
+  const doubts = reservations(checked, assessment);
   const name = code.importer?.name;
   const weight = (column: string) => checked[column] === undefined ? '' : carats(checked[column]);
   const isAsDeclared = checked['weight_centicarats'] === checked['received_centicarats'];
@@ -78,8 +82,9 @@ function confirmation(checked: Row, code: ReceiptCode, countries: Map<string, st
   const title = doubts.length > 0 ? 'receipt_with_reservations' : name ? 'receipt_confirmed' : 'receipt_unnamed';
   return verdictBox(
       title === 'receipt_confirmed' ? 'green' : 'amber', title,
-      [...doubts, name ? 'receipt_name_verified' : unnamed, ...notes(checked)], details,
-      h('p', {class: 'order'}, translate('receipt_compare')),
+      [...doubts, name ? 'receipt_name_verified' : unnamed, ...notes(checked)],
+      // The concerns' full texts tell an officer what to do with the goods, so a bank sees only their titles.
+      chipsIfAny(assessment), details, h('p', {class: 'order'}, translate('receipt_compare')),
       code.envelope ? null : h('p', {}, translate('receipt_value_unverified')),
       h('p', {}, translate('receipt_no_certificate')),
       h('p', {}, h('small', {}, translate('as_of', {time: moment(checked['as_of'])}))));
@@ -89,7 +94,7 @@ function confirmation(checked: Row, code: ReceiptCode, countries: Map<string, st
 /// proof of the importer's key is invalid.
 export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<Child> {
   const token = code.token ?? await receiptToken(ledger, code.number);
-  const [checked = {}] = await ledger.query('check', {number: code.number, ...token ? {receipt_token: token} : {}});
+  const [checked, assessment] = await loadCheck(ledger, {number: code.number, ...token ? {receipt_token: token} : {}});
   // A node that is behind may have missed a confirmation or its withdrawal.
   if (!ledger.status.progressing || !checked['receipt'])
     return verdictBox('grey', 'receipt_cannot_tell', ['receipt_try_later']);
@@ -103,7 +108,7 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
     return rejection('receipt_name_wrong', 'receipt_name_wrong_text');
   const countries = await localizedNames(ledger);
   return [
-    confirmation(checked, code, countries),
+    confirmation(checked, assessment, code, countries),
     payload && h('div', {class: 'card pad'}, signedValues(await ledger.schema(), payload, code.seed, countries))
   ];
 }

@@ -45,7 +45,7 @@ function yesOrNo(legend: TextKey, name: string, hint?: string): ReturnType<typeo
   return choiceField(translate(legend), name, [['yes', translate('my_yes')], ['no', translate('my_no')]], {hint});
 }
 
-/// The fields for what the trader found. The weight and the answer about the seals always start empty.
+/// The fields for what the trader found. They never start with the declared figures.
 class Findings {
   private readonly weight = h('input', {name: 'carats', size: 12, inputmode: 'decimal', autocomplete: 'off'});
   private readonly parcels = h('input', {name: 'parcels', size: 5, inputmode: 'numeric', autocomplete: 'off'});
@@ -59,7 +59,7 @@ class Findings {
     const earlier = acknowledgementIn(certificate);
     const weightHint =
         earlier ? translate('my_weight_earlier', {weight: carats(earlier.centicarats)}) : translate('my_weight_hint');
-    this.parcels.value = String(earlier?.parcels ?? parcels);
+    this.parcels.value = String(earlier?.parcels ?? '');
     this.seals = yesOrNo('my_seals_question', 'seals', seals ? translate('my_seals_hint', {seals}) : undefined);
     this.element = h(
         'div', {class: 'stack trader-findings'},

@@ -3,6 +3,8 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {isOwnTrader, Remark, remarks} from '../api/office';
+import {loadConcernsOf} from '../concerns/load';
+import {concernPanel} from '../concerns/panel';
 import {actionsOn} from '../parts/actions';
 import {localizedNames} from '../parts/check';
 import {comparison} from '../parts/comparison';
@@ -104,10 +106,10 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const draw = (...content: Child[]) =>
       replace(page, h('div', {class: 'narrow stack'}, backLink('/my', translate('nav_my')), content));
   if (!row) return draw(pageHead(number), h('div', {class: 'card'}, emptyState(translate('my_not_yours'))));
-  const [seals, {actions}, companies, countries, written] = await Promise.all([
+  const [seals, {actions}, companies, countries, written, assessment] = await Promise.all([
     ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
     loadCompanyNames(ledger, [row]), localizedNames(ledger),
-    isOwnTrader(ledger) ? unlessRefused(remarks(ledger, number)) : undefined
+    isOwnTrader(ledger) ? unlessRefused(remarks(ledger, number)) : undefined, loadConcernsOf(ledger, number)
   ]);
   const certificate = {...row, seals: seals.map(({value}) => value).join(', ')};
   const shipment =
@@ -118,13 +120,14 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const wanted = new URLSearchParams(location.search).get('form');
   const startsWithForm = awaitsConfirmation(certificate) && !written?.some(({kind}) => kind === 'discrepancy');
   const form = forms.find(({name}) => name === (wanted ?? (startsWithForm ? 'confirm' : '')));
+  const concerns = concernPanel(assessment, countries);
   if (form)
     return draw(
-        pageHead(translate(form.title), {lead: [h('b', {}, number), h('br'), sender]}),
+        pageHead(translate(form.title), {lead: [h('b', {}, number), h('br'), sender]}), concerns,
         await formWithSavedInput(shipment, form),
         form.draw === confirmationForm && shipment.takesRemarks ? discrepancyOffer(certificate) : null);
   draw(
-      pageHead(number, {lead: sender, status: statusTags({ledger, discrepancies}, certificate)}),
+      pageHead(number, {lead: sender, status: statusTags({ledger, discrepancies}, certificate)}), concerns,
       wanted ? alertBox('attention', translate('my_form_unavailable')) : null, overview(shipment, forms),
       messagesCard(certificate, written ?? []));
 }

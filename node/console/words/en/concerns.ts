@@ -1,5 +1,8 @@
 // The English texts around concerns that only the full console needs. The texts of the concerns themselves are in
 // ../concerns/en.json, because the public page loads them on demand.
 export const concernTexts = {
-  concerns_view: 'View concerns',
+  concerns_view_source: 'View the source',
+  concerns_stop_notice: 'A stop is open. To go ahead anyway, you must confirm that decision before you sign.',
+  concerns_decision: 'I have read the stop above, and I have decided to sign anyway.',
+  concerns_arose: 'A new concern arose while you were reading, so nothing was signed. Check the review again.',
 };

@@ -315,6 +315,7 @@ export const fieldTexts = {
   hint_purchase_note_id: 'Choose a new ID, such as BW-B-2007-0001.',
   field_receipt_carats: 'Measured weight',
   field_receipt_usd: 'Value at import',
+  hint_receipt_hold_cause: 'Include what you found: the weight, the number of parcels and the state of the seals.',
   field_receipt_parcels: 'Number of parcels received',
   field_receipt_close_dispute_cause: 'Your decision and its reason',
   field_receipt_confirm_cause: 'Reason for making an exception',

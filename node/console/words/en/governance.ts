@@ -3,9 +3,9 @@ export const governanceTexts = {
   scheme_text: 'Motions, meetings and other matters that the participants decide together.',
   reports_lead: 'Statistics, annual reports, reviews and information on how participants regulate their diamond trade.',
   reports_lead_office:
-      'Statistics, reviews and information on how participants regulate their diamond trade. You cannot submit ' +
-      'reports with an office key. To submit one, sign in with your authority’s main key (root key) or a delegate’s ' +
-      'key.',
+      'Statistics, reviews and information on how participants regulate their diamond trade. An importing office can ' +
+      'report a suspicious certificate under Enforcement. For other reports, sign in with your authority’s main key ' +
+      '(root key) or a delegate’s key.',
   measures_lead: 'Embargoes, suspensions and other restrictions on trade in rough diamonds.',
   participants_lead: 'The governments and observer organisations in the Kimberley Process.',
   event_not_allowed:

@@ -3,6 +3,7 @@ export const printingTexts = {
   print: 'Print',
   paper: 'Print certificate',
   papers_print: 'Print certificates ({count})',
+  papers_print_receipts: 'Print import receipts ({count})',
   paper_exporter: 'Exporter',
   paper_importer: 'Importer',
   paper_title: 'Kimberley Process Certificate',

@@ -21,6 +21,7 @@ export const publicEnglish = {
   check_title: 'Is this certificate genuine?',
   check_label: 'Certificate number, such as BW-0002601',
   check: 'Verify',
+  check_report: 'Officers: report this certificate',
   seal_title: 'What the printed certificate must show',
   seal_text:
       'The issuing authority ({who}) signed the details below. If the printed certificate shows different details, ' +

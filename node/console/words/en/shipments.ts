@@ -15,7 +15,6 @@ export const shipmentTexts = {
   origin_mixed: 'mixed: {list}',
   origin_derived: 'The certificate will state the origin as “{list}”.',
   proof: 'Download proof',
-  dispute_open_title: 'The receipt is disputed',
   dispute_closed_title: 'The dispute is closed',
   dispute_raised: 'The importing trader disputed the receipt on {time}:',
   dispute_waiting:
@@ -24,13 +23,7 @@ export const shipmentTexts = {
   history_on_behalf:
       'Office {office} recorded this step on behalf of another participant ({who}). That participant has not ' +
       'confirmed the step on the ledger.',
-  twice_title: 'This certificate number was presented more than once',
-  contest_title: 'The exporting authority contests this certificate',
-  contest_raised: 'On {time}, the exporting authority stated:',
   contest_responded: 'On {time}, the importing authority responded:',
-  contest_frozen:
-      'The remaining goods cannot be re-exported until the exporting authority confirms that the certificate is ' +
-      'genuine.',
   state: 'status',
   received: 'received',
   trust_checking: 'Verifying signatures…',

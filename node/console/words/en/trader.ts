@@ -36,7 +36,6 @@ export const traderTexts = {
   my_submitted_on: 'Submitted',
   my_recorded_on: 'Recorded',
   my_awaits_office: 'Waiting for the office',
-  my_disputed: 'Disputed',
   my_discrepancy_reported: 'Discrepancy reported',
   my_confirm: 'Confirm receipt',
   my_track: 'Track shipment',
@@ -119,9 +118,8 @@ export const traderTexts = {
   receipt_is_short: 'The quantity received was less than the quantity declared on the certificate.',
   receipt_is_disputed: 'The importer disputes this receipt. The authority has not made a decision yet.',
   receipt_is_unchecked: 'Only the importing company has confirmed the import. The authority has not checked it yet.',
-  receipt_certificate_questioned:
-      'The exporting country has contested this shipment’s certificate, or a duplicate certificate has been ' +
-      'reported. Contact the importing authority before you accept the receipt.',
+  receipt_has_concerns:
+      'This shipment has open concerns. Contact the importing authority before you accept the receipt.',
   receipt_dispute_closed: 'The importer disputed this receipt, and the authority has closed the dispute.',
   receipt_is_revised:
       'The receipt was revised after it was first confirmed. An older printout may show different figures.',
