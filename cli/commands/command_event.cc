@@ -220,7 +220,8 @@ std::string_view input_hint(const FieldDescriptor& field) {
     return "; give it in hexadecimal, or run that event's own command with --propose";
   if (option.form() == v1::FieldOption::PUBLIC_KEY || option.of_key())
     return "; give it in hexadecimal, or name the key file";
-  if (needs_connected_importer(field)) return "; required unless the importer does not use this ledger";
+  if (field.name() == "importer_trader" && option.default_() == v1::FieldOption::NOTHING)
+    return "; omit it if the importer is not enrolled";
   if (has_origin_list(field)) return "; separate several origins with commas, as in BW,NA";
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && option.help().starts_with("the id "))
     return "; the printed number is enough unless it has several records";

@@ -8,8 +8,7 @@
 #include "cli/home/files.h"
 #include "cli/network/founding.h"
 #include "cli/network/participant_list.h"
-#include "cli/nodes/any_node.h"
-#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/warnings/membership_warnings.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
 #include "proto/offer_check.h"
@@ -70,25 +69,17 @@ Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arg
   return proofs_in_offer(offer_text, offer);
 }
 
-Result<void> check_offer_address_is_free(const EventArguments& arguments, const ClientConfig& config,
-                                         std::int64_t timeout_ms) {
+Result<void> check_offer_address_is_free(const EventArguments& arguments, RemoteState state) {
   const auto typed = arguments.texts.find("--node-address");
   if (typed == arguments.texts.end() || typed->second.empty()) return {};
   TRY_ASSIGN(const auto address, canonical_node_address(typed->second, arguments.offer));
-  const auto read = [&](const std::string& key, auto record) {
-    const auto value = call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.state(key); });
-    if (value) record.ParseFromString(value->value());
-    return record;
-  };
-  auto nodes = read("validators", v1::ValidatorsRecord()).validators();
-  nodes.MergeFrom(read("candidates", v1::CandidatesRecord()).nodes());
-  for (const v1::ValidatorEntry& node : nodes)
-    if (node.participant() != arguments.first &&
-        canonical_node_address(node.node_address(), "").value_or("") == address)
-      return fail(Reason::BAD_REQUEST, arguments.offer,
-                  arguments.first + " has the same node address as " + node.participant() + ": " + address +
-                      ". Each node needs its own address. Ask the applicant for a new offer.");
-  return {};
+  TRY_ASSIGN(const std::string other, state.read([&](const StateReader& records) {
+    return guidance::other_user_of_address(records, arguments.first, address);
+  }));
+  if (other.empty()) return {};
+  return fail(Reason::BAD_REQUEST, arguments.offer,
+              arguments.first + " has the same node address as " + other + ": " + address +
+                  ". Each node needs its own address. Ask the applicant for a new offer.");
 }
 
 }  // namespace kimberlite::cli

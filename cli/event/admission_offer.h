@@ -16,8 +16,7 @@ namespace kimberlite::cli {
 Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arguments);
 
 /// Fails with BAD_REQUEST, naming the offer's file, if another participant's validator or candidate has the node
-/// address in `arguments`. Skips the check if no node responds, because the event may be signed offline.
-Result<void> check_offer_address_is_free(const EventArguments& arguments, const ClientConfig& config,
-                                         std::int64_t timeout_ms);
+/// address in `arguments`. Also fails with the errors of reading `state`.
+Result<void> check_offer_address_is_free(const EventArguments& arguments, RemoteState state);
 
 }  // namespace kimberlite::cli

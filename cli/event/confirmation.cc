@@ -11,6 +11,8 @@
 #include "cli/terminal/colour.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/guidance/empty_field.h"
 #include "proto/base/printable.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
@@ -37,13 +39,34 @@ bool on_terminal() {
 }
 
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
-                      const std::vector<ReferencedRecord>& referenced, bool is_confidential) {
+                      const std::vector<ReferencedRecord>& referenced, const std::set<std::string>& as_declared,
+                      bool is_confidential) {
   for (const ReferencedRecord& record : referenced) print_referenced_record(record, context.err);
   context.err << "You are signing this event for " << party << ":\n\n";
   boost::json::object fields = all_fields(event);
   if (is_confidential) remove_absent_dollars(fields);
-  labelled_fields(fields).print(context.err);
+  FieldList list;
+  for (const FlatField& field : flatten_fields(fields)) {
+    const bool is_filled_in = as_declared.contains(field.path.substr(0, field.path.find_first_of(".[")));
+    list.add(field.label, field.value + (is_filled_in ? " (not given; copied from the certificate)" : ""));
+  }
+  list.print(context.err);
   context.err << '\n';
+}
+
+std::set<std::string> fields_as_declared(const v1::Event& typed, const v1::Event& completed) {
+  const auto before = open_event(typed);
+  const auto after = open_event(completed);
+  std::set<std::string> names;
+  if (!before || !after || event_certificate_number(completed).empty()) return names;
+  const google::protobuf::Descriptor& type = *after->kind->type;
+  for (int index = 0; index < type.field_count(); ++index) {
+    const google::protobuf::FieldDescriptor& field = *type.field(index);
+    if (field_option(field).default_() == v1::FieldOption::AS_DECLARED && guidance::is_empty(*before->message, field) &&
+        !guidance::is_empty(*after->message, field))
+      names.insert(json_name(field));
+  }
+  return names;
 }
 
 std::string effect_for_signer(const std::string& party, const v1::Event& event, const std::string& acts_for) {

@@ -1,6 +1,7 @@
 // Shows an event to the signer before it is sent, and prompts for confirmation. Scripts are never prompted.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,9 +19,15 @@ namespace cli {
 /// Returns whether standard input, output and error are all terminals, so that the user can be prompted.
 bool on_terminal();
 
-/// Prints the records that the event refers to, and then every field of the event, on standard error.
+/// Prints the records that the event refers to, and then every field of the event, on standard error. Marks the
+/// fields whose JSON names are in `as_declared`.
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
-                      const std::vector<ReferencedRecord>& referenced, bool is_confidential);
+                      const std::vector<ReferencedRecord>& referenced, const std::set<std::string>& as_declared,
+                      bool is_confidential);
+
+/// Returns the JSON names of the fields that the user omitted in `typed`, and that `completed` repeats from its
+/// certificate.
+std::set<std::string> fields_as_declared(const v1::Event& typed, const v1::Event& completed);
 
 /// Returns sentences on what signing the event commits `party` to, if its fields do not show that, and "" otherwise.
 /// `acts_for` is the side that is not connected and whose event `party` signs, or empty.

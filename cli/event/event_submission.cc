@@ -31,7 +31,6 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
@@ -163,19 +162,6 @@ RemoteState EventSubmission::known_state() {
   return status_ ? current_state() : genesis_records(genesis_);
 }
 
-Result<void> EventSubmission::require_importer_trader(const v1::Event& event) {
-  const v1::CertificateIssue& issue = event.certificate_issue();
-  if (!event.has_certificate_issue() || !issue.importer_trader().empty()) return {};
-  const auto is_unconnected = [&](const StateReader& state) {
-    return is_listed_as_unconnected(state, issue.importer());
-  };
-  TRY_ASSIGN(const bool is_optional, known_state().read(is_unconnected));
-  if (is_optional) return {};
-  return fail(Reason::BAD_REQUEST, "--importer-trader",
-              "this option is required unless the importer is listed as not connected. Give the registered pseudonym "
-              "of the importing trader.");
-}
-
 Result<std::string> EventSubmission::choose_party(const EventVerb& verb, EventArguments& arguments) {
   if (!has_certificate_signer(*verb.event)) {
     TRY_ASSIGN(auto party, verb.group == kDocumentGroup ? document_party(arguments) : party_for(verb, arguments));
@@ -250,6 +236,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   TRY_ASSIGN(auto events, attachments_.prepare(*signer, network, event));
   TRY_ASSIGN(auto completed, status_ ? completion_.complete(*signer, ledger_time_, event, typed)
                                      : complete_offline(genesis_, *signer, ledger_time_, event, typed));
+  as_declared_ = fields_as_declared(event, completed);
   event = std::move(completed);
   party_ = party;
   // A trader's messages are for the officers of its government.
@@ -345,7 +332,10 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
       // Networks founded with rules version 1 accept unregistered traders.
       context_.err << "warning: " << trader_message << '\n';
     else if (verdict->refusal->reason == reason_name(Reason::UNKNOWN_TRADER))
-      verdict->refusal->message = trader_message;
+      verdict->refusal->message =
+          trader_message + (verdict->refusal->field.ends_with("importer_trader")
+                                ? ". Correct the pseudonym, or omit it if the importer is not enrolled."
+                                : "");
   }
   if (verdict && verdict->refusal && action_ == "key.replace" &&
       verdict->refusal->reason == reason_name(Reason::UNKNOWN_KEY))
@@ -474,10 +464,6 @@ Result<void> EventSubmission::add_key_proofs(const std::string& party, const Pro
       return {};
   TRY_ASSIGN(auto proven, with_possession_proofs(event, sources, genesis_.chain_id, party));
   event = std::move(proven);
-  if (v1::RollApply application; event.other().UnpackTo(&application) && application.proof().empty())
-    warn(
-        "the root key has no proof of possession, so the application only names it, and a new applicant cannot sign "
-        "or read with it. Have the applicant run `kimberlite keys prove`, and record the application with --proof.");
   return {};
 }
 
@@ -509,7 +495,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
   TRY_ASSIGN(const auto party, choose_party(verb, arguments));
   if (!arguments.revoke_since.empty()) TRY(parse_revoke_since(arguments.revoke_since, rules_version_));
-  if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, config_, context_.timeout_ms()));
+  if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, current_state()));
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;
   TRY_ASSIGN(auto fields, fields_for(verb, arguments, sources, has_confidential_values(genesis_)));
@@ -517,7 +503,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   const bool proposes = !arguments.proposal.motion.empty();
   if (proposes) fields["motion"] = arguments.proposal.motion;
   TRY_ASSIGN(auto event, event_from_json(fields));
-  TRY(require_importer_trader(event));
+  ask_about_seals(event);
   TRY(add_key_proofs(party, sources, proposes, event));
   if (proposes) {
     auto motion = make_motion_for(event, arguments.proposal, context_, config_, rules_version_, ledger_time_);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -110,8 +111,6 @@ class EventSubmission {
   Result<std::string> recording_party(const EventArguments& arguments) const;
   Result<CertificateSigner> certificate_signer(const EventKind& event, const std::string& number,
                                                const std::string& party);
-  /// Fails with BAD_REQUEST if a new certificate names no importing trader, although its importer is connected.
-  Result<void> require_importer_trader(const v1::Event& event);
   /// Returns current_state(), or the records of the genesis document if the event is signed offline.
   RemoteState known_state();
   Result<std::string> chair();
@@ -129,6 +128,8 @@ class EventSubmission {
   /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
+  /// If the user will be asked to confirm an acknowledgement that says nothing about the seals, asks about them.
+  void ask_about_seals(v1::Event& event) const;
   /// Sets `advice_` for a completed event that `party_` signs.
   void fetch_advice(const v1::Event& event);
   /// On a network with confidential values, lets completion read the signer's prices, and replaces unpublished text in
@@ -171,6 +172,7 @@ class EventSubmission {
   std::string number_;
   v1::Event event_;
   std::optional<v1::Event> plaintext_;
+  std::set<std::string> as_declared_;  ///< the JSON names of the fields that were copied from the certificate
   guidance::Advice advice_;
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save

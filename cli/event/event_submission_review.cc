@@ -3,18 +3,30 @@
 
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
+#include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
 #include "proto/base/printable.h"
 #include "proto/event.h"
 
 namespace kimberlite::cli {
 
+void EventSubmission::ask_about_seals(v1::Event& event) const {
+  if (prompts_user_ && event.has_receipt_acknowledge() && !event.receipt_acknowledge().seals_intact())
+    event.mutable_receipt_acknowledge()->set_seals_intact(prompt_yes_no(context_, "Were all seals intact on arrival?"));
+}
+
 void EventSubmission::fetch_advice(const v1::Event& event) {
+  const guidance::SigningParty signer{party_, ledger_time_};
   if (status_)
-    if (auto advice = completion_.advise({party_, ledger_time_}, event)) {
+    if (auto advice = completion_.advise(signer, event)) {
       advice_ = *std::move(advice);
       return;
     }
+  // Some warnings need only the event and the genesis document.
+  const auto from_genesis = [&](const StateReader& state) {
+    return guidance::warnings_about(state, event, [](const auto&...) { return std::nullopt; }, signer);
+  };
+  advice_.warnings = genesis_records(genesis_).read(from_genesis).value();
   // Silence would read as an all-clear.
   using enum guidance::Facts;
   if (!event_certificate_number(event).empty())
@@ -37,10 +49,10 @@ void EventSubmission::show_to_signer(const std::string& party, const v1::Event& 
     for (const ReferencedRecord& other : *referenced)
       if (auto* certificate = dynamic_cast<v1::CertificateRecord*>(other.record.get())) values_->reveal(*certificate);
   if (!referenced) {
-    print_for_signer(context_, party, event, {}, values_.has_value());
+    print_for_signer(context_, party, event, {}, as_declared_, values_.has_value());
     warn("the record that this event refers to cannot be shown: " + referenced.error().to_string());
   } else if (prompts_user_ || from_motion_or_offer_ || !referenced->empty()) {
-    print_for_signer(context_, party, event, *referenced, values_.has_value());
+    print_for_signer(context_, party, event, *referenced, as_declared_, values_.has_value());
   }
 }
 

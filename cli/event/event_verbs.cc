@@ -6,7 +6,6 @@
 #include <array>
 #include <utility>
 
-#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/assert.h"
 #include "proto/rules_features.h"
@@ -81,7 +80,9 @@ EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
     // An omitted flag means false.
     const bool is_flag = field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
     const bool filled_in = option.default_() != v1::FieldOption::NOTHING;
-    const bool is_required = !filled_in && !is_flag && (needed || option.asked()) && !needs_connected_importer(*field);
+    // The warnings decide which companies a certificate needs.
+    const bool is_company = field->name() == "exporter_trader" || field->name() == "importer_trader";
+    const bool is_required = !filled_in && !is_flag && (needed || option.asked()) && !is_company;
     verb.options.push_back({.field = field, .flag = flag, .alias = alias, .required = is_required});
   }
   return verb;
@@ -132,11 +133,6 @@ std::string_view describe_signer_kind(int signer) {
 }
 
 }  // namespace
-
-bool needs_connected_importer(const google::protobuf::FieldDescriptor& field) {
-  return field.containing_type() == v1::CertificateIssue::descriptor() &&
-         field.number() == v1::CertificateIssue::kImporterTraderFieldNumber;
-}
 
 bool is_about_certificate(const EventVerb& verb) {
   return field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER && !verb.about_no_certificate;

@@ -38,8 +38,6 @@ struct EventVerb {
   [[nodiscard]] std::string command() const { return group.empty() ? name : group + " " + name; }
 };
 
-/// Returns whether the field's option is required only if the importer is connected. No other importer has traders.
-bool needs_connected_importer(const google::protobuf::FieldDescriptor& field);
 /// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
 /// Returns whether the command needs --as, because the event does not imply who signs it.

@@ -18,7 +18,6 @@
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/base/printable.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 
@@ -143,13 +142,9 @@ Result<void> complete_connection(const LedgerConnection& ledger, json::object& f
   };
   TRY(visit_ledger_records<v1::DatedRegister>(ledger, "prefix/", note_own));
   if (!fields.contains("prefix") && !prefixes.empty() && !prefixes.contains(code)) fields["prefix"] = *prefixes.begin();
-  std::ostream& err = ledger.context.err;
-  err << code << " is listed as not connected, so this admission connects it. It keeps its admission date, its "
-      << "territories and its prefix " << absl::StrJoin(prefixes, ", ") << ".\n";
-  if (const std::string stated = text_at(fields, "member_states");
-      !stated.empty() && stated != std::to_string(listed.member_states()))
-    err << "warning: the number of member states of " << code << " changes from " << listed.member_states() << " to "
-        << printable(stated) << ". To keep it, add --member-states " << listed.member_states() << ".\n";
+  ledger.context.err << code
+                     << " is listed as not connected, so this admission connects it. It keeps its admission date, its "
+                     << "territories and its prefix " << absl::StrJoin(prefixes, ", ") << ".\n";
   return {};
 }
 

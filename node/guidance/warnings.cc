@@ -1,14 +1,15 @@
 #include "node/guidance/warnings.h"
 
 #include <algorithm>
-#include <type_traits>
 #include <utility>
 
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/encryption.h"
-#include "node/guidance/parameters.h"
-#include "node/guidance/trade_warnings.h"
+#include "node/guidance/warnings/membership_warnings.h"
+#include "node/guidance/warnings/party_warnings.h"
+#include "node/guidance/warnings/receipt_warnings.h"
+#include "node/guidance/warnings/trade_warnings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
 
@@ -68,42 +69,6 @@ void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std:
                      "The weight is ", " ct, but the usual weight is ", " ct. Check the decimal point."));
 }
 
-/// Adds warnings if the received figures differ from the declared ones. For a supplement (goods that arrive later), the
-/// weight received earlier is counted too.
-template <typename Receipt>
-void add_differences(const StateReader& state, const Receipt& receipt, std::vector<EventWarning>& warnings) {
-  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
-  if (!certificate) return;
-  constexpr bool kAdds = std::is_same_v<Receipt, v1::ReceiptSupplement>;
-  const std::int64_t received = receipt.weight_centicarats() + (kAdds ? certificate->received_centicarats() : 0);
-  const std::int64_t less = certificate->weight_centicarats() - received;
-  if (less == 0) return;
-  warnings.push_back(
-      less > 0 ? make_warning("less", {{"less", less}}, "The received weight is ", " ct less than declared.")
-               : make_warning("more", {{"more", -less}}, "The received weight is ", " ct more than declared."));
-  // If values are confidential, 0 dollars mean unknown, and an acknowledgement carries no value.
-  const bool states_value = !certificate->has_declared_value() ||
-                            (receipt.value_cents() != 0 && !std::is_same_v<Receipt, v1::ReceiptAcknowledge>);
-  if (!kAdds && states_value && receipt.value_cents() == certificate->value_cents())
-    warnings.push_back(
-        make_warning("value", {{"usd", receipt.value_cents()}},
-                     "The weight differs, but the received value still equals the declared value of US$ ", "."));
-}
-
-/// Adds a warning if the importing trader has reported another weight than the one that the office is confirming.
-void add_importers_report(const StateReader& state, const v1::ReceiptConfirm& receipt,
-                          std::vector<EventWarning>& warnings) {
-  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
-  if (!certificate || !certificate->has_acknowledgement()) return;
-  const v1::Acknowledgement& report = certificate->acknowledgement();
-  const std::int32_t tolerance = parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points();
-  const std::int64_t reported = report.weight_centicarats();
-  if (weights_differ(reported, receipt.weight_centicarats(), tolerance))
-    warnings.push_back(make_warning("importer_differs",
-                                    {{"importer", reported}, {"carats", receipt.weight_centicarats()}},
-                                    "The importing trader reports ", " ct, but you are confirming ", " ct."));
-}
-
 }  // namespace
 
 bool weights_differ(std::int64_t weight, std::int64_t reference, std::int32_t tolerance_basis_points) {
@@ -139,19 +104,16 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
     add_unusual(stated_figures(state, event.certificate_issue()), lookup_usual(""), warnings);
   if (event.has_certificate_correct())
     add_unusual(stated_figures(state, event.certificate_correct()), lookup_usual(""), warnings);
-  if (event.has_receipt_confirm()) {
-    add_importers_report(state, event.receipt_confirm(), warnings);
-    add_differences(state, event.receipt_confirm(), warnings);
-  }
-  if (event.has_receipt_acknowledge()) add_differences(state, event.receipt_acknowledge(), warnings);
-  if (event.has_receipt_supplement()) add_differences(state, event.receipt_supplement(), warnings);
   if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record))
     add_unusual(stated_figures(state, record), lookup_usual(record.exporter()), warnings);
   if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
     if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
       add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
-  if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt)) add_differences(state, receipt, warnings);
-  if (signer) add_trade_warnings(state, event, *signer, warnings);
+  add_receipt_warnings(state, event, warnings);
+  if (!signer) return warnings;
+  add_trade_warnings(state, event, *signer, warnings);
+  add_party_warnings(state, event, *signer, warnings);
+  add_membership_warnings(state, event, *signer, warnings);
   return warnings;
 }
 

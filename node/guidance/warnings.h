@@ -43,11 +43,13 @@ using UsualLookup = std::function<std::optional<Usual>(const std::string& export
 struct SigningParty {
   std::string party;
   TimeMs ledger_time;
+  /// True if the signer's office keeps the importing company's name in its own records, which identifies that company.
+  bool keeps_consignee_name = false;
 };
 
 /// Returns the warnings about a completed event. `state` is the state before the event. Without `signer`, only the
 /// event's figures are checked. With it, the genesis state must be applied. A confidential price that the event
-/// or the state does not have in plaintext causes no warning.
+/// or the state does not have in plaintext is not compared.
 std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event, const UsualLookup& usual,
                                          const std::optional<SigningParty>& signer = {});
 

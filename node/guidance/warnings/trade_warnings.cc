@@ -1,4 +1,4 @@
-#include "node/guidance/trade_warnings.h"
+#include "node/guidance/warnings/trade_warnings.h"
 
 #include <absl/strings/str_join.h>
 

@@ -1,0 +1,103 @@
+#include "node/guidance/warnings/membership_warnings.h"
+
+#include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/roll.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rules_view.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/lookups/traders.h"
+#include "node/ledger/transaction.h"
+#include "node/ledger/voting_set.h"
+#include "proto/base/encoding.h"
+#include "proto/offer_check.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using ledger::concat;
+
+void warn_of_used_address(const StateReader& state, std::string_view participant, const std::string& address,
+                          std::vector<EventWarning>& warnings) {
+  const std::string other = other_user_of_address(state, participant, address);
+  if (other.empty()) return;
+  warnings.push_back(
+      {"address_used",
+       {{"participant", other}, {"address", address}},
+       concat({"The node of ", other, " already has the address ", address, ". Each node needs its own address."})});
+}
+
+void warn_of_member_states(const StateReader& state, const v1::ParticipantAdmit& admission,
+                           std::vector<EventWarning>& warnings) {
+  const auto listed = ledger::Transaction(state).find<v1::ParticipantRecord>(admission.code());
+  if (!listed || !listed->unconnected() || listed->withdrawn_ms() != 0 || admission.member_states() == 0 ||
+      admission.member_states() == listed->member_states())
+    return;
+  const std::string before = std::to_string(listed->member_states());
+  warnings.push_back(
+      {"member_states",
+       {{"participant", admission.code()}, {"before", listed->member_states()}, {"after", admission.member_states()}},
+       concat({"The number of member states of ", admission.code(), " changes from ", before, " to ",
+               std::to_string(admission.member_states()), ". To keep it, give ", before, " as the member states."})});
+}
+
+void warn_of_unproven_root_key(const StateReader& state, const v1::RollApply& application,
+                               std::vector<EventWarning>& warnings) {
+  if (application.root_key().empty() || !application.proof().empty() ||
+      !is_in_force(state, RulesFeature::kEveryKeyProvesPossession))
+    return;
+  warnings.push_back(
+      {"no_proof",
+       {},
+       "The root key has no proof of possession, so the application only names it, and a new applicant "
+       "cannot sign or read with it. Have the applicant run `kimberlite keys prove`, and add the proof."});
+}
+
+/// A network that was founded with rules version 1 does not count its traders' keys, so it gives no warning.
+void warn_of_last_key(const StateReader& state, const v1::KeyRevoke& revocation, std::vector<EventWarning>& warnings) {
+  const ledger::Transaction records(state);
+  const auto key = records.find<v1::KeyRecord>(to_hex(revocation.public_key()));
+  if (!key || key->kind() != v1::KEY_KIND_TRADER || key->revoked_ms() != 0 || key->awaits_approval()) return;
+  const auto trader = records.find<v1::TraderRecord>(ledger::trader_key(key->party(), key->holder()));
+  if (!trader || trader->keys() != 1) return;
+  warnings.push_back(
+      {"last_key",
+       {{"trader", key->holder()}},
+       concat({"This is the only valid key of ", key->holder(),
+               ". Until it has a new key, the trader cannot sign, and no new certificate can name it."})});
+}
+
+}  // namespace
+
+std::string other_user_of_address(const StateReader& state, std::string_view participant, std::string_view address) {
+  const auto wanted = canonical_node_address(address, "");
+  if (!wanted) return "";
+  const auto is_other = [&](const std::string& code, const std::string& used) {
+    return code != participant && canonical_node_address(used, "").value_or("") == *wanted;
+  };
+  const ledger::VotingSet nodes = ledger::voting_set(state);
+  for (const auto& [code, used] : nodes.addresses)
+    if (is_other(code, used)) return code;
+  for (const ledger::Candidate& candidate : nodes.candidates)
+    if (is_other(candidate.node.participant, candidate.address)) return candidate.node.participant;
+  return "";
+}
+
+void add_membership_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
+                             std::vector<EventWarning>& warnings) {
+  v1::MotionOpen motion;
+  v1::Event proposed;
+  const v1::Event& act = event.other().UnpackTo(&motion) && proposed.ParseFromString(motion.event()) ? proposed : event;
+  if (act.has_participant_admit()) {
+    const v1::ParticipantAdmit& admission = act.participant_admit();
+    warn_of_member_states(state, admission, warnings);
+    warn_of_used_address(state, admission.code(), admission.node_address(), warnings);
+  }
+  if (act.has_node_register()) warn_of_used_address(state, signer.party, act.node_register().node_address(), warnings);
+  if (v1::NodeSetAddress move; act.other().UnpackTo(&move))
+    warn_of_used_address(state, signer.party, move.node_address(), warnings);
+  if (v1::RollApply application; act.other().UnpackTo(&application))
+    warn_of_unproven_root_key(state, application, warnings);
+  if (act.has_key_revoke()) warn_of_last_key(state, act.key_revoke(), warnings);
+}
+
+}  // namespace kimberlite::guidance

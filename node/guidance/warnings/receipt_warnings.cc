@@ -1,0 +1,170 @@
+#include "node/guidance/warnings/receipt_warnings.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/parameters.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using ledger::concat;
+
+/// A received value causes a warning if it differs from the declared one by more than this share. Two valuers often
+/// disagree by less. The anomaly A02 becomes urgent at the same share.
+constexpr double kValueDifferenceMax = 0.3;
+
+/// All that has arrived under a certificate, including the event's goods.
+struct Received {
+  std::int64_t weight_centicarats{};
+  std::int64_t value_cents{};  ///< 0 if it is unknown.
+  std::int64_t parcels{};      ///< 0 if it is not stated, which rules version 1 allows.
+};
+
+template <typename Receipt>
+Received received_in(const Receipt& receipt) {
+  return {receipt.weight_centicarats(), receipt.value_cents(), receipt.parcels()};
+}
+
+void compare_weight(const v1::CertificateRecord& certificate, const Received& received,
+                    std::vector<EventWarning>& warnings) {
+  const std::int64_t less = certificate.weight_centicarats() - received.weight_centicarats;
+  if (less == 0) return;
+  const std::string_view name = less > 0 ? "less" : "more";
+  const std::string carats = format_hundredths(less > 0 ? less : -less);
+  warnings.push_back(
+      {name, {{name, carats}}, concat({"The received weight is ", carats, " ct ", name, " than declared."})});
+}
+
+void compare_value(const v1::CertificateRecord& certificate, const Received& received,
+                   std::vector<EventWarning>& warnings) {
+  if (received.value_cents <= 0 || certificate.value_cents() <= 0 || certificate.weight_centicarats() <= 0) return;
+  // If the weight differs, the value may follow it or not, because the missing stones may be cheap or dear.
+  const auto declared = static_cast<double>(certificate.value_cents());
+  const double for_weight = declared * static_cast<double>(received.weight_centicarats) /
+                            static_cast<double>(certificate.weight_centicarats());
+  const auto value = static_cast<double>(received.value_cents);
+  if (value >= std::min(declared, for_weight) * (1 - kValueDifferenceMax) &&
+      value <= std::max(declared, for_weight) * (1 + kValueDifferenceMax))
+    return;
+  const std::string usd = format_hundredths(received.value_cents);
+  const std::string declared_usd = format_hundredths(certificate.value_cents());
+  warnings.push_back({"value_differs",
+                      {{"usd", usd}, {"declared", declared_usd}},
+                      concat({"The received value is US$ ", usd, ", but the declared value is US$ ", declared_usd,
+                              ". Check the digits and the decimal point."})});
+}
+
+void compare_parcels(const v1::CertificateRecord& certificate, const Received& received,
+                     std::vector<EventWarning>& warnings) {
+  if (received.parcels == 0 || received.parcels == certificate.parcels()) return;
+  warnings.push_back({"parcels",
+                      {{"parcels", received.parcels}, {"declared", certificate.parcels()}},
+                      concat({"The number of parcels received is ", std::to_string(received.parcels),
+                              ", but the certificate declares ", std::to_string(certificate.parcels()), "."})});
+}
+
+/// Compares a receipt for the whole shipment with the declaration.
+void compare_shipment(const v1::CertificateRecord& certificate, const Received& received,
+                      std::vector<EventWarning>& warnings) {
+  compare_weight(certificate, received, warnings);
+  if (received.weight_centicarats != certificate.weight_centicarats() && received.value_cents != 0 &&
+      received.value_cents == certificate.value_cents()) {
+    const std::string usd = format_hundredths(received.value_cents);
+    warnings.push_back(
+        {"value",
+         {{"usd", usd}},
+         concat({"The weight differs, but the received value still equals the declared value of US$ ", usd, "."})});
+  }
+  compare_value(certificate, received, warnings);
+  compare_parcels(certificate, received, warnings);
+}
+
+/// Like compare_shipment(), for a receipt that carries its value on every network.
+template <typename Receipt>
+void compare_confirmation(const v1::CertificateRecord& certificate, const Receipt& receipt,
+                          std::vector<EventWarning>& warnings) {
+  compare_shipment(certificate, received_in(receipt), warnings);
+  if (certificate.has_declared_value() && certificate.value_cents() == 0 && !receipt.has_encrypted_value())
+    warnings.push_back({"unopened",
+                        {},
+                        "The declared value cannot be decrypted, so this receipt states a new value. Check it against "
+                        "the printed certificate."});
+}
+
+void compare_with_report(const StateReader& state, const v1::CertificateRecord& certificate,
+                         const v1::ReceiptConfirm& receipt, std::vector<EventWarning>& warnings) {
+  if (!certificate.has_acknowledgement()) return;
+  const v1::Acknowledgement& report = certificate.acknowledgement();
+  const std::int32_t tolerance = parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points();
+  if (weights_differ(report.weight_centicarats(), receipt.weight_centicarats(), tolerance)) {
+    const std::string reported = format_hundredths(report.weight_centicarats());
+    const std::string carats = format_hundredths(receipt.weight_centicarats());
+    warnings.push_back(
+        {"importer_differs",
+         {{"importer", reported}, {"carats", carats}},
+         concat({"The importing trader reports ", reported, " ct, but you are confirming ", carats, " ct."})});
+  }
+  if (report.parcels() != 0 && receipt.parcels() != 0 && report.parcels() != receipt.parcels())
+    warnings.push_back(
+        {"parcels_reported",
+         {{"reported", report.parcels()}, {"parcels", receipt.parcels()}},
+         concat({"The importing trader reports ", std::to_string(report.parcels()),
+                 " as the number of parcels, but you are confirming ", std::to_string(receipt.parcels()), "."})});
+}
+
+void check_acknowledgement(const v1::CertificateRecord& certificate, const v1::ReceiptAcknowledge& report,
+                           std::vector<EventWarning>& warnings) {
+  Received received = received_in(report);
+  // If values are confidential, an acknowledgement is signed without its value.
+  if (certificate.has_declared_value()) received.value_cents = 0;
+  compare_shipment(certificate, received, warnings);
+}
+
+void check_supplement(const v1::CertificateRecord& certificate, const v1::ReceiptSupplement& supplement,
+                      std::vector<EventWarning>& warnings) {
+  const Received late = received_in(supplement);
+  const bool knows_value = late.value_cents != 0 && certificate.received_value_cents() != 0;
+  const Received total{late.weight_centicarats + certificate.received_centicarats(),
+                       knows_value ? late.value_cents + certificate.received_value_cents() : 0,
+                       late.parcels + certificate.received_parcels()};
+  compare_weight(certificate, total, warnings);
+  compare_value(certificate, total, warnings);
+  compare_parcels(certificate, total, warnings);
+}
+
+}  // namespace
+
+void add_receipt_warnings(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings) {
+  const auto certificate_of = [&](const auto& receipt) {
+    return ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
+  };
+  if (event.has_receipt_acknowledge()) {
+    const v1::ReceiptAcknowledge& report = event.receipt_acknowledge();
+    if (const auto certificate = certificate_of(report)) check_acknowledgement(*certificate, report, warnings);
+    if (!report.seals_intact())
+      warnings.push_back({"seals_unconfirmed",
+                          {},
+                          "You are not confirming that the seals were intact. Both offices and the observers will see "
+                          "that, and may investigate the shipment."});
+  }
+  if (event.has_receipt_confirm())
+    if (const auto certificate = certificate_of(event.receipt_confirm())) {
+      compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
+      compare_confirmation(*certificate, event.receipt_confirm(), warnings);
+    }
+  if (event.has_receipt_supplement())
+    if (const auto certificate = certificate_of(event.receipt_supplement()))
+      check_supplement(*certificate, event.receipt_supplement(), warnings);
+  if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
+    if (const auto certificate = certificate_of(receipt)) compare_confirmation(*certificate, receipt, warnings);
+}
+
+}  // namespace kimberlite::guidance

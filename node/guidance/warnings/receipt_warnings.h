@@ -1,0 +1,17 @@
+// Compares the figures of a receipt with the declaration and with the importing trader's report. Thread-safe if the
+// state reader is.
+#pragma once
+
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/guidance/warnings.h"
+#include "proto/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// Appends the warnings about a completed acknowledgement, confirmation, supplement or recorded receipt. The figures
+/// are not compared if `state` lacks the certificate.
+void add_receipt_warnings(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings);
+
+}  // namespace kimberlite::guidance
