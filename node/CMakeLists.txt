@@ -63,7 +63,7 @@ file(GLOB runtime_sources CONFIGURE_DEPENDS runtime/*/*.cc)
 add_library(kimberlite_runtime STATIC ${runtime_sources})
 target_link_libraries(kimberlite_runtime
   PUBLIC kimberlite_proto kimberlite_consensus kimberlite_storage kimberlite_ledger kimberlite_net kimberlite_access
-         kimberlite_tables kimberlite_office
+         kimberlite_guidance kimberlite_tables kimberlite_office
          spdlog::spdlog tomlplusplus::tomlplusplus prometheus-cpp::core
   PRIVATE kimberlite_warnings absl::time)
 

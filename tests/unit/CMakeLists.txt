@@ -51,6 +51,7 @@ set_source_files_properties(net/outlived_certificate_test.cc PROPERTIES SKIP_UNI
 kimberlite_unit_test(runtime 4 kimberlite_runtime test_ledger RocksDB::rocksdb-shared)
 # The Core tests wire up a core in the same way as the whole-node simulator.
 target_sources(unit_runtime PRIVATE ${CMAKE_SOURCE_DIR}/tests/simulation/whole_node/process.cc)
+target_sources(unit_runtime PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(api 1 kimberlite_api)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)

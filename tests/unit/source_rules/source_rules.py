@@ -48,7 +48,7 @@ add_layers(
     {
         "node/runtime/blocks": {"storage", "consensus", "node/ledger"},
         "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"},
-        "node/runtime/mail": {"node/tables", "node/office"},
+        "node/runtime/mail": {"node/guidance", "node/tables", "node/office"},
         "node/runtime/documents": {"storage", "node/ledger", "node/net", "node/access"},
     },
     {"node/runtime/sync": {"storage", "consensus", "node/ledger", "node/net"}},
@@ -58,6 +58,7 @@ add_layers(
             "storage",
             "consensus",
             "node/ledger",
+            "node/guidance",
             "node/net",
             "node/access",
             "node/tables",
