@@ -122,8 +122,8 @@ async function dryRun(
   const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(row)]);
   let done = 0;
   await forEachConcurrently(rowBatches(open, sizeOf, requestBytesMax, requestRowsMax), async (some) => {
-    const completed =
-        await complete(ledger, some.map(({event}) => event), 'try', isRegister ? some.map(detailsOf) : undefined);
+    const completed = await complete(
+        ledger, some.map(({event}) => event), {isDryRun: true, rows: isRegister ? some.map(detailsOf) : undefined});
     await forEachConcurrently([...completed.entries()], ([at, one]) => apply(check, some[at] as Row, one));
     onProgress(done += some.length);
   });

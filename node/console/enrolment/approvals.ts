@@ -2,6 +2,7 @@
 import {Ledger, Row} from '../api/ledger';
 import {Invitation} from '../api/office';
 import {companyNameDigest} from '../keys/company_digest';
+import {warningsAbout} from '../parts/completion';
 import {reviewExactEvents} from '../parts/event_workflow';
 import {Fields, fromHex} from '../proof/wire';
 import {Child, h} from '../ui/dom';
@@ -104,14 +105,15 @@ export async function reviewSecondApproval(ledger: Ledger, trader: Trader, key: 
   });
 }
 
-/// Opens the review that revokes a key. `isLast` is true if the trader has no other valid key.
-export async function reviewRevocation(ledger: Ledger, trader: Trader, key: Row, isLast: boolean): Promise<void> {
+/// Opens the review that revokes a key.
+export async function reviewRevocation(ledger: Ledger, trader: Trader, key: Row): Promise<void> {
   const publicKey = String(key['public_key']);
-  await reviewExactEvents(ledger, [{action: 'key.revoke', public_key: publicKey}], {
+  const event = {action: 'key.revoke', public_key: publicKey};
+  await reviewExactEvents(ledger, [event], {
     content: keyCard('revoked_key_title', trader, traderName(trader), publicKey),
     hidesFields: true,
     hasNoDraft: true,
-    warnings: isLast ? [translate('revoking_last_key')] : [],
+    warnings: await warningsAbout(ledger, event),
     meaning: translate('revocation_meaning'),
     signLabel: translate('sign_trader_revocation'),
     done: () => finishWith('trader_key_revoked')

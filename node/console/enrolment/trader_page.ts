@@ -90,7 +90,7 @@ function secondApprovalCard({ledger, trader, button}: View, key: Row): HTMLEleme
   const explanation = translate(isRegistrant ? 'second_approval_by_another' : 'second_approval_text');
   return taskCard('second_approval_title', [h('p', {}, explanation), codeCheck(String(key['public_key']))], [
     isRegistrant ? null : button('approve_key', () => reviewSecondApproval(ledger, trader, key), 'primary'),
-    button('reject_key', () => reviewRevocation(ledger, trader, key, false))
+    button('reject_key', () => reviewRevocation(ledger, trader, key))
   ]);
 }
 
@@ -114,7 +114,7 @@ function keyActions(view: View, key: Row): Child {
   const {ledger, trader, directory, canSign, button} = view;
   if (!['active', 'not_yet_valid'].includes(keyStatus(ledger, key))) return null;
   const replaceKey = () => inviteAgain(ledger, trader, directory.sendsMail, String(key['public_key']));
-  const revoke = () => reviewRevocation(ledger, trader, key, activeKeys(view).every((other) => other === key));
+  const revoke = () => reviewRevocation(ledger, trader, key);
   return h(
       'div', {class: 'row key-actions noprint'},
       directory.hasOfficeRecords ? button('replace_lost_key', replaceKey) : null,

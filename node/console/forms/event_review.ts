@@ -38,8 +38,9 @@ export interface ReviewOptions {
   warnings?: Child[];     ///< shown before the node's own warnings
   /// Runs after each click on Sign. If it throws, nothing is signed.
   beforeSigning?: () => Promise<void>;
-  hasNoDraft?: boolean;  ///< true if a colleague cannot sign in the user's place
-  draftFields?: Fields;  ///< further keys to store with a draft
+  hasNoDraft?: boolean;        ///< true if a colleague cannot sign in the user's place
+  draftFields?: Fields;        ///< further keys to store with a draft
+  hasConsigneeName?: boolean;  ///< true if the office's records will name the certificate's consignee
   isWide?: boolean;
   attachments?: Attachment[];  ///< documents to upload, and to add in the same envelope after the events
 }
@@ -71,11 +72,12 @@ function checkReason(schema: Schema, event: Fields): void {
 }
 
 /// Completes typed events, and encrypts their prices if the network requires that. Throws Refusal.
-async function prepare(ledger: Ledger, schema: Schema, typed: Fields[]): Promise<Prepared[]> {
+async function prepare(
+    ledger: Ledger, schema: Schema, typed: Fields[], {hasConsigneeName}: ReviewOptions): Promise<Prepared[]> {
   if (typed.length === 0) return [];
   for (const event of typed) checkReason(schema, event);
   const sent = await Promise.all(typed.map((event) => withoutPrivateText(ledger, event)));
-  const all = await complete(ledger, sent.map(({event}) => event));
+  const all = await complete(ledger, sent.map(({event}) => event), {hasConsigneeName});
   if (all.length !== typed.length) throw new Refusal('UNAVAILABLE', '', translate('no_answer'));
   const check = new EncryptionCheck(ledger);
   return Promise.all(all.map(async(completed, at): Promise<Prepared> => {
@@ -220,7 +222,7 @@ export async function reviewEvents(ledger: Ledger, typed: Fields[], options: Rev
   const schema = await ledger.schema();
   try {
     const additions = (options.attachments ?? []).map((attachment) => prepareAttachment(schema, attachment));
-    const prepareAll = async () => [...await prepare(ledger, schema, typed), ...additions];
+    const prepareAll = async () => [...await prepare(ledger, schema, typed, options), ...additions];
     await reviewPrepared(ledger, await prepareAll(), options, undefined, prepareAll);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;

@@ -18,7 +18,7 @@ import {changesCard} from './application_summary';
 import {certificateForm, formValues} from './certificate_form';
 import {entriesOf, textOf} from './controls';
 import {FormContext} from './form_context';
-import {consigneeCard, openIssued, ownerWarnings} from './new_certificate';
+import {consigneeCard, openIssued} from './new_certificate';
 import {nextNumber, numberAndDates, numberSection} from './number_section';
 import {sharedOrigin} from './stock';
 
@@ -55,12 +55,13 @@ async function issueAsApplied(context: FormContext, application: Application): P
 /// Dry-runs the certificate as it was applied for. Throws Refusal if the node does not respond.
 export async function checkApplication(context: FormContext, application: Application): Promise<ApplicationCheck> {
   const event = await issueAsApplied(context, application);
-  const [completed] = await complete(context.ledger, [event], 'try');
+  const [completed] =
+      await complete(context.ledger, [event], {isDryRun: true, hasConsigneeName: application.consignee.name !== ''});
   return {
     event: completed?.event ?? event,
     assessment: completed?.assessment ?? notChecked,
     problem: completed?.refusal && fieldErrorOf(refusalFrom(completed.refusal), {}),
-    warnings: [...ownerWarnings(context, event), ...completed?.warnings.map(({text}) => text) ?? []]
+    warnings: completed?.warnings.map(({text}) => text) ?? []
   };
 }
 
@@ -79,7 +80,7 @@ function reviewApproval(context: FormContext, application: Application, content:
   return reviewEvent(context.ledger, event, {
     done: () => openIssued(number),
     content: [changesCard(context, applied, content), consigneeCard(consignee)],
-    warnings: ownerWarnings(context, event),
+    hasConsigneeName: consignee.name !== '',
     beforeSigning: reserve,
     hasNoDraft: true
   });

@@ -2,6 +2,7 @@
 import {Ledger} from '../api/ledger';
 import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplication, withdrawApplication} from '../api/office';
 import {localizedNames} from '../parts/check';
+import {warningsAbout} from '../parts/completion';
 import {withSavedInput} from '../parts/event_workflow';
 import {SavedInput} from '../parts/saved_input';
 import {Fields, toHex} from '../proof/wire';
@@ -49,9 +50,10 @@ function remarkSection(values: Fields, requestId: string): Section {
 }
 
 /// Opens the step in which the trader checks the answers and submits them.
-function checkAnswers(
+async function checkAnswers(
     context: FormContext, content: ApplicationContent,
-    {saved, requestId, earlier}: {saved: SavedInput, requestId: string, earlier: Application|undefined}): void {
+    {saved, requestId, earlier}: {saved: SavedInput, requestId: string, earlier: Application|undefined}):
+    Promise<void> {
   const {ledger} = context;
   const submit = async () => {
     const {id} = await submitApplication(ledger, content, requestId, earlier);
@@ -60,12 +62,16 @@ function checkAnswers(
     navigate(`/application/${id}`);
   };
   const shown = {...content, event: {...content.event, exporter_trader: ledger.key?.holder ?? ''}};
+  // The office checks the application again, so the trader may submit it even if the node gives no advice now.
+  const warnings = await warningsAbout(ledger, {...shown.event, action: 'cert.issue'}, {
+                     hasConsigneeName: content.consignee.name !== ''
+                   }).catch(() => []);
   const place = openStep();
   replace(
       place,
       h('div', {class: 'narrow stack check-answers'},
         pageHead(translate('application_check'), {lead: translate('application_check_lead')}),
-        applicationSummary(context, shown, true),
+        warnings.map((text) => alertBox('attention', text)), applicationSummary(context, shown, true),
         formCard(h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
   place.querySelector('h1')?.focus();
 }
@@ -86,7 +92,7 @@ export async function showApplicationForm(
               asksExporter: false,
               lastSection: (initial) => remarkSection(initial, requestId),
               footnote: translate('application_form_footnote'),
-              submit: async (content) => checkAnswers(context, content, {saved, requestId, earlier})
+              submit: (content) => checkAnswers(context, content, {saved, requestId, earlier})
             }));
   };
   if (values)

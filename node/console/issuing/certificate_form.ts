@@ -4,7 +4,7 @@ import {jsonPath} from '../forms/refusals';
 import {fieldErrorOf} from '../parts/event_workflow';
 import {SavedInput} from '../parts/saved_input';
 import {kindOf} from '../proof/prices';
-import {Fields} from '../proof/wire';
+import {Fields, Json} from '../proof/wire';
 import {FieldError, formCard} from '../ui/fields';
 import {translate} from '../words/words';
 
@@ -81,7 +81,8 @@ export function certificateForm(context: FormContext, options: FormOptions): HTM
 
   const submit = async () => {
     const answers = new Answers();
-    const fields = sections.flatMap((section) => Object.entries(section.read(answers)));
+    const fields: [string, Json|undefined][] = [];
+    for (const section of sections) fields.push(...Object.entries(await section.read(answers)));
     const event = Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as Fields;
     origin.update(typed());
     if (answers.errors.length > 0) return revealed(answers.errors);

@@ -9,7 +9,7 @@ import {TextKey, translate} from '../words/words';
 export interface Section {
   element: HTMLElement;
   /// Returns the parsed fields, and reports each invalid answer to `answers`.
-  read(answers: Answers): Record<string, Json|undefined>;
+  read(answers: Answers): Record<string, Json|undefined>|Promise<Record<string, Json|undefined>>;
   /// Returns the unparsed input, which can later be the form's initial values.
   typed(): Fields;
 }

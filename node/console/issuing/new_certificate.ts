@@ -16,7 +16,7 @@ import {translate} from '../words/words';
 
 import {typedFacts} from './application_summary';
 import {certificateForm, formValues} from './certificate_form';
-import {entriesOf, textOf} from './controls';
+import {textOf} from './controls';
 import {copyOfCertificate, reexportOf} from './copies';
 import {FormContext} from './form_context';
 import {numberAndDates, numberSection} from './number_section';
@@ -26,18 +26,6 @@ interface Start {
   values: Fields;
   note?: Child;  ///< says where the values come from
   draftId?: number;
-}
-
-/// Warns about each source that another trader than the exporter imported. The ledger allows it, because goods are sold
-/// within a country.
-export function ownerWarnings({stock, names}: FormContext, event: Fields): string[] {
-  const exporter = event['exporter_trader'];
-  return entriesOf(event['sources']).flatMap(({number}) => {
-    const lot = stock.find(({source}) => source === number);
-    return exporter && lot?.owner && lot.owner !== exporter ?
-        translate('source_of_other_owner', {number: lot.source, company: names.ofTrader(lot.owner)}) :
-        [];
-  });
 }
 
 /// Renders the consignee for the review step, or null if there is none.
@@ -98,7 +86,7 @@ export async function showCertificateForm(
     return reviewEvent(ledger, event, {
       done,
       content: consigneeCard(consignee),
-      warnings: ownerWarnings(context, event),
+      hasConsigneeName: consignee.name !== '',
       draftFields: consignee.name === '' ? {} : formValues({event: {}, consignee})
     });
   };

@@ -2,6 +2,7 @@
 import {countryField, countryName} from '../formats/countries';
 import {plainCode} from '../formats/values';
 import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
+import {complete} from '../parts/completion';
 import {isUnconnected} from '../parts/connection';
 import {Fields} from '../proof/wire';
 import {h, replace} from '../ui/dom';
@@ -89,6 +90,13 @@ function recentConsignees(context: FormContext): Map<string, Record<string, stri
   return consignees;
 }
 
+/// Returns the codes of the node's warnings about a certificate that has only these parties. They say which company is
+/// not identified. Returns none if the node does not respond, or rejects a value; the form reports that later.
+async function partyWarnings({ledger}: FormContext, parties: object, hasConsigneeName: boolean): Promise<string[]> {
+  const [completed] = await complete(ledger, [{action: 'cert.issue', ...parties}], {hasConsigneeName}).catch(() => []);
+  return completed?.warnings.map(({code}) => code) ?? [];
+}
+
 /// `asksExporter` is false for an application, whose exporter is the applicant.
 export function partiesSection(context: FormContext, values: Fields, asksExporter: boolean): Section {
   const {isTrader, storesNames} = context;
@@ -116,13 +124,11 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
   destinationField.append(notice);
   const element = sectionOf(
       asksExporter ? 'section_parties' : 'consignee',
-      asksExporter ?
-          field(translate('exporter_company'), exporter, {hint: translate('exporter_hint'), isOptional: true}) :
-          null,
+      asksExporter ? field(translate('exporter_company'), exporter, {hint: translate('exporter_hint')}) : null,
       destinationField,
       storesNames ?
           [
-            field(translate('consignee_name'), name, {hint: translate('consignee_hint'), isOptional: !isTrader}),
+            field(translate('consignee_name'), name, {hint: translate('consignee_hint')}),
             field(translate('consignee_address'), address, {isOptional: !isTrader})
           ] :
           h('small', {}, translate('consignee_not_stored')),
@@ -132,14 +138,24 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
       suggest(name, async () => [...consignees].map(([one, known]) => [one, known['importer'] ?? ''])));
   followDestination();
 
-  const read = (answers: Answers) => {
+  const read = async (answers: Answers) => {
+    const given = (control: HTMLInputElement) => control.value.trim() !== '';
+    const parse = (into: Answers, control: HTMLInputElement) => into.optional(
+        control, (text) => control === exporter ? parseExporter(context, text) : plainCode('holder', text));
+    const draft = new Answers();
+    const warnings = await partyWarnings(
+        context, {exporter_trader: parse(draft, exporter), importer_trader: parse(draft, importer)}, given(name));
+    if (asksExporter && warnings.includes('no_exporter') && !given(exporter))
+      answers.reject(exporter, translate('exporter_missing'));
     const parties = {
-      exporter_trader: asksExporter ? answers.optional(exporter, (text) => parseExporter(context, text)) : undefined,
+      exporter_trader: asksExporter ? parse(answers, exporter) : undefined,
       importer: answers.required(destination, 'destination_missing', (text) => parseDestination(context, text)),
     };
-    if (isTrader || (storesNames && address.value.trim())) answers.required(name, 'consignee_name_missing', String);
-    if (isTrader) answers.required(address, 'consignee_address_missing', String);
-    return {...parties, importer_trader: answers.optional(importer, (text) => plainCode('holder', text))};
+    // A website that cannot store the name must still accept a consignee that is not enrolled. Its review warns.
+    const needsName = storesNames && (warnings.includes('no_importer') || given(name) || given(address));
+    if (needsName) answers.required(name, 'consignee_name_missing', String);
+    if (needsName && isTrader) answers.required(address, 'consignee_address_missing', String);
+    return {...parties, importer_trader: parse(answers, importer)};
   };
   return {element, read, typed: () => Object.fromEntries(inputs.map((one) => [one.name, one.value]))};
 }

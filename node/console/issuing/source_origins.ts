@@ -12,6 +12,8 @@ import {sharedOrigin} from './stock';
 
 /// How long the form must stay unchanged before the node is queried.
 const typingPauseMs = 300;
+/// The warnings about the sources. The others concern the fields that an outline omits.
+const sourceWarnings = ['ambiguous', 'unknown_origin'];
 
 /// The part of a re-export that its origins and the importer's bans depend on. It has no amounts, so the node sees no
 /// price and adds no warnings about prices.
@@ -38,7 +40,8 @@ async function describe({ledger, countries, stock}: FormContext, outline: Outlin
   const list = originsText(derived, (code) => territoryName(code, countries));
   return [
     derived.codes.length > 0 || derived.hasUnknown ? alertBox('progress', translate('origin_derived', {list})) : null,
-    concernPanel(completed.assessment, countries), completed.warnings.map(({text}) => alertBox('attention', text))
+    concernPanel(completed.assessment, countries),
+    completed.warnings.filter(({code}) => sourceWarnings.includes(code)).map(({text}) => alertBox('attention', text))
   ];
 }
 

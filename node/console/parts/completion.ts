@@ -3,7 +3,7 @@ import {nowMs} from '../api/clock';
 import {Ledger, Refusal, RefusalJson} from '../api/ledger';
 import {Assessment, assessmentIn} from '../concerns/concern';
 import {hasPrice, valueField} from '../proof/prices';
-import {Fields} from '../proof/wire';
+import {Fields, Json} from '../proof/wire';
 import {amount, translate, translateMessage} from '../words/words';
 
 import {isConfidential, maySendPrices} from './confidentiality';
@@ -11,7 +11,7 @@ import {localConsoleHeaders} from './local_console';
 
 interface WarningJson {
   doubt: string;
-  values: Record<string, string>;  ///< the text's placeholders: amounts in carats or dollars, or text
+  values: Fields;  ///< the text's placeholders; amounts in carats or dollars have two decimal places
   text: string;
   level?: string;  ///< set if the entry only repeats a concern, for programs that do not know concerns
 }
@@ -67,15 +67,21 @@ interface CompletedJson extends Partial<Assessment> {
   record?: CompletedJson;
 }
 
-/// The warnings whose values are text, and not amounts.
-const textWarnings = ['ambiguous', 'banned', 'held', 'presented'];
+/// What a request tells the node besides its events.
+export interface CompletionOptions {
+  isDryRun?: boolean;                    ///< also dry-runs the events in order
+  rows?: RowDetails[]|undefined;         ///< marks the events as the rows of a register, and has one entry for each
+  hasConsigneeName?: boolean|undefined;  ///< true if the office's records will name the certificate's consignee
+}
 
 function localizeWarning({doubt: code, values, text}: WarningJson): string {
-  if (textWarnings.includes(code)) return translateMessage('doubt', code, text, values);
-  const amounts = Object.entries(values).map(([name, value]) => [name, amount(Number(value) * 100)]);
-  const placeholders = Object.fromEntries(amounts);
+  const isAmount = (value: Json) => /^\d+\.\d\d$/.test(String(value));
+  const shown =
+      ([name, value]: [string, Json]) => [name, isAmount(value) ? amount(Number(value) * 100) : String(value)];
+  const placeholders = Object.fromEntries(Object.entries(values).map(shown));
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
-  return translateMessage('doubt', code, text, {...placeholders, reported: placeholders['importer']});
+  const sentence = translateMessage('doubt', code, text, {reported: placeholders['importer'], ...placeholders});
+  return values['needs_reason'] ? `${sentence} ${translate('doubt_needs_reason')}` : sentence;
 }
 
 /// Returns today's date in the user's time zone, as YYYY-MM-DD.
@@ -103,19 +109,24 @@ function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails)
   };
 }
 
-/// Returns the events with defaults filled in by the node. Values that the user entered are kept unchanged. If `also`
-/// is "try", the node also dry-runs the events in order. `rows` marks them as the rows of a register, and has one
-/// entry for each. Throws Refusal. It sends no confidential price to another
-/// government's node unless the user has agreed to that.
-export async function complete(
-    ledger: Ledger, typed: Fields[], also?: 'try', rows?: RowDetails[]): Promise<Completed[]> {
+/// Returns the events with defaults filled in by the node. Values that the user entered are kept unchanged. Throws
+/// Refusal. It sends no confidential price to another government's node unless the user has agreed to that.
+export async function complete(ledger: Ledger, typed: Fields[], options: CompletionOptions = {}): Promise<Completed[]> {
+  const {isDryRun, rows, hasConsigneeName} = options;
   const schema = maySendPrices(ledger) ? undefined : await ledger.schema();
   const records = rows?.flatMap(({record}) => record ? [record] : []) ?? [];
   if (schema && [...typed, ...records].some((event) => hasPrice(schema, event)))
     throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
-  const request = {key: ledger.key?.publicKey ?? '', day: today(), events: typed, rows, ...also ? {[also]: true} : {}};
+  const key = ledger.key?.publicKey ?? '';
+  const request = { key, day: today(), events: typed, rows, try: isDryRun, consignee_named: hasConsigneeName };
   const headers = isConfidential(ledger) ? localConsoleHeaders() : {};
   const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)), {headers});
   const {events} = response as unknown as {events: CompletedJson[]};
   return events.map((one, at) => completedFrom(typed[at] ?? {}, one, rows?.[at]));
+}
+
+/// Returns the texts of the node's warnings about an event that is not reviewed with reviewEvent(). Throws Refusal.
+export async function warningsAbout(ledger: Ledger, event: Fields, options: CompletionOptions = {}): Promise<string[]> {
+  const [completed] = await complete(ledger, [event], options);
+  return completed?.warnings.map(({text}) => text) ?? [];
 }

@@ -10,7 +10,7 @@ import {pageHead} from '../ui/layout';
 import {closeStep, openStep} from '../ui/step';
 import {actionLabel, moment, translate} from '../words/words';
 
-import {complete} from './completion';
+import {complete, warningsAbout} from './completion';
 import {afterPriceWarning} from './confidentiality';
 import {EventForm, eventForm, Presets} from './form';
 import {parameterDefaults} from './parameter_defaults';
@@ -106,7 +106,8 @@ async function earliestClosingTime(ledger: Ledger): Promise<string> {
 /// change.
 export async function carryOut(
     ledger: Ledger, place: HTMLElement, name: string, values: Fields, done: (event: Fields) => void): Promise<void> {
-  await reviewExactEvents(ledger, [{action: name, ...values}], {done}, place);
+  const event = {action: name, ...values};
+  await reviewExactEvents(ledger, [event], {done, warnings: await warningsAbout(ledger, event)}, place);
 }
 
 /// Calls `open` with the input that was saved earlier, or with no fields. If there is saved input, first asks in

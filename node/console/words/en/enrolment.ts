@@ -255,9 +255,6 @@ export const enrolmentTexts = {
       'By signing, you confirm that this key belongs to this company. The ledger records the trader ID, but not ' +
       'the company’s name.',
   revocation_meaning: 'Nobody will be able to sign with this key again. Signatures already made with it remain valid.',
-  revoking_last_key:
-      'This is the company’s only valid key. If you revoke it, the company cannot sign in until it has a new ' +
-      'key. Until then, new certificates that name the company may be refused.',
   sign_trader_approval: 'Sign approval',
   sign_key_replacement: 'Sign and replace key',
   sign_trader_revocation: 'Sign and revoke key',

@@ -21,6 +21,7 @@ export const issuingTexts = {
   section_parties: 'Exporter and consignee',
   exporter_company: 'Exporter',
   exporter_hint: 'Enter the company’s name or trader ID.',
+  exporter_missing: 'Enter the exporter. If the company is not in the list, invite it on the page “Traders” first.',
   exporter_unknown: '{text} is not a registered trader. Choose an exporter from the list.',
   destination: 'Destination country',
   destination_missing: 'Enter the destination country.',
@@ -103,8 +104,6 @@ export const issuingTexts = {
   source_repeated: '{number} is listed twice. Remove one of the two lines.',
   source_frozen: 'You cannot use goods from {number}, because the country they were imported from has contested that ' +
       'certificate. Choose another certificate or lot.',
-  source_of_other_owner:
-      '{number} was imported by another trader ({company}). Check that the exporter has bought these goods.',
 
   // The number and the dates
   section_number: 'Number and dates',

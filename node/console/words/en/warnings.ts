@@ -9,13 +9,25 @@ export const warningTexts = {
   doubt_less: 'The weight is {less} carats less than declared.',
   doubt_more: 'The weight is {more} carats more than declared.',
   doubt_value: 'The weight differs, but the value received is still the same as the declared value ({usd} US dollars).',
-  doubt_seals: 'The importing trader reports that the seals were broken.',
+  doubt_value_differs:
+      'The value received is {usd} US dollars, but the declared value is {declared}. Check the digits and the decimal ' +
+      'point.',
+  doubt_parcels: 'The number of parcels received is {parcels}, but the certificate declares {declared}.',
+  doubt_seals_unconfirmed:
+      'You are not confirming that the seals were intact. Both offices and the observers will see that, and may ' +
+      'investigate the shipment.',
   doubt_importer_differs: 'The importing trader reports {reported} carats, but you are confirming {carats}.',
-  doubt_importer_declared: 'The importing trader reports {reported} carats, but {declared} were declared.',
+  doubt_parcels_reported:
+      'The importing trader reports {reported} as the number of parcels, but you are confirming {parcels}.',
+  doubt_no_exporter: 'The certificate names no exporter, but the Kimberley Process requires it to identify one.',
+  doubt_no_importer:
+      'The certificate does not identify the consignee, but the Kimberley Process requires that. Enter the ' +
+      'consignee’s name before you print the certificate.',
+  doubt_importer_not_enrolled:
+      'The certificate has no trader ID for the importing company, so that company cannot see the shipment, confirm ' +
+      'delivery or dispute the receipt. An office of the importing country ({importer}) must confirm the receipt.',
+  doubt_needs_reason: 'That office must then give a reason for confirming without the importing trader.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
-  doubt_banned:
-      'The importing country ({importer}) bans these goods and may refuse them. The ban applies to goods from ' +
-      '{origin}. Legal basis: {instrument}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_unopened:
       'The declared value cannot be read, so the ledger will record the value that this receipt states. Check that ' +
@@ -25,4 +37,15 @@ export const warningTexts = {
       'few certificates, the totals could reveal the price of a single shipment.',
   doubt_held: 'The goods will be held. Reason: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
+  doubt_last_key:
+      'This is the company’s only valid key. If you revoke it, the company cannot sign in until it has a new key. ' +
+      'Until then, new certificates that name the company are refused.',
+  doubt_member_states: 'The number of member states of {participant} changes from {before} to {after}.',
+  doubt_address_used: 'The node of {participant} already has the address {address}. Each node needs its own address.',
+  doubt_no_proof:
+      'The root key has no proof of possession, so a new applicant cannot sign or read with it. Ask the applicant ' +
+      'for the proof.',
+  doubt_quorum:
+      'This change stops the network. It leaves {online} of {validators} validators online, but {quorum} are needed. ' +
+      'These would be offline: {offline}. Nothing can be recorded until enough validators are online.',
 };
